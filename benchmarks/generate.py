@@ -17,8 +17,11 @@ NOISE = (
     ("smartd[914]", "Device: /dev/sda [SAT], SMART Usage Attribute: 194 Temperature_Celsius changed from {n} to {n}"),
     ("postfix/qmgr[1402]", "{pid}A9: from=<root@alpha.example.net>, size={n}, nrcpt=1 (queue active)"),
     ("pveproxy[{pid}]", "detected empty handle, request number {n} closed before it was answered"),
-    ("kernel", '[{n}.123456] audit: type=1400 apparmor="STATUS" operation="profile_replace" pid={pid} comm="apparmor_parser"'),
-)  # fmt: skip
+    (
+        "kernel",
+        '[{n}.123456] audit: type=1400 apparmor="STATUS" operation="profile_replace" pid={pid} comm="apparmor_parser"',
+    ),
+)
 KNOWN = (
     ("corosync[1533]", "  [QUORUM] This node is within the non-primary component and will NOT provide any services."),
     ("corosync[1533]", "  [KNET  ] link: host: 2 link: 0 is down"),
@@ -27,22 +30,53 @@ KNOWN = (
 )
 HABITS = {
     "quiet": (0, ()),
-    "agent": (20, (("systemd[1]", "Started check-agent@{pid}-192.0.2.7:6556-192.0.2.1:{n}.service - Monitoring agent (PID {pid}/UID 997)."),)),
-    "sessions": (20, (
-        ("systemd[1]", "Started session-{pid}.scope - Session {pid} of User root."), ("systemd-logind[871]", "New session {pid} of user root."),
-        ("systemd[1]", "Started user@0.service - User Manager for UID 0."), ("systemd[{pid}]", "Stopped target default.target - Main User Target."),
-        ("systemd[1]", "Stopped user-runtime-dir@0.service - User Runtime Directory /run/user/0."),
-    )),
+    "agent": (
+        20,
+        (
+            (
+                "systemd[1]",
+                "Started check-agent@{pid}-192.0.2.7:6556-192.0.2.1:{n}.service - Monitoring agent (PID {pid}/UID 997).",
+            ),
+        ),
+    ),
+    "sessions": (
+        20,
+        (
+            ("systemd[1]", "Started session-{pid}.scope - Session {pid} of User root."),
+            ("systemd-logind[871]", "New session {pid} of user root."),
+            ("systemd[1]", "Started user@0.service - User Manager for UID 0."),
+            ("systemd[{pid}]", "Stopped target default.target - Main User Target."),
+            ("systemd[1]", "Stopped user-runtime-dir@0.service - User Runtime Directory /run/user/0."),
+        ),
+    ),
     "checks": (20, (("systemd[1]", "Started {pid:x}-{n:x}.service - /usr/bin/podman healthcheck run 4f1c09be77d2."),)),
-    "backups": (20, (
-        ("pvescheduler[{pid}]", "INFO: starting new backup job: vzdump 101 --storage pbs --mode snapshot --quiet 1"),
-        ("pvescheduler[{pid}]", "INFO: Starting Backup of VM 101 (qemu)"), ("pvescheduler[{pid}]", "INFO: Finished Backup of VM 101 (00:00:09)"),
-        ("pvescheduler[{pid}]", "INFO: Backup job finished successfully"),
-    )),
-    "complaint": (20, (("pvedaemon[{pid}]", "VM 101 qmp command failed - VM 101 qmp command 'guest-ping' failed - got timeout"),)),
-    "memory": (20, (("kernel", "[{pid}.104233] EDAC MC0: 1 CE memory read error on DIMM_A1 (channel:0 slot:0 page:0x{pid:x} grain:32)"),)),
+    "backups": (
+        20,
+        (
+            (
+                "pvescheduler[{pid}]",
+                "INFO: starting new backup job: vzdump 101 --storage pbs --mode snapshot --quiet 1",
+            ),
+            ("pvescheduler[{pid}]", "INFO: Starting Backup of VM 101 (qemu)"),
+            ("pvescheduler[{pid}]", "INFO: Finished Backup of VM 101 (00:00:09)"),
+            ("pvescheduler[{pid}]", "INFO: Backup job finished successfully"),
+        ),
+    ),
+    "complaint": (
+        20,
+        (("pvedaemon[{pid}]", "VM 101 qmp command failed - VM 101 qmp command 'guest-ping' failed - got timeout"),),
+    ),
+    "memory": (
+        20,
+        (
+            (
+                "kernel",
+                "[{pid}.104233] EDAC MC0: 1 CE memory read error on DIMM_A1 (channel:0 slot:0 page:0x{pid:x} grain:32)",
+            ),
+        ),
+    ),
     "storm": (1, (("corosync[1533]", "  [TOTEM ] Retransmit List: {n:x} {pid:x} {n:x} {pid:x} {n:x} {pid:x}"),)),
-}  # fmt: skip
+}
 """What a node may be used to say: one line in so many is one of these."""
 
 
@@ -57,22 +91,30 @@ def lines(size: int, host: str, *, every: int, habit: str, seed: int) -> list[st
         day, month = at // 86_400 % 365, 0
         while day >= DAYS[month]:
             day, month = day - DAYS[month], month + 1
-        tag, message = draw.choice(KNOWN if every and count % every == 0 else messages if often and count % often == 0 else NOISE)
+        tag, message = draw.choice(
+            KNOWN if every and count % every == 0 else messages if often and count % often == 0 else NOISE
+        )
         stamp = f"{MONTHS[month]} {day + 1:2} {at // 3600 % 24:02}:{at // 60 % 60:02}:{at % 60:02}"
-        line = f"{stamp} {host} {tag}: {message}\n".format(pid=draw.randrange(300, 4_000_000), n=draw.randrange(20, 90_000))
+        line = f"{stamp} {host} {tag}: {message}\n".format(
+            pid=draw.randrange(300, 4_000_000), n=draw.randrange(20, 90_000)
+        )
         result.append(line)
         length += len(line)
     return result
 
 
-def generate(folder: Path, *, size: int, nodes: int, files: int, every: int = 2_000, habit: str = "quiet", seed: int = 1) -> list[Path]:
+def generate(
+    folder: Path, *, size: int, nodes: int, files: int, every: int = 2_000, habit: str = "quiet", seed: int = 1
+) -> list[Path]:
     """Rotated, compressed logs `<folder>/<node>/syslog[.N].gz`; gives their paths."""
     paths = []
     for node in range(nodes):
         for number in range(files):
             path = folder / f"pve{node + 1}" / (f"syslog.{number}.gz" if number else "syslog.gz")
             path.parent.mkdir(parents=True, exist_ok=True)
-            text = "".join(lines(size // (nodes * files), f"pve{node + 1}", every=every, habit=habit, seed=seed + number))
+            text = "".join(
+                lines(size // (nodes * files), f"pve{node + 1}", every=every, habit=habit, seed=seed + number)
+            )
             path.write_bytes(gzip.compress(text.encode(), 6, mtime=0))
             paths.append(path)
     return paths
@@ -89,7 +131,9 @@ def main() -> None:
     parser.add_argument("--habit", choices=HABITS, default="quiet")
     options = parser.parse_args()
     size = options.megabytes << 20
-    generate(options.folder, size=size, nodes=options.nodes, files=options.files, every=options.every, habit=options.habit)
+    generate(
+        options.folder, size=size, nodes=options.nodes, files=options.files, every=options.every, habit=options.habit
+    )
 
 
 if __name__ == "__main__":

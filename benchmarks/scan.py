@@ -62,7 +62,8 @@ def main() -> None:
             # in a process of its own: what is measured would inherit the memory of this one
             size = ["--megabytes", str(options.megabytes), "--nodes", "2", "--files", "2", "--every", "20000"]
             subprocess.run(
-                [sys.executable, Path(__file__).with_name("generate.py"), Path(name, habit), *size, "--habit", habit], check=True
+                [sys.executable, Path(__file__).with_name("generate.py"), Path(name, habit), *size, "--habit", habit],
+                check=True,
             )
         compare({habit: analyze(Path(name, habit)) for habit in HABITS}, "quiet", options.rounds)
 

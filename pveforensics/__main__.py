@@ -12,10 +12,16 @@ STOPS = ("SIGINT", "SIGTERM", "SIGHUP")
 def main() -> None:
     """Load the command line and run it; Ctrl-C while it still loads is one line and 130, as later."""
     _replace_closed_streams()
-    os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # numpy would start a thread a core for products of matrices that nobody asks for
-    gc.set_threshold(100_000)  # else Python looks for reference cycles after some hundred new objects: logs make millions, and none has any
+    os.environ.setdefault(
+        "OPENBLAS_NUM_THREADS", "1"
+    )  # numpy would start a thread a core for products of matrices that nobody asks for
+    gc.set_threshold(
+        100_000
+    )  # else Python looks for reference cycles after some hundred new objects: logs make millions, and none has any
     known = [getattr(signal, name) for name in STOPS if hasattr(signal, name)]
-    heard = [number for number in known if signal.getsignal(number) != signal.SIG_IGN]  # else our parent wants it ignored
+    heard = [
+        number for number in known if signal.getsignal(number) != signal.SIG_IGN
+    ]  # else our parent wants it ignored
     for number in heard:
         signal.signal(number, _leave)
     from pveforensics import cli  # noqa: PLC0415 - its import is what may be interrupted

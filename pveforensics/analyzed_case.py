@@ -29,7 +29,9 @@ class AnalyzedCase(Case, frozen=True):
     def __repr__(self) -> str:
         """Say in one line what happened; the whole case would fill a screen a thousand times."""
         sentence = plain_text(summarize(make_document(self)).sentence)
-        return f"<Case of {len(self.nodes)} nodes, {len(self.events)} events, {len(self.findings)} findings: {sentence}>"
+        return (
+            f"<Case of {len(self.nodes)} nodes, {len(self.events)} events, {len(self.findings)} findings: {sentence}>"
+        )
 
 
 def _give(text: str, path: str | PathLike[str] | None) -> str | None:

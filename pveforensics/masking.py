@@ -77,7 +77,12 @@ def _mask_value(found: re.Match[str]) -> str:
 def _mask_named(found: re.Match[str]) -> str:
     """As `_mask_value`, but `password: changed by its owner` is a sentence."""
     rest = found.string[found.end() : found.end() + 40]
-    if found["sign"].endswith(" ") and ":" in found["sign"] and _PROSE.fullmatch(found["value"]) and _NEXT_WORD.match(rest):
+    if (
+        found["sign"].endswith(" ")
+        and ":" in found["sign"]
+        and _PROSE.fullmatch(found["value"])
+        and _NEXT_WORD.match(rest)
+    ):
         return found[0]
     return _mask_value(found)
 
@@ -95,7 +100,12 @@ _CHANGES: Mapping[str, str | Callable[[re.Match[str]], str]] = {
     "spoken": _mask_spoken,
 }
 _SECRETS = tuple(
-    (functools.reduce(lambda text, part: text.replace(f"{{{part[0]}}}", part[1]), _TABLE["parts"].items(), expression), _CHANGES[masked])
+    (
+        functools.reduce(
+            lambda text, part: text.replace(f"{{{part[0]}}}", part[1]), _TABLE["parts"].items(), expression
+        ),
+        _CHANGES[masked],
+    )
     for expression, masked in _TABLE["forms"]["secrets"]
 )
 
@@ -141,6 +151,8 @@ def mask_texts(value: Any) -> Any:
         values = {key: mask_texts(item) for key, item in value.items()}
         return value if all(map(operator.is_, values.values(), value.values())) else values
     if isinstance(value, Struct):
-        changes = {name: new for name in value.__struct_fields__ if (new := mask_texts(old := getattr(value, name))) is not old}
+        changes = {
+            name: new for name in value.__struct_fields__ if (new := mask_texts(old := getattr(value, name))) is not old
+        }
         return replace(value, **changes) if changes else value
     return value

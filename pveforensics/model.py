@@ -133,7 +133,9 @@ class Event(Struct, frozen=True):
     @property
     def id(self) -> str:
         """`ev-` and a hash of kind, node, moment and fields without their secrets."""
-        return content_id("ev", self.kind, self.node, self.at.us if self.at else "", sorted(mask_fields(self.fields).items()))
+        return content_id(
+            "ev", self.kind, self.node, self.at.us if self.at else "", sorted(mask_fields(self.fields).items())
+        )
 
 
 class Interval(Struct, frozen=True):

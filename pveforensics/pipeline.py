@@ -36,11 +36,17 @@ Progress = Callable[[str], None]
 
 
 def analyze(
-    paths: Sequence[str], pack: RulePack, options: Options = Options(), limits: Limits = Limits(), progress: Progress = lambda _: None
+    paths: Sequence[str],
+    pack: RulePack,
+    options: Options = Options(),
+    limits: Limits = Limits(),
+    progress: Progress = lambda _: None,
 ) -> Case:
     """Read the bundles and say what happened. Raises InputError if nothing in them could be read."""
     with open_bundles(paths, limits, by_thread=options.jobs > 1) as bundle:
-        sources = read_sources(bundle, pack.signatures, progress, workers=options.jobs, alarm_words=pack.alarms.all_words)
+        sources = read_sources(
+            bundle, pack.signatures, progress, workers=options.jobs, alarm_words=pack.alarms.all_words
+        )
     return make_case(sources, pack, options)
 
 
@@ -57,7 +63,9 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
     alarms = date_alarming_lines(sources.logs, names, dated, options)
     lines = sum(log.lines for log in sources.logs)
     cut = {log.path for log in sources.logs if log.is_cut}
-    unexplained = find_unexplained_lines(alarms, lines, timeline.events, verdicts, history.boots, pack.signatures, pack.alarms, cut)
+    unexplained = find_unexplained_lines(
+        alarms, lines, timeline.events, verdicts, history.boots, pack.signatures, pack.alarms, cut
+    )
     verdicts = replace(verdicts, unexplained=unexplained)
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
@@ -77,7 +85,11 @@ def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:
 
 
 def make_inventory_of(
-    paths: Sequence[str], pack: RulePack, options: Options = Options(), limits: Limits = Limits(), progress: Progress = lambda _: None
+    paths: Sequence[str],
+    pack: RulePack,
+    options: Options = Options(),
+    limits: Limits = Limits(),
+    progress: Progress = lambda _: None,
 ) -> Inventory:
     """Read the bundles and say what they hold: who, when and which boots, no more. Raises InputError if nothing in them could be read."""
     from pveforensics.inventory.stock import make_inventory  # noqa: PLC0415 - an analysis takes none

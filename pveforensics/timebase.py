@@ -100,14 +100,45 @@ DAY = 24 * HOUR
 _OFFSET = re.compile(r"(?:UTC|GMT)?([+-])(\d\d):?(\d\d)?(?::?(\d\d))?", re.ASCII)
 _LOCAL = re.compile(r"(\d{4})-(\d\d)-(\d\d)[ T](\d\d):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?", re.ASCII)
 _ABBREVIATIONS = {
-    "UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "WEST": 1, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "MSK": 3, "JST": 9, "KST": 9,
-    "EST": -5, "EDT": -4, "CDT": -5, "MST": -7, "MDT": -6, "PST": -8, "PDT": -7,
-}  # fmt: skip
+    "UTC": 0,
+    "GMT": 0,
+    "Z": 0,
+    "WET": 0,
+    "WEST": 1,
+    "CET": 1,
+    "CEST": 2,
+    "EET": 2,
+    "EEST": 3,
+    "MSK": 3,
+    "JST": 9,
+    "KST": 9,
+    "EST": -5,
+    "EDT": -4,
+    "CDT": -5,
+    "MST": -7,
+    "MDT": -6,
+    "PST": -8,
+    "PDT": -7,
+}
 _RULES = {
-    "WET": "WET", "WEST": "WET", "CET": "CET", "CEST": "CET", "EET": "EET", "EEST": "EET", "MSK": "Europe/Moscow", "UTC": "UTC",
-    "JST": "Asia/Tokyo", "KST": "Asia/Seoul", "EST": "EST5EDT", "EDT": "EST5EDT", "CDT": "CST6CDT", "MST": "MST7MDT",
-    "MDT": "MST7MDT", "PST": "PST8PDT", "PDT": "PST8PDT",
-}  # fmt: skip
+    "WET": "WET",
+    "WEST": "WET",
+    "CET": "CET",
+    "CEST": "CET",
+    "EET": "EET",
+    "EEST": "EET",
+    "MSK": "Europe/Moscow",
+    "UTC": "UTC",
+    "JST": "Asia/Tokyo",
+    "KST": "Asia/Seoul",
+    "EST": "EST5EDT",
+    "EDT": "EST5EDT",
+    "CDT": "CST6CDT",
+    "MST": "MST7MDT",
+    "MDT": "MST7MDT",
+    "PST": "PST8PDT",
+    "PDT": "PST8PDT",
+}
 
 
 def local_us(year: int, month: int, day: int, second_of_day: int = 0, micro: int = 0) -> int | None:
@@ -126,7 +157,9 @@ def parse_local(text: str) -> int | None:
     year, month, day, hour, minute = (int(found[k]) for k in range(1, 6))
     if hour > 23 or minute > 59 or int(found[6] or 0) > 60:
         return None
-    return local_us(year, month, day, hour * 3600 + minute * 60 + int(found[6] or 0), int((found[7] or "0").ljust(6, "0")[:6]))
+    return local_us(
+        year, month, day, hour * 3600 + minute * 60 + int(found[6] or 0), int((found[7] or "0").ljust(6, "0")[:6])
+    )
 
 
 def parse_offset(text: str) -> int | None:
@@ -171,7 +204,11 @@ def name_offsets(seen: Iterable[tuple[int, int]]) -> str:
     if len(offsets) < 2:
         return "UTC" if offsets == ["+00:00"] else "".join(offsets)
     zones = ((name, load_zone(name)) for name in dict.fromkeys(_RULES.values()))
-    fitting = (name for name, zone in zones if zone and all(offset in offsets_at(zone, local // QUARTER) for local, offset in pairs))
+    fitting = (
+        name
+        for name, zone in zones
+        if zone and all(offset in offsets_at(zone, local // QUARTER) for local, offset in pairs)
+    )
     return next(fitting, "/".join(offsets[:3]))
 
 
@@ -223,7 +260,11 @@ def duration_words(seconds: float) -> str:
     if seconds < 9.95:
         return f"{seconds:.1f}".removesuffix(".0") + " s"
     whole = round(seconds)
-    for limit, size, unit, part, word in ((3600, 60, "min", 1, "s"), (2 * 86400, 3600, "h", 60, "min"), (math.inf, 86400, "d", 3600, "h")):
+    for limit, size, unit, part, word in (
+        (3600, 60, "min", 1, "s"),
+        (2 * 86400, 3600, "h", 60, "min"),
+        (math.inf, 86400, "d", 3600, "h"),
+    ):
         if 120 <= whole < limit:
             rest = whole % size // part
             return f"{whole // size} {unit}" + (f" {rest} {word}" if rest else "")

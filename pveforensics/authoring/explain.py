@@ -47,7 +47,9 @@ def explain_rule(
     """
     rule = next((each for each in pack.entries if each.id == identity), None)
     if rule is None:
-        raise UsageError(f"no rule, question or benign line is called '{identity}'; `pveforensics rules list` shows all")
+        raise UsageError(
+            f"no rule, question or benign line is called '{identity}'; `pveforensics rules list` shows all"
+        )
     if bundles:
         with open_bundles(bundles) as bundle:
             facts = _find_facts(bundle, pack, options)
@@ -77,7 +79,9 @@ def _examples(rule: Explained, pack: RulePack, name: str) -> tuple[clauses.Examp
     chosen = tuple(each for each in every if not name or each.name == name)
     if not chosen:
         known = "; ".join(each.name for each in every) or "none"
-        raise UsageError(f"{rule.id} has no example called '{name}'; it has: {known}" if name else f"{rule.id} has no example")
+        raise UsageError(
+            f"{rule.id} has no example called '{name}'; it has: {known}" if name else f"{rule.id} has no example"
+        )
     return chosen
 
 
@@ -96,7 +100,11 @@ def _explain_attempts(rule: Explained, pack: RulePack, facts: Facts, title: str)
 
 
 def _tell_attempt(trial: RuleAttempt, rule: Rule | BenignRule) -> Iterator[str]:
-    where = " ".join(filter(None, (f"on {trial.node}" if trial.node else "on all nodes together", f"at {trial.at}" if trial.at else "")))
+    where = " ".join(
+        filter(
+            None, (f"on {trial.node}" if trial.node else "on all nodes together", f"at {trial.at}" if trial.at else "")
+        )
+    )
     outcome = {"found": "fires", "clear": "does not fire", "unknown": "cannot be told"}[trial.outcome]
     yield f"  {where}: {outcome}"
     for step in trial.steps:
@@ -159,7 +167,11 @@ def trace_rule(rule: Rule, questions: Sequence[Question], facts: Facts) -> tuple
     """Every attempt of a rule on the facts; if its first step matches nowhere, why not, node by node."""
     run = RuleRun(FactIndex(facts), tuple(questions))
     if rule.applies and isinstance(evaluate(rule.applies.clause, run.context("", {})), DoesNotHold):
-        return (RuleAttempt("", "", (StepTrace("applies", describe_clause(rule.applies.clause), "clear", rule.applies.because),)),)
+        return (
+            RuleAttempt(
+                "", "", (StepTrace("applies", describe_clause(rule.applies.clause), "clear", rule.applies.because),)
+            ),
+        )
     first = rule.find[0]
     # matches of the first step that are told one by one at most
     trials = tuple(
@@ -177,7 +189,9 @@ def _why_first_step_fails(first: clauses.RuleStep, run: RuleRun) -> Iterator[Rul
     for node in run.index.subjects or ("",):
         context = run.context(node, {})
         clause = on_one_node(first.clause) if node else first.clause
-        yield RuleAttempt(node, "", (_trace_step(replace(first, clause=clause), evaluate(clause, context), context, run),))
+        yield RuleAttempt(
+            node, "", (_trace_step(replace(first, clause=clause), evaluate(clause, context), context, run),)
+        )
 
 
 def _trace_step(step: clauses.RuleStep, result: Result, context: RuleContext, run: RuleRun) -> StepTrace:
@@ -201,7 +215,11 @@ def why_not(clause: Clause, context: RuleContext, run: RuleRun) -> str:
             return _find_failing_condition(clause, context)
         case clauses.AbsenceClause():
             result = evaluate(clause.inner, context)
-            return f"it is there: {_found(result.matches)}" if isinstance(result, Holds) else "there is nothing to measure the silence from"
+            return (
+                f"it is there: {_found(result.matches)}"
+                if isinstance(result, Holds)
+                else "there is nothing to measure the silence from"
+            )
         case clauses.ThresholdClause():
             return _why_threshold_fails(clause, context)
         case clauses.SettingClause():
@@ -214,7 +232,9 @@ def why_not(clause: Clause, context: RuleContext, run: RuleRun) -> str:
         case clauses.VerdictClause():
             return _why_verdict_fails(clause, context, run)
         case clauses.AllClause():
-            failed = next((part for part in clause.parts if isinstance(evaluate(part, context), DoesNotHold)), clause.parts[0])
+            failed = next(
+                (part for part in clause.parts if isinstance(evaluate(part, context), DoesNotHold)), clause.parts[0]
+            )
             return f"{describe_clause(failed)}: {why_not(failed, context, run)}"
         case clauses.AnyClause():
             return "; ".join(f"{describe_clause(part)}: {why_not(part, context, run)}" for part in clause.parts)
@@ -254,9 +274,17 @@ def _too_few(clause: Placed, both: tuple[FactMatch, ...]) -> str:
         return f"only {times} times, asked for {clause.count}"
     if isinstance(clause, clauses.StateClause) and (clause.min_s is not None or clause.max_s is not None):
         lasted = [each.end.seconds_since(each.start) for each in both if each.start and each.end]
-        lengths = f"it lasts {', '.join(duration_words(each) for each in lasted[:5])}" if lasted else "how long it lasts is not known"
+        lengths = (
+            f"it lasts {', '.join(duration_words(each) for each in lasted[:5])}"
+            if lasted
+            else "how long it lasts is not known"
+        )
         return f"{lengths} ({_found(both[:1])})"
-    return f"no row of its table is as asked for ({_found(both[:1])})" if isinstance(clause, clauses.SnapshotClause) else _found(both)
+    return (
+        f"no row of its table is as asked for ({_found(both[:1])})"
+        if isinstance(clause, clauses.SnapshotClause)
+        else _found(both)
+    )
 
 
 def _difference(clause: Placed, match: FactMatch, context: RuleContext) -> str:
@@ -272,9 +300,15 @@ def _distance(clause: Placed, matches: tuple[FactMatch, ...], context: RuleConte
     if clause.between is None:
         return _found(matches[:1])
     low, high = moment_of(clause.between.start, context.bound), moment_of(clause.between.end, context.bound)
-    nearest, seconds, side = min(((match, *_seconds_from_window(match, low, high)) for match in matches), key=lambda row: row[1])
+    nearest, seconds, side = min(
+        ((match, *_seconds_from_window(match, low, high)) for match in matches), key=lambda row: row[1]
+    )
     span = f"the window is {_moment(low)} to {_moment(high)}"
-    return f"the nearest is {_found((nearest,))}, {duration_words(seconds)} {side} it; {span}" if side else f"{_found((nearest,))}; {span}"
+    return (
+        f"the nearest is {_found((nearest,))}, {duration_words(seconds)} {side} it; {span}"
+        if side
+        else f"{_found((nearest,))}; {span}"
+    )
 
 
 def _seconds_from_window(match: FactMatch, low: Instant | None, high: Instant | None) -> tuple[float, str]:
@@ -327,7 +361,9 @@ def _found(matches: tuple[FactMatch, ...]) -> str:
     return f"{what} {when}" + (f" and {len(matches) - 1} more" if len(matches) > 1 else "")
 
 
-def trace_questions(question: Question, questions: Sequence[Question], facts: Facts) -> tuple[tuple[str, QuestionAnswer], ...]:
+def trace_questions(
+    question: Question, questions: Sequence[Question], facts: Facts
+) -> tuple[tuple[str, QuestionAnswer], ...]:
     """Where and when a question was asked, each with its answer."""
     run = RuleRun(FactIndex(facts), tuple(questions))
     return tuple((_found((match,)), answer) for match, answer in run.answers(question.id))

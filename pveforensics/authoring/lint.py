@@ -15,10 +15,19 @@ from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule, al
 from pveforensics.rulepack.load import PARSERS, file_entries, load_folder, load_signatures, rule_files
 from pveforensics.rulepack.required_literals import texts_of_groups
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.single_files import add_known_faults, load_bases, load_consequences, load_known_faults, unknown_base
+from pveforensics.rulepack.single_files import (
+    add_known_faults,
+    load_bases,
+    load_consequences,
+    load_known_faults,
+    unknown_base,
+)
 from pveforensics.rulepack.vocabulary import state_problem, vocabulary
 
-SYNTHETIC: Mapping[str, frozenset[str]] = {"syslog_nul_bytes": frozenset({"length"}), "boot_separator": frozenset({"boot_id"})}
+SYNTHETIC: Mapping[str, frozenset[str]] = {
+    "syslog_nul_bytes": frozenset({"length"}),
+    "boot_separator": frozenset({"boot_id"}),
+}
 """Event kinds that readers make, with their fields; no signature yields them."""
 
 Entry = Rule | Question | BenignRule
@@ -70,7 +79,9 @@ def kinds_of(signatures: Sequence[Signature]) -> dict[str, frozenset[str]]:
     """Each event kind with the fields that its signatures give."""
     kinds: dict[str, frozenset[str]] = {}
     for signature in signatures:
-        kinds[signature.kind] = kinds.get(signature.kind, frozenset()) | frozenset(re.compile(signature.match).groupindex)
+        kinds[signature.kind] = kinds.get(signature.kind, frozenset()) | frozenset(
+            re.compile(signature.match).groupindex
+        )
     return kinds
 
 
@@ -136,7 +147,9 @@ def _check_ids(pack: LintedPack) -> Iterator[LintProblem]:
         if not isinstance(each, BenignRule) and path.stem != each.id:
             yield LintProblem(each.path, each.line, f"id: expected the file's name '{path.stem}'; got '{each.id}'")
         if isinstance(each, Rule) and path.parent.name != each.class_:
-            yield LintProblem(each.path, each.line, f"class: the rule lies in {path.parent.name}/, its class is '{each.class_}'")
+            yield LintProblem(
+                each.path, each.line, f"class: the rule lies in {path.parent.name}/, its class is '{each.class_}'"
+            )
 
 
 def _check_examples(pack: LintedPack) -> Iterator[LintProblem]:
@@ -162,7 +175,12 @@ def _check_examples(pack: LintedPack) -> Iterator[LintProblem]:
 def _check_clauses(pack: LintedPack) -> Iterator[LintProblem]:
     """Kinds, states, fields and questions are known, and no step can never hold."""
     for entry in pack.entries:
-        if isinstance(entry, Rule) and isinstance(entry.causes, str) and entry.causes and entry.causes not in pack.questions:
+        if (
+            isinstance(entry, Rule)
+            and isinstance(entry.causes, str)
+            and entry.causes
+            and entry.causes not in pack.questions
+        ):
             yield LintProblem(entry.path, entry.line, f"causes: there is no question '{entry.causes}'")
         for part in all_clauses(entry):
             yield from (LintProblem(entry.path, entry.line, message) for message in _clause_problems(part, pack))
@@ -195,19 +213,29 @@ def _clause_problems(part: Clause, pack: LintedPack) -> Iterator[str]:
                 yield f"verdict: there is no question '{part.question}'"
                 return
             hypotheses = [each.name for each in question.hypotheses]
-            yield from (f"is: question '{part.question}' has no hypothesis '{name}'" for name in part.names if name not in hypotheses)
+            yield from (
+                f"is: question '{part.question}' has no hypothesis '{name}'"
+                for name in part.names
+                if name not in hypotheses
+            )
 
 
 def _check_placeholders(pack: LintedPack) -> Iterator[LintProblem]:
     """Fields that sentences show are fields of what the step matches."""
     for rule in pack.rules:
         given = {step.name: _fields_of(step.clause, pack) for step in rule.find}
-        used = dict.fromkeys(each for text in (*_texts_of(rule), *(f"{{{name}}}" for name in rule.phrases)) for each in placeholders(text))
+        used = dict.fromkeys(
+            each
+            for text in (*_texts_of(rule), *(f"{{{name}}}" for name in rule.phrases))
+            for each in placeholders(text)
+        )
         for name, part in used:
             field = part.removeprefix("fields.")
             known = given.get(name)
             if part.startswith("fields.") and known is not None and field not in known:
-                yield LintProblem(rule.path, rule.line, f"placeholder {{{name}.{part}}}: the step has no field '{field}'")
+                yield LintProblem(
+                    rule.path, rule.line, f"placeholder {{{name}.{part}}}: the step has no field '{field}'"
+                )
 
 
 def _texts_of(part: object) -> Iterator[str]:
@@ -298,11 +326,14 @@ def _steps_never_met(pack: LintedPack) -> Iterator[LintProblem]:
             if isinstance(clause, clauses.EventClause):
                 unsearched = sorted(only_shown.intersection(clause.kinds))
                 problems += (
-                    f"event: long logs are not searched for '{kind}': leave `timeline: true` out of its signature" for kind in unsearched
+                    f"event: long logs are not searched for '{kind}': leave `timeline: true` out of its signature"
+                    for kind in unsearched
                 )
                 problems += _never(clause, values)
             elif isinstance(clause, clauses.SnapshotClause):
-                problems += (f"snapshot: no reader makes a '{kind}'" for kind in sorted(set(clause.kinds) - dump_kinds()))
+                problems += (
+                    f"snapshot: no reader makes a '{kind}'" for kind in sorted(set(clause.kinds) - dump_kinds())
+                )
             yield from (LintProblem(entry.path, entry.line, problem) for problem in problems)
 
 
@@ -328,7 +359,9 @@ def kinds_read() -> frozenset[str]:
 @cache
 def dump_kinds() -> frozenset[str]:
     """The texts of one word in the readers of documents: the kind of each status dump and configuration file is among them."""
-    return frozenset(text for text in _texts_in(Path(__file__).parents[1] / "sources" / "documents") if text.isidentifier())
+    return frozenset(
+        text for text in _texts_in(Path(__file__).parents[1] / "sources" / "documents") if text.isidentifier()
+    )
 
 
 def _texts_in(folder: Path) -> Iterator[str]:
@@ -340,6 +373,13 @@ def _texts_in(folder: Path) -> Iterator[str]:
         yield from re.findall(r"[\w.]+", table.read_text(encoding="utf-8"))
 
 
-CHECKS: tuple[Check, ...] = (_check_ids, _check_examples, _check_clauses, _check_placeholders, _check_remedies, _check_todo)
+CHECKS: tuple[Check, ...] = (
+    _check_ids,
+    _check_examples,
+    _check_clauses,
+    _check_placeholders,
+    _check_remedies,
+    _check_todo,
+)
 CHECKS_OF_USE: tuple[Check, ...] = (_unused_signatures, _unclear_signatures, _steps_never_met)
 """Who uses what can be said once all entries are right."""

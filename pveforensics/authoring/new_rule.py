@@ -14,7 +14,9 @@ from pveforensics.rulepack.vocabulary import vocabulary
 def write_skeleton(identity: str, class_: str, folder: str, event: str, pack: RulePack) -> Path:
     """Write `<folder>/findings/<class>/<id>.yaml` and return its path. Raises UsageError for a wrong word, and for what is there."""
     if not re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", identity):
-        raise UsageError(f"{identity}: expected a name of lower-case letters, digits and hyphens, such as link-lost-twice")
+        raise UsageError(
+            f"{identity}: expected a name of lower-case letters, digits and hyphens, such as link-lost-twice"
+        )
     if class_ not in vocabulary().classes:
         raise UsageError(f"--class {class_}: expected one of {', '.join(sorted(vocabulary().classes))}")
     taken = [
@@ -32,7 +34,9 @@ def write_skeleton(identity: str, class_: str, folder: str, event: str, pack: Ru
     path = Path(folder) / "findings" / class_ / f"{identity}.yaml"
     details = ", ".join(("{node}", "{it.at}", *(f"{{it.fields.{name}}}" for name in signature.pattern.groupindex)))
     skeleton = Template((rules_folder() / "skeleton.yaml").read_text(encoding="utf-8"))
-    text = skeleton.substitute(id=identity, class_=class_, event=event, sample=_logged(signature.samples[0].line), words=details)
+    text = skeleton.substitute(
+        id=identity, class_=class_, event=event, sample=_logged(signature.samples[0].line), words=details
+    )
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         with path.open("x", encoding="utf-8") as file:

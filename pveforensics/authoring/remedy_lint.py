@@ -68,7 +68,9 @@ def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:
             yield f"{remedy.step}: `{command}`: {check.why}"
     if "program" not in remedy.allow:
         for program in programs_of(command):
-            if program not in known_commands().programs.split() and not (program == OWN_PROGRAM and remedy.node == "your own machine"):
+            if program not in known_commands().programs.split() and not (
+                program == OWN_PROGRAM and remedy.node == "your own machine"
+            ):
                 yield f"{remedy.step}: `{program}` is not installed with Proxmox VE 7, 8 and 9"
     if many := [name for name, part in placeholders(command) if not part and name in ("nodes", "guests")]:
         yield f"{remedy.step}: `{{{many[0]}}}` may stand for several names, and a command takes one"

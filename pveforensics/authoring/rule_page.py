@@ -37,7 +37,13 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     identity = found[1] if found else name
     for each in pack.entries:
         if each.id == identity:
-            page = _rule_page(each, pack) if isinstance(each, Rule) else _question_page(each, pack) if isinstance(each, Question) else ""
+            page = (
+                _rule_page(each, pack)
+                if isinstance(each, Rule)
+                else _question_page(each, pack)
+                if isinstance(each, Question)
+                else ""
+            )
             heading = f"\n{page.rstrip()}\n\n## As it is written\n\n" if page else ""
             return f"# {each.path}:{each.line}\n{heading}{_source_text(Path(each.path), each.line)}"
     for signature in pack.signatures:
@@ -90,7 +96,11 @@ def _proof(rule: Rule, pack: RulePack) -> Iterator[str]:
     if rule.per == "cluster":
         yield "\nThe steps look at all nodes together."
     if rule.merge:
-        edges = "whose starts and ends agree" if rule.merge.edges == "both" else f"less than {rule.merge.within_s:g} s apart"
+        edges = (
+            "whose starts and ends agree"
+            if rule.merge.edges == "both"
+            else f"less than {rule.merge.within_s:g} s apart"
+        )
         yield f"\nOccurrences {edges} {'on any nodes' if rule.merge.on == 'any' else 'on one node'} are told as one."
     for question in pack.questions:
         if question.id in questions:
@@ -163,7 +173,8 @@ def _question_page(question: Question, pack: RulePack) -> str:
     asked = [
         f"`{rule.id}`"
         for rule in pack.rules
-        if question.id == rule.causes or any(isinstance(part, VerdictClause) and part.question == question.id for part in all_clauses(rule))
+        if question.id == rule.causes
+        or any(isinstance(part, VerdictClause) and part.question == question.id for part in all_clauses(rule))
     ]
     parts = [
         f"# The question {question.id}",
@@ -205,14 +216,16 @@ def describe_clause(clause: Clause) -> str:
             return f"{_names(clause.kinds)}{_where(clause.where)}{times}{_ON[clause.on]}{_window(clause.between)}"
         case clauses.StateClause():
             times = f" at least {clause.count} times" if clause.count > 1 else ""
-            return (
-                f"the state {_names(clause.states)}{_where(clause.where)}{_length(clause)}{times}{_ON[clause.on]}{_window(clause.between)}"
-            )
+            return f"the state {_names(clause.states)}{_where(clause.where)}{_length(clause)}{times}{_ON[clause.on]}{_window(clause.between)}"
         case clauses.AbsenceClause():
-            return f"nothing of: {describe_clause(clause.inner)}" + ("" if clause.best_effort else " (and the log covers that time)")
+            return f"nothing of: {describe_clause(clause.inner)}" + (
+                "" if clause.best_effort else " (and the log covers that time)"
+            )
         case clauses.SettingClause():
             asked = "is missing" if clause.missing or clause.test is None else describe_field_test(clause.test)
-            return f"the setting `{clause.key}` {'differs between the nodes' if clause.differs else asked}{_ON[clause.on]}"
+            return (
+                f"the setting `{clause.key}` {'differs between the nodes' if clause.differs else asked}{_ON[clause.on]}"
+            )
         case clauses.SnapshotClause():
             rows = f", with a row{_where(clause.rows)}" if clause.rows else ""
             return f"the output of {_names(clause.kinds)}{_where(clause.where)}{rows}{_ON[clause.on]}{_window(clause.between)}"
@@ -221,9 +234,7 @@ def describe_clause(clause: Clause) -> str:
             return f"{describe_clause(clause.inner)}, at least {what} within {duration_words(clause.within_s)}"
         case clauses.VerdictClause():
             sure = f" with a confidence of {clause.at_least} or more" if clause.at_least else ""
-            return (
-                f"the question `{clause.question}` is answered with {_names(clause.names)}{sure}{_ON[clause.on]}{_window(clause.between)}"
-            )
+            return f"the question `{clause.question}` is answered with {_names(clause.names)}{sure}{_ON[clause.on]}{_window(clause.between)}"
         case clauses.AllClause():
             return "all of: " + "; ".join(describe_clause(part) for part in clause.parts)
         case clauses.AnyClause():
@@ -245,9 +256,14 @@ def describe_field_test(test: FieldTest) -> str:
         return f"is a version from {_value(test.values[0])} on, before {_value(test.values[1])}"
     values = " or ".join(map(_value, test.values))
     return {
-        "in": "is {}", "not": "is not {}", "has": "holds the word {}", "contains": "contains {}", "bit": "has bit {} set",
-        "below": "is below {}", "above": "is above {}",
-    }[test.op].format(values)  # fmt: skip
+        "in": "is {}",
+        "not": "is not {}",
+        "has": "holds the word {}",
+        "contains": "contains {}",
+        "bit": "has bit {} set",
+        "below": "is below {}",
+        "above": "is above {}",
+    }[test.op].format(values)
 
 
 def _value(value: str) -> str:

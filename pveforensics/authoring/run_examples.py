@@ -44,7 +44,9 @@ class MemoryBundle:
     def members(self) -> Iterator[MadeMember]:
         """The texts as files, sorted by path."""
         for path, text in sorted(self._texts.items()):
-            is_sql = path.endswith("config.db") and text.startswith("CREATE TABLE")  # an example of a config.db is written so
+            is_sql = path.endswith("config.db") and text.startswith(
+                "CREATE TABLE"
+            )  # an example of a config.db is written so
             data = _database_of_sql(text) if is_sql else text.encode("utf-8", "surrogatepass")
             yield MadeMember(path, data, None, path.partition("/")[0] if "/" in path else "")
 
@@ -72,7 +74,9 @@ def example_files(example: Example, pack: RulePack) -> dict[str, str]:
     """The files of an example's bundle by path: those of its base, then its own. Raises RulePackError for a base that is not there."""
     if example.base and example.base not in pack.bases:
         raise RulePackError(unknown_base(example.base, pack.bases))
-    texts = {f"{node}/var/log/syslog": text if text.endswith("\n") else text + "\n" for node, text in example.lines.items()}
+    texts = {
+        f"{node}/var/log/syslog": text if text.endswith("\n") else text + "\n" for node, text in example.lines.items()
+    }
     return {**pack.bases.get(example.base, {}), **texts, **example.files}
 
 
@@ -94,7 +98,9 @@ def _run(rule: Rule | BenignRule, example: Example, pack: RulePack) -> ExampleRe
     else:
         is_listed = any(each.rule == rule.id for each in case.benign)
         labels = {True: "it", False: "nothing"}
-        message = "" if is_listed == bool(example.fires) else f"expected {labels[not is_listed]}; got {labels[is_listed]}"
+        message = (
+            "" if is_listed == bool(example.fires) else f"expected {labels[not is_listed]}; got {labels[is_listed]}"
+        )
     return ExampleResult(rule.id, example.name, not message, message)
 
 
@@ -132,7 +138,9 @@ def _samples(signature: Signature, index: SignatureIndex, matcher: Matcher) -> I
     for sample in signature.samples:
         records = _read_sample(sample.line, index, matcher)
         record = next((each for each in records if each.signature == signature.id), None)
-        wrong = record and {name: record.fields.get(name) for name, value in sample.fields.items() if record.fields.get(name) != value}
+        wrong = record and {
+            name: record.fields.get(name) for name, value in sample.fields.items() if record.fields.get(name) != value
+        }
         if record is None:
             message = f"expected {signature.kind}; got {', '.join(each.signature for each in records) or 'nothing'}"
         else:

@@ -97,7 +97,9 @@ def unpack_steps(source: StreamReader, steps: Generator[Step, None, None]) -> St
     return StreamReader(_within_limits(steps, meter, faults), faults, meter)
 
 
-def _within_limits(steps: Generator[Step, None, None], meter: ExpansionMeter, faults: list[StreamFault]) -> Iterator[bytes]:
+def _within_limits(
+    steps: Generator[Step, None, None], meter: ExpansionMeter, faults: list[StreamFault]
+) -> Iterator[bytes]:
     """The bytes as long as they keep to the limits; faults are noted where they stand in the stream, whoever unpacks it."""
     with contextlib.closing(steps):
         for step in steps:
@@ -110,14 +112,18 @@ def _within_limits(steps: Generator[Step, None, None], meter: ExpansionMeter, fa
                 yield step[0]
 
 
-def _decompress_streams(source: StreamReader, codec: Codec, limits: Limits, *, chains: bool) -> Generator[Step, None, None]:
+def _decompress_streams(
+    source: StreamReader, codec: Codec, limits: Limits, *, chains: bool
+) -> Generator[Step, None, None]:
     start = source.position
     while True:
         decoder = codec.start(limits)
         while not decoder.eof:
             data = source.take(FEED)
             if not data:
-                yield StreamFault(f"{codec.name} data ends early at byte {source.position - start:,}: what comes before the cut was read")
+                yield StreamFault(
+                    f"{codec.name} data ends early at byte {source.position - start:,}: what comes before the cut was read"
+                )
                 return
             try:
                 for piece in _unpack(decoder, data, limits.lost):

@@ -27,7 +27,9 @@ def stream_of_file(
                 tally.add(piece)
                 yield piece
         except (OSError, ValueError) as error:
-            faults.append(StreamFault(f"cannot be read at byte {tally.size:,}: {getattr(error, 'strerror', None) or error}"))
+            faults.append(
+                StreamFault(f"cannot be read at byte {tally.size:,}: {getattr(error, 'strerror', None) or error}")
+            )
 
     return StreamReader(pieces(), faults, ExpansionMeter(budget), file if at_random else None, tally)
 
@@ -35,7 +37,9 @@ def stream_of_file(
 @contextlib.contextmanager
 def open_file_stream(path: Path, budget: Budget, tally: SizeAndHash) -> Iterator[StreamReader]:
     """A regular file as a stream, counted to its end. A pipe put in its place is not waited for. Raises OSError."""
-    careful = sum(getattr(os, name, 0) for name in ("O_NONBLOCK", "O_CLOEXEC", "O_NOFOLLOW", "O_BINARY"))  # each system has some of them
+    careful = sum(
+        getattr(os, name, 0) for name in ("O_NONBLOCK", "O_CLOEXEC", "O_NOFOLLOW", "O_BINARY")
+    )  # each system has some of them
     with os.fdopen(os.open(path, os.O_RDONLY | careful), "rb", buffering=0) as file:
         if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
             raise OSError(errno.EINVAL, "not a regular file")
@@ -82,4 +86,6 @@ def _link(root: str, path: Path, relative: str, info: os.stat_result) -> Archive
         inside = path.resolve().is_relative_to(Path(root).resolve())
         if not inside and path.is_file() and not relative.endswith("etc/localtime"):
             problem = "note: a symbolic link that leads out of the folder is not followed"
-    return ArchiveEntry(name_of_file(relative), SYMLINK, sane_mtime(info.st_mtime), link=name_of_file(target), problem=problem)
+    return ArchiveEntry(
+        name_of_file(relative), SYMLINK, sane_mtime(info.st_mtime), link=name_of_file(target), problem=problem
+    )

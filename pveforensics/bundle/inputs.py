@@ -37,7 +37,9 @@ class Bundle:
     @property
     def infos(self) -> tuple[BundleInfo, ...]:
         """Name, size and SHA-256 of each input, in the order given."""
-        return tuple(_info(origin.bundle_name, counted) for origin, counted in zip(self._places, self._counted, strict=False))
+        return tuple(
+            _info(origin.bundle_name, counted) for origin, counted in zip(self._places, self._counted, strict=False)
+        )
 
     @property
     def not_read(self) -> tuple[NotRead, ...]:
@@ -71,7 +73,9 @@ class Bundle:
             info = Path(path).stat() if path != STDIN else None
             regular = info is not None and stat.S_ISREG(info.st_mode)
             # one that a link leads to is not left to others, who follow none
-            tally = SizeAndHash(path, info.st_size) if info and regular and not Path(path).is_symlink() else SizeAndHash()
+            tally = (
+                SizeAndHash(path, info.st_size) if info and regular and not Path(path).is_symlink() else SizeAndHash()
+            )
             self._counted[-1] = tally
             reader = folder.stream_of_file(file, self._ledger.budget, tally, at_random=regular)
             yield from unpack(self._ledger, replace(origin, mtime=info.st_mtime if info and regular else None), reader)

@@ -25,7 +25,9 @@ _OF_NAMES = frozenset({"host", "server", "node", "srv"})
 _OF_FOLDERS = _OF_NAMES | {"pve", "prox", "proxmox"}
 """In the names of files these say what made the file: `gamma-pve-report.txt`."""
 
-_BY_TASK = re.compile(r"(?:pve|prox|proxmox)[-_](?:storage|backup|ceph|nfs|monitoring|monitor|db|test|old|new)", re.IGNORECASE)
+_BY_TASK = re.compile(
+    r"(?:pve|prox|proxmox)[-_](?:storage|backup|ceph|nfs|monitoring|monitor|db|test|old|new)", re.IGNORECASE
+)
 """Folders named as people name a node by its task: `pve-storage`. That of a log collection is `pve-logs` or the like."""
 
 _BARE = frozenset({"pve", "proxmox"})
@@ -41,15 +43,21 @@ _DATE = re.compile(
     r"[-_. ]+(?:19|20)\d\d(?:[-_. T]+\d{1,2}[-_.:]\d\d(?:[-_.:]\d\d)?)?(?![0-9])"
 )
 """A date in a name: by numbers, in epoch seconds, or in words as the web interface names its System Report (`Mon-02-March-2026-9-07`)."""
-_COLLECTED = re.compile(r"(?P<host>[A-Za-z0-9][\w.-]{0,252})_[\w.-]+_(?:19|20)\d{6}-\d{6}\.(?:logs|supportlogs)(?:\.|$)", re.ASCII)
+_COLLECTED = re.compile(
+    r"(?P<host>[A-Za-z0-9][\w.-]{0,252})_[\w.-]+_(?:19|20)\d{6}-\d{6}\.(?:logs|supportlogs)(?:\.|$)", re.ASCII
+)
 """How getpvelogs.sh (Thomas-Krenn) names its folder and its archive: host, serial number, UTC."""
 _MACHINE_ID = re.compile(r"[0-9a-f]{32}(?:\.[0-9a-f]+)?")
-_NODELIKE = re.compile(r"(?:.*[-_])?(?:pve|prox|proxmox|node|pvenode|srv|server|host)[-_]?[a-z]{0,4}\d{1,4}[a-z]?", re.IGNORECASE)
+_NODELIKE = re.compile(
+    r"(?:.*[-_])?(?:pve|prox|proxmox|node|pvenode|srv|server|host)[-_]?[a-z]{0,4}\d{1,4}[a-z]?", re.IGNORECASE
+)
 """A name as people give it to nodes: `pve1`, `node-02`, `rack-pve-nd01`."""
 
 _IN_OFFICE_FILE = re.compile(r"(?<=\.(?:do[ct][xm]|xls[xm]))/.*|(?<=\.od[st])/.*", re.IGNORECASE | re.DOTALL)
 
-_IN_MAIL = re.compile(r"(?i)(?<=\.(?:eml|mht|txt|log))/text\.(?:txt|html)$|(?:^|(?<=/))[^/]+\.(?:eml|mht|txt|log)/(?!text\.(?:txt|html)$)")
+_IN_MAIL = re.compile(
+    r"(?i)(?<=\.(?:eml|mht|txt|log))/text\.(?:txt|html)$|(?:^|(?<=/))[^/]+\.(?:eml|mht|txt|log)/(?!text\.(?:txt|html)$)"
+)
 """The text of a mail is of the node that the mail is named after, if any; what is attached has a name of its own."""
 
 _HOST = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})")
@@ -71,7 +79,11 @@ def guess_node_from_path(path: str, bundle_name: str) -> str:
             return collected["host"].partition(".")[0]
     folders, name = parts[:-1], parts[-1]
     # `var` begins a file system if `log`, `lib` or `run` follows; the other names do so whatever follows
-    begins = (index for index, part in enumerate(folders) if part in ROOTS and (part != "var" or parts[index + 1] in _BELOW_VAR))
+    begins = (
+        index
+        for index, part in enumerate(folders)
+        if part in ROOTS and (part != "var" or parts[index + 1] in _BELOW_VAR)
+    )
     root = next(begins, None)
     above = folders[:root]
     for folder in reversed(above):
@@ -93,13 +105,20 @@ def _strip_dates_and_kinds(text: str, *, file: bool = False) -> str:
         return address[0]
     if file:
         text = re.sub(
-            r"(?:\.(?:log|txt|text|out|json|jsonl|export|conf|cfg|journal|md|csv|eml|old|\d{1,3}))+$", "", text, flags=re.IGNORECASE
+            r"(?:\.(?:log|txt|text|out|json|jsonl|export|conf|cfg|journal|md|csv|eml|old|\d{1,3}))+$",
+            "",
+            text,
+            flags=re.IGNORECASE,
         )
     elif _HOST.fullmatch(text.partition(".")[0]) and text.partition(".")[0].lower() not in _GENERIC:
         text = text.partition(".")[0]
     parts = [word for word in re.split(r"[-_. ()@+,:~#]+", text) if word]
     generic = [word.lower() in _GENERIC for word in parts]
-    telling = [at for at, word in enumerate(parts) if not generic[at] and not (file and at and len(word) == 1 and generic[at - 1])]
+    telling = [
+        at
+        for at, word in enumerate(parts)
+        if not generic[at] and not (file and at and len(word) == 1 and generic[at - 1])
+    ]
     if not telling:
         return ""
     first, last = telling[0], telling[-1]

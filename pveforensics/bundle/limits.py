@@ -48,7 +48,9 @@ class Budget(Struct):
         """Count bytes that decompression made; the reason to stop, or an empty string."""
         self.expanded += size
         if not self.exhausted and self.expanded > self.limits.total:
-            self.exhausted = f"limit: more than {size_words(self.limits.total)} unpacked in total; the rest was not read"
+            self.exhausted = (
+                f"limit: more than {size_words(self.limits.total)} unpacked in total; the rest was not read"
+            )
         return self.exhausted
 
     def enter(self) -> str:

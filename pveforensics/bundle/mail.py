@@ -15,7 +15,18 @@ _LONGEST = 128 << 20
 
 _HEADER = re.compile(rb"(?P<name>[A-Za-z][\w-]{1,60}): ?\S?")
 _OF_MAIL = frozenset(
-    {b"from", b"to", b"subject", b"date", b"received", b"return-path", b"message-id", b"mime-version", b"delivered-to", b"content-type"}
+    {
+        b"from",
+        b"to",
+        b"subject",
+        b"date",
+        b"received",
+        b"return-path",
+        b"message-id",
+        b"mime-version",
+        b"delivered-to",
+        b"content-type",
+    }
 )
 _NEXT_MAIL = re.compile(rb"\r?\n\r?\n(?=From \S+ [^\n]{0,80}\d{4}\r?\n[A-Z][\w-]+: )")
 """How a mailbox parts its mails."""

@@ -36,7 +36,9 @@ class BundleMember:
     time taken as UTC), `link_target` where a symbolic link points (such a member is empty).
     """
 
-    def __init__(self, origin: StreamPlace, reader: StreamReader, stored: tuple[StreamReader, SizeAndHash], link_target: str = "") -> None:
+    def __init__(
+        self, origin: StreamPlace, reader: StreamReader, stored: tuple[StreamReader, SizeAndHash], link_target: str = ""
+    ) -> None:
         self.path = origin.path
         self.mtime = origin.mtime
         self.link_target = link_target

@@ -25,7 +25,9 @@ def printable(text: str) -> str:
     """Control characters and lone surrogates written as escapes, so that a name cannot steer a terminal."""
     if text.isascii() and text.isprintable():
         return text
-    return "".join(char if char.isprintable() else char.encode("unicode_escape", "surrogatepass").decode("ascii") for char in text)
+    return "".join(
+        char if char.isprintable() else char.encode("unicode_escape", "surrogatepass").decode("ascii") for char in text
+    )
 
 
 def shorten_for_message(text: str) -> str:

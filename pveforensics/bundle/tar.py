@@ -19,9 +19,15 @@ LONGEST_HEADER = 1 << 20
 
 _MAGIC = re.compile(rb"ustar[\0 ]")
 _KINDS = {
-    tarfile.LNKTYPE: HARDLINK, tarfile.SYMTYPE: SYMLINK, tarfile.CHRTYPE: SPECIAL, tarfile.BLKTYPE: SPECIAL, tarfile.FIFOTYPE: SPECIAL,
-    tarfile.DIRTYPE: DIRECTORY, b"D": DIRECTORY, b"V": DIRECTORY,
-}  # fmt: skip
+    tarfile.LNKTYPE: HARDLINK,
+    tarfile.SYMTYPE: SYMLINK,
+    tarfile.CHRTYPE: SPECIAL,
+    tarfile.BLKTYPE: SPECIAL,
+    tarfile.FIFOTYPE: SPECIAL,
+    tarfile.DIRTYPE: DIRECTORY,
+    b"D": DIRECTORY,
+    b"V": DIRECTORY,
+}
 """All others are files. `D` is a folder of an incremental backup, `V` the label of a volume: a name without content, too."""
 
 _DAMAGE = (tarfile.TarError, ValueError, LookupError, OverflowError, RecursionError)
@@ -120,7 +126,9 @@ def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, tuple[int, b
             archive.members.clear()  # it would keep them all
             next_header, file.unread = archive.offset, LONGEST_HEADER
             kind = DIRECTORY if member.name.endswith("/") else _KINDS.get(member.type, FILE)
-            body = limit_to_section(reader, 0 if kind != FILE else next_header - reader.position if member.sparse else member.size)
+            body = limit_to_section(
+                reader, 0 if kind != FILE else next_header - reader.position if member.sparse else member.size
+            )
             content = unpack_steps(body, _fill_holes(body, member.sparse, member.size)) if member.sparse else body
             yield ArchiveEntry(_name(member.name, file.last), kind, sane_mtime(member.mtime), member.linkname, content)
             body.skip()

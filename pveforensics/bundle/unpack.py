@@ -27,9 +27,13 @@ Result = TypeVar("Result")
 
 ZIP = (b"PK\3\4", b"PK\5\6")
 UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
-    (b"7z\xbc\xaf\x27\x1c", "a 7z archive"), (b"Rar!\x1a\x07", "a RAR archive"), (b"\x1f\x9d", "compress (.Z) data"),
-    (b"\x89LZO\0\r\n\x1a\n", "lzop data"), (b"\x02\x21\x4c\x18", "lz4 data of the legacy format"), (b"LZIP\x01", "lzip data"),
-)  # fmt: skip
+    (b"7z\xbc\xaf\x27\x1c", "a 7z archive"),
+    (b"Rar!\x1a\x07", "a RAR archive"),
+    (b"\x1f\x9d", "compress (.Z) data"),
+    (b"\x89LZO\0\r\n\x1a\n", "lzop data"),
+    (b"\x02\x21\x4c\x18", "lz4 data of the legacy format"),
+    (b"LZIP\x01", "lzip data"),
+)
 
 
 def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> Iterator[BundleMember]:
@@ -45,7 +49,17 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
             opened.callback(layers[-1].close)
             head = layers[-1].peek(HEAD)
         path = origin.path
-        kind = "" if codec else "tar" if tar.begins_tar(head) else "zip" if head.startswith(ZIP) else "mail" if begins_mail(head) else ""
+        kind = (
+            ""
+            if codec
+            else "tar"
+            if tar.begins_tar(head)
+            else "zip"
+            if head.startswith(ZIP)
+            else "mail"
+            if begins_mail(head)
+            else ""
+        )
         if codec or kind:
             stored.counts = first is reader  # nobody asks for the hash of what is no file of evidence
         if codec:
@@ -123,7 +137,9 @@ def walk(ledger: ReadingRecord, origin: StreamPlace, entries: Iterator[ArchiveEn
             ledger.note(path, f"note: {SPECIAL}", damage=False)
 
 
-def read_deferred_file(job: ReadJob, read: Callable[[BundleMember | None], Result]) -> tuple[Result, SizeAndHash, tuple[NotRead, ...]]:
+def read_deferred_file(
+    job: ReadJob, read: Callable[[BundleMember | None], Result]
+) -> tuple[Result, SizeAndHash, tuple[NotRead, ...]]:
     """What `read` makes of the member that the file is (None if it is none any more), and what of it could not be read. Raises OSError.
 
     It is unpacked in large steps; only if it is damaged, it is read again with care.
@@ -132,7 +148,9 @@ def read_deferred_file(job: ReadJob, read: Callable[[BundleMember | None], Resul
     return _read_file(job, read) if any(each.damage for each in quick[2]) else quick
 
 
-def _read_file(job: ReadJob, read: Callable[[BundleMember | None], Result]) -> tuple[Result, SizeAndHash, tuple[NotRead, ...]]:
+def _read_file(
+    job: ReadJob, read: Callable[[BundleMember | None], Result]
+) -> tuple[Result, SizeAndHash, tuple[NotRead, ...]]:
     ledger = ReadingRecord(job.limits)
     tally = SizeAndHash()
     with open_file_stream(Path(job.file), ledger.budget, tally) as reader:
@@ -157,9 +175,14 @@ class ReadingRecord:
     def note(self, path: str, reason: str, *, damage: bool = True) -> None:
         """List a member as not read, or not to its end. The list itself has a limit, and says when it is reached."""
         if len(self.not_read) == self.limits.notes:
-            reason, damage = f"limit: more than {self.limits.notes:,} members not read; further ones are not listed", True
+            reason, damage = (
+                f"limit: more than {self.limits.notes:,} members not read; further ones are not listed",
+                True,
+            )
         if len(self.not_read) <= self.limits.notes:
-            self.not_read.append(NotRead(shorten_for_message(path) if len(path) > self.limits.name else path, reason, damage))
+            self.not_read.append(
+                NotRead(shorten_for_message(path) if len(path) > self.limits.name else path, reason, damage)
+            )
 
     def faults(self, path: str, faults: list[StreamFault]) -> None:
         """Note the faults of one member: of several damages the first, which caused the others."""
@@ -176,5 +199,9 @@ class ReadingRecord:
             return path
         changed = f"{path}#{seen}"
         self.paths.setdefault(changed, 1)
-        self.note(changed, f"note: the bundle holds another member named {shorten_for_message(path)}; both were read", damage=False)
+        self.note(
+            changed,
+            f"note: the bundle holds another member named {shorten_for_message(path)}; both were read",
+            damage=False,
+        )
         return changed

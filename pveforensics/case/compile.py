@@ -5,7 +5,19 @@ from collections.abc import Iterable
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.model import Boot, Case, Event, Finding, History, Incident, NodeClock, NodeInfo, Options, Timeline, Verdicts
+from pveforensics.model import (
+    Boot,
+    Case,
+    Event,
+    Finding,
+    History,
+    Incident,
+    NodeClock,
+    NodeInfo,
+    Options,
+    Timeline,
+    Verdicts,
+)
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.read import Sources, distinct_not_read
 from pveforensics.sources.readings import NodeNames
@@ -13,9 +25,12 @@ from pveforensics.timebase import merge_spans
 from pveforensics.version import __version__
 
 _WORDS_OF_CLASSES = {
-    "fencing": "fencing", "kernel_crash": "kernel_crash", "hardware_error": "unclean_unknown", "unclean_boot": "unclean_unknown",
+    "fencing": "fencing",
+    "kernel_crash": "kernel_crash",
+    "hardware_error": "unclean_unknown",
+    "unclean_boot": "unclean_unknown",
     "planned_shutdown": "clean_shutdown",
-}  # fmt: skip
+}
 """How a boot ended by the classes of findings that tell it, the strongest word first."""
 
 _WORDS_OF_CAUSES = {"power_loss": "power_loss", "kernel_panic": "kernel_crash"}
@@ -39,16 +54,21 @@ def compile_case(
     members = {member.name for cluster in timeline.clusters for member in cluster.members}
     strangers = {name for name in naming.in_bundle if members and name not in members}
     # the log of a guest, a backup server or a QDevice's host makes no further node, nor do lines that name none
-    others = strangers - {event.node for event in timeline.events if event.node in strangers and _is_of_node(event)} | {UNKNOWN}
+    others = strangers - {event.node for event in timeline.events if event.node in strangers and _is_of_node(event)} | {
+        UNKNOWN
+    }
     return Case(
         version=__version__,
         rules_sha256=rules_sha256,
         options=replace(
-            options, **{name: at.iso() for name, at in zip(("since", "until"), timeline.window, strict=True) if at is not None}
+            options,
+            **{name: at.iso() for name, at in zip(("since", "until"), timeline.window, strict=True) if at is not None},
         ),
         bundles=intake.infos,
         history=history,
-        nodes=tuple(_node(name, naming, timeline, history) for name in names if name not in others or others.issuperset(names)),
+        nodes=tuple(
+            _node(name, naming, timeline, history) for name in names if name not in others or others.issuperset(names)
+        ),
         sources=timeline.sources,
         not_read=distinct_not_read(intake.not_read),
         events=timeline.events,
@@ -68,8 +88,12 @@ def how_boot_ended(boot: Boot, findings: Iterable[Finding]) -> str:
     answering = [finding for finding in findings if finding.class_ in order and _is_about_end(finding, boot)]
     best = min(answering, key=lambda finding: (order.index(finding.class_), -finding.confidence), default=None)
     if best is None:
-        return {"clean": "clean_shutdown", "unclean": "unclean_unknown", "unknown": "unclean_unknown"}.get(boot.manner, "end_of_log")
-    cause = next((each.cause for each in best.causes[:1] if best.class_ == "unclean_boot" and each.confidence >= 0.5), "")
+        return {"clean": "clean_shutdown", "unclean": "unclean_unknown", "unknown": "unclean_unknown"}.get(
+            boot.manner, "end_of_log"
+        )
+    cause = next(
+        (each.cause for each in best.causes[:1] if best.class_ == "unclean_boot" and each.confidence >= 0.5), ""
+    )
     return _WORDS_OF_CAUSES.get(cause, _WORDS_OF_CLASSES[best.class_])
 
 

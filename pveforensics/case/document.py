@@ -48,7 +48,9 @@ def _moved_match(line: model.Evidence, masked: str) -> tuple[int, int] | None:
     return (first, last) if is_whole else None
 
 
-EVENTS_KEPT = 2_000  # events that nothing cites are kept up to this many, spread evenly over the time; cited ones are always kept
+EVENTS_KEPT = (
+    2_000  # events that nothing cites are kept up to this many, spread evenly over the time; cited ones are always kept
+)
 INTERVALS_KEPT = 20_000
 _AT_ONCE = 200  # items of a list that are written together
 
@@ -69,7 +71,9 @@ def make_document(case: model.Case) -> schema.Document:
         complete=case.complete,
         bundles=_for_document(case.bundles, cited),
         cluster=_twin_for_document(
-            history.cluster, cited, nodes=[node.name for node in case.nodes] or [member.name for member in history.cluster.members]
+            history.cluster,
+            cited,
+            nodes=[node.name for node in case.nodes] or [member.name for member in history.cluster.members],
         ),
         findings=_for_document(case.findings, cited),
         benign=_for_document(case.benign, cited),
@@ -108,11 +112,17 @@ def document_pieces(document: Mapping[str, Any] | schema.Document) -> Iterator[b
     """The same in pieces, for who writes it to a file: as a whole it would be in memory three times."""
     parts = asdict(document) if isinstance(document, schema.Document) else document
     for index, (key, value) in enumerate(parts.items()):
-        slices = [value[at : at + _AT_ONCE] for at in range(0, len(value), _AT_ONCE)] if isinstance(value, list) and value else [value]
+        slices = (
+            [value[at : at + _AT_ONCE] for at in range(0, len(value), _AT_ONCE)]
+            if isinstance(value, list) and value
+            else [value]
+        )
         for number, items in enumerate(slices):
             text = _indented({key: items})  # without its braces, and without the brackets between two parts of a list
             yield b"," if index or number else b"{"
-            yield memoryview(text)[text.index(b"[") + 1 if number else 1 : -len(b"\n}" if number + 1 == len(slices) else b"\n ]\n}")]
+            yield memoryview(text)[
+                text.index(b"[") + 1 if number else 1 : -len(b"\n}" if number + 1 == len(slices) else b"\n ]\n}")
+            ]
     yield b"\n}\n"
 
 
@@ -140,7 +150,9 @@ def load_document(data: bytes, name: str = "the case document") -> schema.Docume
     except (ValueError, RecursionError) as error:
         raise UsageError(f"{name}: is no JSON document of pveforensics: {_one_line(error)}") from error
     if not isinstance(document, dict) or not str(document.get("schema", "")).startswith("pveforensics.case/"):
-        raise UsageError(f"{name}: is no case document (its schema is not {schema.SCHEMA}); make one with: pveforensics analyze --json")
+        raise UsageError(
+            f"{name}: is no case document (its schema is not {schema.SCHEMA}); make one with: pveforensics analyze --json"
+        )
     if document["schema"] != schema.SCHEMA:
         raise UsageError(f"{name}: has schema {str(document['schema'])[:60]!r}, this version draws {schema.SCHEMA}")
     return parse_document(document, name)
@@ -153,7 +165,9 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "t
     try:
         return msgspec.convert(document, schema.Document)
     except (msgspec.ValidationError, RecursionError) as error:
-        problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))  # times are the only texts with a form
+        problem = re.sub(
+            r"`str` matching regex .* - at", "a time - at", str(error)
+        )  # times are the only texts with a form
         raise UsageError(f"{name}: is damaged: {_one_line(problem)}") from error
 
 
@@ -217,8 +231,12 @@ def _for_document(value: Any, cited: CitedLines) -> Any:
 
 
 _PLAIN_VALUES: dict[type, Callable[[Any], Any]] = {
-    Instant: Instant.iso, float: lambda number: round(number, 3), int: int, bool: bool, type(None): lambda _: None,
-}  # fmt: skip
+    Instant: Instant.iso,
+    float: lambda number: round(number, 3),
+    int: int,
+    bool: bool,
+    type(None): lambda _: None,
+}
 
 
 def _twin_for_document(value: Any, cited: CitedLines, **other: Any) -> Any:
@@ -228,7 +246,12 @@ def _twin_for_document(value: Any, cited: CitedLines, **other: Any) -> Any:
     if twin is kind:  # it holds texts and numbers alone, and both speak of it alike
         return mask_texts(value)
     other |= _OTHERWISE[kind](value) if kind in _OTHERWISE else {}
-    return twin(**{name: _for_document(other[name] if name in other else getattr(value, name), cited) for name in twin.__struct_fields__})
+    return twin(
+        **{
+            name: _for_document(other[name] if name in other else getattr(value, name), cited)
+            for name in twin.__struct_fields__
+        }
+    )
 
 
 def _error_s(moment: Instant | None) -> float | None:
@@ -240,8 +263,14 @@ def _proofs(reasons: tuple[model.Reason, ...]) -> list[model.Evidence]:
 
 
 _OTHERWISE: dict[type, Callable[[Any], dict[str, Any]]] = {
-    model.NodeInfo: lambda node: {"coverage": [schema.Span(start=start.iso(), end=end.iso()) for start, end in node.coverage]},
-    model.ClockOffset: lambda offset: {"offset_s": offset.seconds, "error_s": offset.error, "stepped_s": offset.stepped},
+    model.NodeInfo: lambda node: {
+        "coverage": [schema.Span(start=start.iso(), end=end.iso()) for start, end in node.coverage]
+    },
+    model.ClockOffset: lambda offset: {
+        "offset_s": offset.seconds,
+        "error_s": offset.error,
+        "stepped_s": offset.stepped,
+    },
     model.Interval: lambda interval: {
         "start_error_s": _error_s(interval.start),
         "end_error_s": _error_s(interval.end),
@@ -251,14 +280,19 @@ _OTHERWISE: dict[type, Callable[[Any], dict[str, Any]]] = {
     model.Cause: lambda cause: {
         "speaks_for": _proofs(cause.speaks_for),
         "speaks_against": _proofs(cause.speaks_against),
-        "reasons": [*cause.speaks_for, *(replace(reason, weight=-abs(reason.weight)) for reason in cause.speaks_against)],
+        "reasons": [
+            *cause.speaks_for,
+            *(replace(reason, weight=-abs(reason.weight)) for reason in cause.speaks_against),
+        ],
     },
 }
 """What a part tells in other words, or beside the fields that it shares with its twin."""
 
 
 def _impact(incident: model.Incident, cited: CitedLines) -> schema.Impact:
-    backups = [_twin_for_document(each, cited, evidence=cited.cite(each.evidence, near=False)) for each in incident.backups]
+    backups = [
+        _twin_for_document(each, cited, evidence=cited.cite(each.evidence, near=False)) for each in incident.backups
+    ]
     return schema.Impact(guests=_for_document(incident.guests, cited), backups=backups)
 
 
@@ -267,7 +301,9 @@ def _generator(case: model.Case) -> schema.Generator:
     chosen = {name: getattr(options, name) for name in ("since", "until", "timezone", "year", "redact")}
     # Rule packs are told by their folder's own name: the path would name the analyst's machine.
     rules = [re.split(r"[/\\]", path.rstrip("/\\"))[-1] for path in options.rules]
-    return schema.Generator(version=case.version, rules_sha256=case.rules_sha256, options={**chosen, "rules": rules}, now=options.now)
+    return schema.Generator(
+        version=case.version, rules_sha256=case.rules_sha256, options={**chosen, "rules": rules}, now=options.now
+    )
 
 
 def _event(event: model.Event, cited: CitedLines) -> schema.Event:
@@ -302,7 +338,9 @@ def _intervals_within_limit(intervals: tuple[model.Interval, ...]) -> list[model
     """All intervals in order; beyond the cap those of nodes first, since the windows without quorum are among them."""
     if len(intervals) <= INTERVALS_KEPT:
         return list(intervals)
-    places = sorted(range(len(intervals)), key=lambda k: (not intervals[k].subject.startswith("node:"), k))[:INTERVALS_KEPT]
+    places = sorted(range(len(intervals)), key=lambda k: (not intervals[k].subject.startswith("node:"), k))[
+        :INTERVALS_KEPT
+    ]
     return [intervals[k] for k in sorted(places)]
 
 

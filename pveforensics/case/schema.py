@@ -12,7 +12,10 @@ import msgspec
 from pveforensics.model import BundleInfo, Group, Headline, Link, NotRead
 
 SCHEMA = "pveforensics.case/1"
-Time = Annotated[str, msgspec.Meta(pattern=r"^\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-5]\d(\.\d+)?(Z|[+-]\d\d:\d\d)$")] | None
+Time = (
+    Annotated[str, msgspec.Meta(pattern=r"^\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-5]\d(\.\d+)?(Z|[+-]\d\d:\d\d)$")]
+    | None
+)
 
 
 class Generator(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -28,7 +28,9 @@ if TYPE_CHECKING:
 EXIT_FOUND, EXIT_USAGE, EXIT_NOTHING, EXIT_INTERRUPTED = 1, 2, 3, 130
 LEVELS = ("info", "low", "medium", "high", "catastrophic")
 
-Ticket = Annotated[str | None, typer.Option("--markdown", metavar="FILE", help="The ticket summary, at most 4,000 characters.")]
+Ticket = Annotated[
+    str | None, typer.Option("--markdown", metavar="FILE", help="The ticket summary, at most 4,000 characters.")
+]
 
 app = typer.Typer(
     help="Post-mortem of a Proxmox VE cluster from a support bundle: what happened, in which order, why, whom it hit, and what to do.",
@@ -73,7 +75,10 @@ def analyze(
     output: Annotated[
         str | None,
         typer.Option(
-            "-o", "--output", metavar="FILE", help="The HTML report, default <bundle>-postmortem.html; FILE.md gets the ticket summary."
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="The HTML report, default <bundle>-postmortem.html; FILE.md gets the ticket summary.",
         ),
     ] = None,
     json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="The case document.")] = None,
@@ -132,12 +137,18 @@ def analyze(
 @app.command()
 def render(
     case: Annotated[
-        str, typer.Argument(metavar="CASE.json", help="A case document written by analyze --json, also gzipped.", show_default=False)
+        str,
+        typer.Argument(
+            metavar="CASE.json", help="A case document written by analyze --json, also gzipped.", show_default=False
+        ),
     ],
     output: Annotated[
         str | None,
         typer.Option(
-            "-o", "--output", metavar="FILE", help="The HTML report, default <case>-postmortem.html; FILE.md gets the ticket summary."
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="The HTML report, default <case>-postmortem.html; FILE.md gets the ticket summary.",
         ),
     ] = None,
     markdown: Ticket = None,
@@ -227,7 +238,9 @@ def _sort_by_name(output: str | None, markdown: str | None) -> tuple[str | None,
 def _check_words(output: str | None, fail_on: str | None, timeline: str | None) -> None:
     """Raise UsageError for what can be known to fail before the long work."""
     if output is not None and output.lower().endswith(".json"):
-        raise UsageError(f"-o {output}: is the name of a document, and -o writes the page; for the document: --json {output}")
+        raise UsageError(
+            f"-o {output}: is the name of a document, and -o writes the page; for the document: --json {output}"
+        )
     if fail_on is not None and fail_on not in LEVELS:
         raise UsageError(f"--fail-on {fail_on}: expected one of {', '.join(LEVELS)}")
     if timeline:
@@ -237,7 +250,9 @@ def _check_words(output: str | None, fail_on: str | None, timeline: str | None) 
 
 
 def _exit_code(case: "Case", fail_on: str | None) -> int:
-    if fail_on is not None and any(LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.findings):
+    if fail_on is not None and any(
+        LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.findings
+    ):
         return EXIT_FOUND
     return 0 if case.complete else outputs.EXIT_PARTIAL
 
@@ -247,7 +262,9 @@ def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> 
 
     from pveforensics.sources.logs.scan import matcher_name
 
-    counts = f"{len(case.sources)} sources, {sum(source.lines for source in case.sources)} lines, {len(case.events)} events"
+    counts = (
+        f"{len(case.sources)} sources, {sum(source.lines for source in case.sources)} lines, {len(case.events)} events"
+    )
     outputs.print_notices(
         [
             # In the form of sha256sum, so that whoever gets the report can check it: its own hash cannot stand in it.
@@ -286,10 +303,13 @@ def _guarded(run: Callable[[], Any]) -> int:
         outputs.drop_stdout()
         return EXIT_INTERRUPTED
     except OSError as error:
-        return _print_error(f"{error.filename or 'standard output or a temporary file'}: {error.strerror or error}", EXIT_USAGE)
+        return _print_error(
+            f"{error.filename or 'standard output or a temporary file'}: {error.strerror or error}", EXIT_USAGE
+        )
     except Exception as error:  # noqa: BLE001 - the last fence: a bug of ours is told in one line, with its place
         return _print_error(
-            f"a bug in pveforensics: {_place_of_error(error)}: {type(error).__name__}: {error}; please report it with this line", EXIT_USAGE
+            f"a bug in pveforensics: {_place_of_error(error)}: {type(error).__name__}: {error}; please report it with this line",
+            EXIT_USAGE,
         )
     if code == EXIT_INTERRUPTED:  # typer's word for Ctrl-C
         return _print_error("interrupted", EXIT_INTERRUPTED)
@@ -304,7 +324,9 @@ def _wrong_call(error: Any) -> int:
     context = getattr(error, "ctx", None)
     forgotten = re.fullmatch(r"No such command '(.+?)'.*", error.format_message(), re.DOTALL)
     if forgotten and (Path(forgotten[1]).exists() or is_archive_name(forgotten[1])):
-        return _print_error(f"{forgotten[1]} is no command; to analyze it: pveforensics analyze {shlex.quote(forgotten[1])}", EXIT_USAGE)
+        return _print_error(
+            f"{forgotten[1]} is no command; to analyze it: pveforensics analyze {shlex.quote(forgotten[1])}", EXIT_USAGE
+        )
     command = context.command_path if context else "pveforensics"
     return _print_error(f"{error.format_message().rstrip('.')}; see: {command} --help", EXIT_USAGE)
 
@@ -312,7 +334,9 @@ def _wrong_call(error: Any) -> int:
 def _place_of_error(error: BaseException) -> str:
     """The innermost line of ours."""
     frames = ((frame.f_globals.get("__name__", ""), line) for frame, line in traceback.walk_tb(error.__traceback__))
-    return next((f"{module}:{line}" for module, line in reversed(list(frames)) if module.startswith("pveforensics")), "?")
+    return next(
+        (f"{module}:{line}" for module, line in reversed(list(frames)) if module.startswith("pveforensics")), "?"
+    )
 
 
 def _print_error(text: str, code: int) -> int:

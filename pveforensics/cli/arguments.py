@@ -12,7 +12,11 @@ from pveforensics.errors import InputError, UsageError
 def run_stamp(now: str | None) -> str:
     """The stamp of this run in the case document's form: what `--now` says, else the clock. Raises UsageError."""
     try:
-        moment = datetime.datetime.fromisoformat(now) if now is not None else datetime.datetime.now(datetime.UTC).replace(microsecond=0)
+        moment = (
+            datetime.datetime.fromisoformat(now)
+            if now is not None
+            else datetime.datetime.now(datetime.UTC).replace(microsecond=0)
+        )
     except ValueError as error:
         raise UsageError(f"--now {now}: expected a time such as 2026-11-22T09:00:00Z") from error
     moment = moment.replace(tzinfo=datetime.UTC) if moment.tzinfo is None else moment.astimezone(datetime.UTC)
@@ -47,18 +51,34 @@ Bundles = Annotated[
     ),
 ]
 Timezone = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Zone of stamps that carry none, where the bundle does not tell.", callback=check_zone)
+    str | None,
+    typer.Option(
+        metavar="NAME", help="Zone of stamps that carry none, where the bundle does not tell.", callback=check_zone
+    ),
 ]
 Jobs = Annotated[
-    int | None, typer.Option("--jobs", metavar="N", min=1, max=256, help="Worker processes for long files; default: the machine's cores.")
+    int | None,
+    typer.Option(
+        "--jobs", metavar="N", min=1, max=256, help="Worker processes for long files; default: the machine's cores."
+    ),
 ]
 Year = Annotated[
-    int | None, typer.Option(metavar="N", min=1990, max=2200, help="Year of the newest stamp without one, where nothing tells.")
+    int | None,
+    typer.Option(metavar="N", min=1990, max=2200, help="Year of the newest stamp without one, where nothing tells."),
 ]
-Since = Annotated[str | None, typer.Option(metavar="T", help="Look only from here: -2h, 'yesterday 22:00', 09:00, 2026-11-22T09:00Z.")]
+Since = Annotated[
+    str | None, typer.Option(metavar="T", help="Look only from here: -2h, 'yesterday 22:00', 09:00, 2026-11-22T09:00Z.")
+]
 Until = Annotated[str | None, typer.Option(metavar="T", help="Look only up to here.")]
 Now = Annotated[
-    str | None, typer.Option(metavar="T", help="The run stamp to print; with it, two runs give the same bytes.", callback=run_stamp)
+    str | None,
+    typer.Option(
+        metavar="T", help="The run stamp to print; with it, two runs give the same bytes.", callback=run_stamp
+    ),
 ]
-Quiet = Annotated[bool, typer.Option("-q", "--quiet", help="Print nothing but errors, and what was asked for on stdout.")]
-RuleFolders = Annotated[list[str] | None, typer.Option("--rules", metavar="DIR", help="One more rule pack (repeatable).")]
+Quiet = Annotated[
+    bool, typer.Option("-q", "--quiet", help="Print nothing but errors, and what was asked for on stdout.")
+]
+RuleFolders = Annotated[
+    list[str] | None, typer.Option("--rules", metavar="DIR", help="One more rule pack (repeatable).")
+]

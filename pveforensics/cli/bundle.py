@@ -22,7 +22,9 @@ def inventory(
     rules: arguments.RuleFolders = None,
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
-    verbose: Annotated[bool, typer.Option("-v", "--verbose", help="Name every file that was read or not read, on stderr.")] = False,
+    verbose: Annotated[
+        bool, typer.Option("-v", "--verbose", help="Name every file that was read or not read, on stderr.")
+    ] = False,
 ) -> None:
     """Say what a bundle holds: nodes, kinds, spans, gaps, what was not read and why, what to collect next time."""
     from pveforensics.case import document
@@ -43,14 +45,19 @@ def inventory(
     if not quiet and json != outputs.STDOUT:
         outputs.print_text(inventory_text(found, colour=outputs.wants_colour()))
     if verbose:
-        outputs.print_notices(f"read: {source.path}: {source.kind} of {source.node}, {source.lines} lines" for source in found.sources)
+        outputs.print_notices(
+            f"read: {source.path}: {source.kind} of {source.node}, {source.lines} lines" for source in found.sources
+        )
         outputs.print_notices(f"not read: {skipped.path}: {skipped.reason}" for skipped in found.not_read)
     raise typer.Exit(0 if found.complete else outputs.EXIT_PARTIAL)
 
 
 def collect(
     output: Annotated[
-        str | None, typer.Option("-o", "--output", metavar="FILE", help="The script as a file; default is to print it.", show_default=False)
+        str | None,
+        typer.Option(
+            "-o", "--output", metavar="FILE", help="The script as a file; default is to print it.", show_default=False
+        ),
     ] = None,
 ) -> None:
     """Print a read-only shell script that gathers one node's evidence into one archive.
@@ -69,10 +76,17 @@ def collect(
 
 def timeline(
     bundles: arguments.Bundles,
-    every_line: Annotated[bool, typer.Option("--all", help="Every line of every log, not only those that are known events.")] = False,
+    every_line: Annotated[
+        bool, typer.Option("--all", help="Every line of every log, not only those that are known events.")
+    ] = False,
     output: Annotated[
         str | None,
-        typer.Option("-o", "--output", metavar="FILE", help="Write .parquet, .csv or .jsonl (for Timesketch), not text to stdout."),
+        typer.Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Write .parquet, .csv or .jsonl (for Timesketch), not text to stdout.",
+        ),
     ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
@@ -80,7 +94,10 @@ def timeline(
     kind: Annotated[
         list[str] | None, typer.Option(metavar="PATTERN", help="Only events of this kind, such as 'ha_*' (repeatable).")
     ] = None,
-    grep: Annotated[str, typer.Option(metavar="REGEX", help="Only where the message matches; (?i) ignores case.", show_default=False)] = "",
+    grep: Annotated[
+        str,
+        typer.Option(metavar="REGEX", help="Only where the message matches; (?i) ignores case.", show_default=False),
+    ] = "",
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
@@ -106,7 +123,9 @@ def timeline(
     folder = str(Path(os.path.realpath(output)).parent) if output is not None else None
     with ExitStack() as stack:
         with outputs.show_progress(quiet=quiet) as progress:
-            stream = stack.enter_context(open_timeline(bundles, pack, request, options, folder=folder, progress=progress))
+            stream = stack.enter_context(
+                open_timeline(bundles, pack, request, options, folder=folder, progress=progress)
+            )
         if write_rows is None or output is None:
             from pveforensics.timeline.files import text_lines
 

@@ -14,7 +14,9 @@ _SHELLS = ("bash", "zsh", "fish")
 
 def show_help(
     context: typer.Context,
-    command: Annotated[list[str] | None, typer.Argument(metavar="[COMMAND]", help="Such as analyze.", show_default=False)] = None,
+    command: Annotated[
+        list[str] | None, typer.Argument(metavar="[COMMAND]", help="Such as analyze.", show_default=False)
+    ] = None,
 ) -> None:
     """Show what the program, or one command, can do."""
     root = context.find_root()
@@ -27,7 +29,9 @@ def show_help(
     typer.echo(shown.get_help(parent))
 
 
-def completion(shell: Annotated[str, typer.Argument(metavar="SHELL", help=", ".join(_SHELLS), show_default=False)] = "bash") -> None:
+def completion(
+    shell: Annotated[str, typer.Argument(metavar="SHELL", help=", ".join(_SHELLS), show_default=False)] = "bash",
+) -> None:
     """Print the script that completes words on Tab: eval "$(pveforensics completion bash)"."""
     from typer.completion import get_completion_script  # type: ignore[attr-defined]
 

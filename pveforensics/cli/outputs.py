@@ -42,7 +42,9 @@ def check_outputs(outputs: Sequence[str | None], inputs: Sequence[str], default:
         if str(target) in seen:
             raise UsageError(f"{path}: would overwrite {seen[str(target)]}; give each output a name of its own")
         if not target.is_symlink() and _is_evidence(target, seen):
-            raise UsageError(f"{path}: would overwrite evidence, not an earlier output; give the output a name of its own")
+            raise UsageError(
+                f"{path}: would overwrite evidence, not an earlier output; give the output a name of its own"
+            )
         seen[str(target)] = path
 
 
@@ -132,7 +134,9 @@ def print_lines(lines: Iterable[bytes | memoryview]) -> None:
     encoding = codecs.lookup(sys.stdout.encoding or "utf-8").name
     try:
         for chunk in lines:
-            sys.stdout.buffer.write(chunk if encoding == "utf-8" else bytes(chunk).decode().encode(encoding, "backslashreplace"))
+            sys.stdout.buffer.write(
+                chunk if encoding == "utf-8" else bytes(chunk).decode().encode(encoding, "backslashreplace")
+            )
         sys.stdout.flush()
     except BrokenPipeError:
         drop_stdout()
@@ -150,7 +154,9 @@ def print_notices(lines: Iterable[str]) -> None:
         for line in lines:
             typer.echo(show_whole_name(mask_secrets(line)), err=True)
     except OSError:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stderr.fileno())  # else what is still held back fails again at the end
+        os.dup2(
+            os.open(os.devnull, os.O_WRONLY), sys.stderr.fileno()
+        )  # else what is still held back fails again at the end
 
 
 def drop_stdout() -> None:

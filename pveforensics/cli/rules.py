@@ -11,11 +11,14 @@ from pveforensics.errors import UsageError
 EXIT_FAILED = 1
 
 rules_app = typer.Typer(
-    help="The rule pack: see it, check it, run the examples that every rule carries.", rich_markup_mode=None, no_args_is_help=True
+    help="The rule pack: see it, check it, run the examples that every rule carries.",
+    rich_markup_mode=None,
+    no_args_is_help=True,
 )
 
 Folders = Annotated[
-    list[str] | None, typer.Argument(metavar="[DIR]...", help="Look at these packs alone, with the shipped words.", show_default=False)
+    list[str] | None,
+    typer.Argument(metavar="[DIR]...", help="Look at these packs alone, with the shipped words.", show_default=False),
 ]
 
 
@@ -23,7 +26,10 @@ def _packs(*folders: list[str] | None) -> list[str]:
     """All packs that were named, behind the rules of a checkout if this is one: who edits a rule there wants to see that edit."""
     from pveforensics.rulepack import is_shipped_pack
 
-    return [*(["rules"] if is_shipped_pack(Path("rules")) else []), *(name for given in folders for name in given or ())]
+    return [
+        *(["rules"] if is_shipped_pack(Path("rules")) else []),
+        *(name for given in folders for name in given or ()),
+    ]
 
 
 @rules_app.command("list")
@@ -41,7 +47,9 @@ def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
 
 @rules_app.command("show")
 def rules_show(
-    identity: Annotated[str, typer.Argument(metavar="ID", help="An id, or the `docs` of a finding.", show_default=False)],
+    identity: Annotated[
+        str, typer.Argument(metavar="ID", help="An id, or the `docs` of a finding.", show_default=False)
+    ],
     rules: arguments.RuleFolders = None,
 ) -> None:
     """Say what a rule means, how it is proven and what to do, and print its text, or that of a signature, with its place."""
@@ -73,10 +81,15 @@ def rules_test(
     folders: Folders = None,
     rules: arguments.RuleFolders = None,
     why: Annotated[
-        str | None, typer.Option(metavar="ID", help="Tell which steps of this rule held, and what was in the way of the others.")
+        str | None,
+        typer.Option(metavar="ID", help="Tell which steps of this rule held, and what was in the way of the others."),
     ] = None,
-    example: Annotated[str | None, typer.Option(metavar="NAME", help="With --why: this example; default all of the rule's.")] = None,
-    bundle: Annotated[list[str] | None, typer.Option(metavar="PATH", help="With --why: this bundle (repeatable).")] = None,
+    example: Annotated[
+        str | None, typer.Option(metavar="NAME", help="With --why: this example; default all of the rule's.")
+    ] = None,
+    bundle: Annotated[
+        list[str] | None, typer.Option(metavar="PATH", help="With --why: this bundle (repeatable).")
+    ] = None,
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
 ) -> None:
@@ -94,29 +107,42 @@ def rules_test(
         from pveforensics.authoring.explain import explain_rule as reasons
         from pveforensics.model import Options
 
-        for line in reasons(why, pack, example=example or "", bundles=bundle or (), options=Options(timezone=timezone, year=year)):
+        for line in reasons(
+            why, pack, example=example or "", bundles=bundle or (), options=Options(timezone=timezone, year=year)
+        ):
             typer.echo(line)
         return
     results = run_examples(pack, pack.only_from(folders or ()))
     failed = [result for result in results if not result.ok]
     for result in failed:
         typer.echo(f"FAILED {result.rule}: {result.name}: {result.message}")
-    typer.echo(f"{len(results) - len(failed)} of {len(results)} examples hold in {', '.join(folders or map(str, rule_folders(packs)))}")
+    typer.echo(
+        f"{len(results) - len(failed)} of {len(results)} examples hold in {', '.join(folders or map(str, rule_folders(packs)))}"
+    )
     raise typer.Exit(EXIT_FAILED if failed else 0)
 
 
 @rules_app.command("new")
 def rules_new(
     identity: Annotated[
-        str, typer.Argument(metavar="ID", help="The rule's name: lower-case letters, digits, hyphens.", show_default=False)
+        str,
+        typer.Argument(metavar="ID", help="The rule's name: lower-case letters, digits, hyphens.", show_default=False),
     ],
-    class_: Annotated[str, typer.Option("--class", metavar="CLASS", help="The class of its findings.")] = "misconfiguration",
-    to: Annotated[str, typer.Option("--to", metavar="DIR", help="The pack's folder; made if it is not there.")] = "rules",
-    event: Annotated[str, typer.Option(metavar="KIND", help="The event that its first step looks for.")] = "corosync_quorum_lost",
+    class_: Annotated[
+        str, typer.Option("--class", metavar="CLASS", help="The class of its findings.")
+    ] = "misconfiguration",
+    to: Annotated[
+        str, typer.Option("--to", metavar="DIR", help="The pack's folder; made if it is not there.")
+    ] = "rules",
+    event: Annotated[
+        str, typer.Option(metavar="KIND", help="The event that its first step looks for.")
+    ] = "corosync_quorum_lost",
 ) -> None:
     """Write the skeleton of a finding rule: it loads, and `rules lint` says what is still missing."""
     from pveforensics.authoring.new_rule import write_skeleton
     from pveforensics.rulepack import load_pack
 
     path = write_skeleton(identity, class_, to, event, load_pack(_packs()))
-    typer.echo(f"{path}\nnext: pveforensics rules lint {to}; pveforensics rules test {to}; pveforensics rules test {to} --why {identity}")
+    typer.echo(
+        f"{path}\nnext: pveforensics rules lint {to}; pveforensics rules test {to}; pveforensics rules test {to} --why {identity}"
+    )

@@ -25,7 +25,9 @@ class DatedEvents(NamedTuple):
 
 def date_events(sources: Sources, names: NodeNames, options: Options = Options()) -> DatedEvents:
     """Every line and dump that was read gets its moment: first on its node's own clock, then on the one that all nodes share."""
-    own, clocks = date_stamps(sources.logs, sources.documents, names, options, functools.partial(_add_everyday_lines, sources, names))
+    own, clocks = date_stamps(
+        sources.logs, sources.documents, names, options, functools.partial(_add_everyday_lines, sources, names)
+    )
     common, shifts = align_clocks(own)
     return DatedEvents(own, common, shifts, clocks)
 
@@ -43,12 +45,21 @@ def _add_everyday_lines(
     return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)
 
 
-def date_alarming_lines(logs: Sequence[ScannedLog], names: NodeNames, dated: DatedEvents, options: Options) -> tuple[Event, ...]:
+def date_alarming_lines(
+    logs: Sequence[ScannedLog], names: NodeNames, dated: DatedEvents, options: Options
+) -> tuple[Event, ...]:
     """The lines that sound like trouble, on the common clock; of a window that was asked for those that reach into it."""
-    events = [put_on_common_clock(date_line(log, one, dated.clocks[log.path], names), dated.shifts) for log in logs for one in log.alarming]
+    events = [
+        put_on_common_clock(date_line(log, one, dated.clocks[log.path], names), dated.shifts)
+        for log in logs
+        for one in log.alarming
+    ]
     if options.since or options.until:
         spans = merge_spans(((each.start, each.end) for each in dated.common.coverage), gap_us=1 << 62)
         events = [
-            each for each in events for start, end in spans if each.at is not None and (each.last or each.at) >= start and each.at <= end
+            each
+            for each in events
+            for start, end in spans
+            if each.at is not None and (each.last or each.at) >= start and each.at <= end
         ]
     return tuple(events)

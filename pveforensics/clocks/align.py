@@ -16,20 +16,33 @@ Shifts = Mapping[str, tuple[ClockError, ...]]
 
 def align_clocks(timeline: Timeline) -> tuple[Timeline, Shifts]:
     """The timeline on the common clock, and the offsets of each node that has any; the stamps in the evidence stay as the node wrote them."""
-    by_node = group_by_key((event.node, event) for event in sorted(timeline.events, key=lambda event: event.seq) if event.at is not None)
+    by_node = group_by_key(
+        (event.node, event) for event in sorted(timeline.events, key=lambda event: event.seq) if event.at is not None
+    )
     steps = {node: steps_of(line) for node, line in by_node.items()}
     eras = {node: eras_of(line, steps[node]) for node, line in by_node.items()}
     common = find_common_clock(by_node, eras, {node for node in by_node if not _assumed(timeline, node)})
-    shifts: Shifts = {node: found for node, found in common.offsets.items() if any(offset.seconds or offset.doubt for offset in found)}
-    states = [_interval_stepped(node, step, shifts) for node, found in steps.items() for step in (*found, *common.steps.get(node, ()))]
+    shifts: Shifts = {
+        node: found for node, found in common.offsets.items() if any(offset.seconds or offset.doubt for offset in found)
+    }
+    states = [
+        _interval_stepped(node, step, shifts)
+        for node, found in steps.items()
+        for step in (*found, *common.steps.get(node, ()))
+    ]
     notices = list(_tell_offsets(timeline, shifts, common.reference))
     states += [interval for _, interval in notices if interval is not None]
     events = [_event_on_common_clock(event, shifts) for event in timeline.events]
     coverage = [_coverage_on_common_clock(span, shifts) for span in timeline.coverage]
     return replace(
         timeline,
-        clocks={**timeline.clocks, **{node: _node_clock(timeline, node, found) for node, found in common.offsets.items()}},
-        clock_states=tuple(sorted(states, key=lambda each: (each.subject, each.start.us if each.start is not None else -1))),
+        clocks={
+            **timeline.clocks,
+            **{node: _node_clock(timeline, node, found) for node, found in common.offsets.items()},
+        },
+        clock_states=tuple(
+            sorted(states, key=lambda each: (each.subject, each.start.us if each.start is not None else -1))
+        ),
         notes=(*timeline.notes, *(note for note, _ in notices), *common.notes),
         events=tuple(sorted(events, key=lambda event: (event.at is None, event.at.us if event.at else 0, event.seq))),
         coverage=tuple(sorted(coverage, key=lambda each: (each.start, each.node, each.path))),
@@ -68,7 +81,9 @@ def _on_common_clock(at: Instant | None, node: str, shifts: Shifts) -> Instant |
 
 def put_on_common_clock(event: Event, shifts: Shifts) -> Event:
     """An event that has no place among those of its node, as only its time is known."""
-    return replace(event, at=_on_common_clock(event.at, event.node, shifts), last=_on_common_clock(event.last, event.node, shifts))
+    return replace(
+        event, at=_on_common_clock(event.at, event.node, shifts), last=_on_common_clock(event.last, event.node, shifts)
+    )
 
 
 def _event_on_common_clock(event: Event, shifts: Shifts) -> Event:
@@ -83,14 +98,19 @@ def _event_on_common_clock(event: Event, shifts: Shifts) -> Event:
 
 
 def _coverage_on_common_clock(span: Coverage, shifts: Shifts) -> Coverage:
-    start, end = _on_common_clock(span.start, span.node, shifts) or span.start, _on_common_clock(span.end, span.node, shifts) or span.end
+    start, end = (
+        _on_common_clock(span.start, span.node, shifts) or span.start,
+        _on_common_clock(span.end, span.node, shifts) or span.end,
+    )
     return replace(span, start=min(start, end), end=max(start, end))
 
 
 def _interval_stepped(node: str, step: ClockStep, shifts: Shifts) -> Interval:
     before, after = step.before, step.after
     if node in shifts:
-        before, behind = (_shift(at, offset_at_line(shifts[node], seq)) for at, seq in ((before, step.seq - 1), (after, step.seq)))
+        before, behind = (
+            _shift(at, offset_at_line(shifts[node], seq)) for at, seq in ((before, step.seq - 1), (after, step.seq))
+        )
         after = behind or after
     start = before if before is not None and before.us <= after.us and not step.exact else after
     size = "" if step.seconds is None else f"{abs(step.seconds):.0f}"
@@ -114,23 +134,42 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
             # off by whole quarter hours on a node whose zone nothing tells: it is in another zone
             is_zone = 0 < abs(quarters) <= 26 * 4 and abs(offset.seconds * SECOND - quarters * QUARTER) <= 5 * SECOND
             if is_zone and _assumed(timeline, node):
-                shown = f"what it shares with other nodes shows {offset_text(quarters * QUARTER)} against theirs ({proof})"
+                shown = (
+                    f"what it shares with other nodes shows {offset_text(quarters * QUARTER)} against theirs ({proof})"
+                )
                 yield f"{node}: nothing tells the zone of its stamps; {shown}", None
                 continue
             drift, way, rate = "", "", ""
             if drifts:
-                drift, way, rate = f"{offset.drift:+.1f}", "gains" if offset.drift > 0 else "loses", f"{abs(offset.drift):.1f}"
+                drift, way, rate = (
+                    f"{offset.drift:+.1f}",
+                    "gains" if offset.drift > 0 else "loses",
+                    f"{abs(offset.drift):.1f}",
+                )
                 what = f"drifts: it {way} {rate} s an hour against the others' and was up to {size} off"
             else:
-                since = f"from {offset.start.iso()} on its own clock " if len(errors) > 1 and offset.start is not None else ""
+                since = (
+                    f"from {offset.start.iso()} on its own clock "
+                    if len(errors) > 1 and offset.start is not None
+                    else ""
+                )
                 what = f"{since}runs {size} {'ahead of' if offset.seconds > 0 else 'behind'} the others'"
             fields = {
-                "seconds": f"{offset.seconds:+.1f}", "size": f"{abs(offset.seconds):.0f}", "error": f"{offset.error:.1f}",
-                "against": " ".join(offset.against), "anchors": str(offset.anchors), "duration": size, "drift": drift, "way": way,
+                "seconds": f"{offset.seconds:+.1f}",
+                "size": f"{abs(offset.seconds):.0f}",
+                "error": f"{offset.error:.1f}",
+                "against": " ".join(offset.against),
+                "anchors": str(offset.anchors),
+                "duration": size,
+                "drift": drift,
+                "way": way,
                 "rate": rate,
-            }  # fmt: skip
+            }
             first, last = (errors[0], errors[-1]) if drifts else (offset, offset)
-            start, end = _shift(first.start, first), _shift(following.start if following else ends[node], following or last)
+            start, end = (
+                _shift(first.start, first),
+                _shift(following.start if following else ends[node], following or last),
+            )
             if start is not None and end is not None and end.us < start.us:
                 end = None
             note = f"the clock of {node} {what} ({proof}); its times are shifted in findings, not in the evidence"
@@ -139,4 +178,6 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
 
 def _assumed(timeline: Timeline, node: str) -> bool:
     clock = timeline.clocks.get(node, NodeClock())
-    return (clock.timezone is None and (not clock.timezone_basis or "assumed" in clock.timezone_basis)) or "weak" in clock.timezone_basis
+    return (
+        clock.timezone is None and (not clock.timezone_basis or "assumed" in clock.timezone_basis)
+    ) or "weak" in clock.timezone_basis

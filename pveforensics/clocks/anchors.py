@@ -40,7 +40,9 @@ def find_shared_lines(by_node: Mapping[str, Sequence[Event]]) -> dict[str, tuple
     first: dict[str, int] = {}
     for sighting in (sighting for seen in found.values() for sighting in seen):
         first[sighting.anchor] = min(first.get(sighting.anchor, sighting.at.us), sighting.at.us)
-    common = sorted((anchor for anchor, nodes in shared.items() if nodes > 1), key=lambda anchor: (first[anchor], anchor))
+    common = sorted(
+        (anchor for anchor, nodes in shared.items() if nodes > 1), key=lambda anchor: (first[anchor], anchor)
+    )
     chosen = frozenset(common[:: -(-len(common) // 600) or 1])
     return {node: tuple(sighting for sighting in seen if sighting.anchor in chosen) for node, seen in found.items()}
 
@@ -51,10 +53,15 @@ def _shared_lines_of_node(line: Sequence[Event]) -> list[SharedLine]:
         anchor = round_of(event)
         if anchor and event.at is not None:
             seen = by_anchor[anchor]
-            if not seen or abs(event.at.us - seen[-1].at.us) > 2 * SECOND:  # corosync 2 writes every line to its standard error as well
+            if (
+                not seen or abs(event.at.us - seen[-1].at.us) > 2 * SECOND
+            ):  # corosync 2 writes every line to its standard error as well
                 seen.append(SharedLine(anchor, event.at, event.seq, event.evidence[:1]))
     # a ring id returns after a restart of the whole cluster; what a node logged oftener tells no moment
-    return sorted((sighting for seen in by_anchor.values() if len(seen) <= 4 for sighting in seen), key=lambda sighting: sighting.seq)
+    return sorted(
+        (sighting for seen in by_anchor.values() if len(seen) <= 4 for sighting in seen),
+        key=lambda sighting: sighting.seq,
+    )
 
 
 def round_of(event: Event) -> str:

@@ -36,7 +36,9 @@ def find_drift(compared: Sequence[tuple[int, float]]) -> ClockDrift | None:
     # where most of the difference comes between two neighbouring moments, the clock was rather set there
     if max(abs(later[1] - earlier[1]) for earlier, later in pairwise(rounds)) > 0.7 * abs(rounds[-1][1] - rounds[0][1]):
         return None
-    rate = median((later[1] - earlier[1]) * SECOND / (later[0] - earlier[0]) for earlier, later in combinations(rounds, 2))
+    rate = median(
+        (later[1] - earlier[1]) * SECOND / (later[0] - earlier[0]) for earlier, later in combinations(rounds, 2)
+    )
     middle = median(at for at, _ in rounds)
     seconds = median(ahead - rate * (at - middle) / SECOND for at, ahead in rounds)
     off_line = max(abs(ahead - seconds - rate * (at - middle) / SECOND) for at, ahead in rounds)

@@ -11,7 +11,10 @@ from pveforensics.timebase import SECOND, Instant, TimeBasis
 
 BOOTS = ("boot_started", "boot_separator")
 _NOTICED = "time.jump_detected"
-_BY_SERVICE = {"clock_stepped": "time_service", _NOTICED: "jump_notice"}  # the time service's own words (chrony:local.c, sched.c)
+_BY_SERVICE = {
+    "clock_stepped": "time_service",
+    _NOTICED: "jump_notice",
+}  # the time service's own words (chrony:local.c, sched.c)
 _UPTIME = re.compile(r"kernel(?:\[\d{0,9}\])?: \[ {0,9}(\d{1,9}\.\d{6})\]")
 _TIME = re.compile(r"(?<![\d:])(\d\d?):(\d\d)(?::(\d\d))?")
 _JUMP_S = 30.0
@@ -74,9 +77,16 @@ def eras_of(line: Sequence[Event], steps: Sequence[ClockStep]) -> tuple[ClockEra
     sizes = {step.seq: step.seconds for step in steps}
     sizes |= _falls_at_boots(line, steps)
     pairs = enumerate(pairwise(line), 1)
-    cuts = [index for index, (before, event) in pairs if event.seq in sizes or (event.kind in BOOTS and before.kind not in BOOTS)]
+    cuts = [
+        index
+        for index, (before, event) in pairs
+        if event.seq in sizes or (event.kind in BOOTS and before.kind not in BOOTS)
+    ]
     edges = [(line[first], first, last) for first, last in pairwise([0, *cuts, len(line)] if line else [])]
-    return tuple(ClockEra(event.seq, event.at, sizes.get(event.seq) if first else None, last - first) for event, first, last in edges)
+    return tuple(
+        ClockEra(event.seq, event.at, sizes.get(event.seq) if first else None, last - first)
+        for event, first, last in edges
+    )
 
 
 def _falls_at_boots(line: Sequence[Event], steps: Sequence[ClockStep]) -> Iterator[tuple[int, float]]:
@@ -100,7 +110,9 @@ def _steps_told(line: Sequence[Event], shown_by: Mapping[str, str]) -> Iterator[
             seconds = None if event.kind == _NOTICED else float(event.fields.get("seconds", ""))
         except ValueError:
             continue
-        was_put_right = before is not None and (seconds or 0) > _MOST_FALL_S and event.at.seconds_since(before) < (seconds or 0) / 2
+        was_put_right = (
+            before is not None and (seconds or 0) > _MOST_FALL_S and event.at.seconds_since(before) < (seconds or 0) / 2
+        )
         if seconds is None or (1 <= abs(seconds) < 1e10 and not was_put_right):
             yield ClockStep(event.seq, before, event.at, seconds, shown_by[event.kind], event.evidence[:1])
 
@@ -108,8 +120,14 @@ def _steps_told(line: Sequence[Event], shown_by: Mapping[str, str]) -> Iterator[
 def _steps_typed(line: Sequence[Event]) -> Iterator[ClockStep]:
     """Where somebody set the clock by hand: the command names the new time of day, its own line the old one."""
     for event, after in pairwise(line):
-        times = [_TIME.search(event.fields["to"]), _TIME.search(event.evidence[0].text)] if event.kind == "clock_set_typed" else []
-        new, old = (int(each[1]) * 3600 + int(each[2]) * 60 + int(each[3] or 0) if each else 0 for each in times or (None, None))
+        times = (
+            [_TIME.search(event.fields["to"]), _TIME.search(event.evidence[0].text)]
+            if event.kind == "clock_set_typed"
+            else []
+        )
+        new, old = (
+            int(each[1]) * 3600 + int(each[2]) * 60 + int(each[3] or 0) if each else 0 for each in times or (None, None)
+        )
         seconds = (new - old + 43_200) % 86_400 - 43_200
         passed = after.at.seconds_since(event.at) if times and after.at is not None and event.at is not None else 0
         # the command may have been refused, as while the time service runs: the next line must show the new time
@@ -151,7 +169,11 @@ def _steps_by_falling_stamps(line: Sequence[Event]) -> Iterator[ClockStep]:
         earlier, later = line[max(0, index - 40) : index], line[index : index + 40]
         seconds = after.at.seconds_since(before.at)
         stated = {before.at.basis, after.at.basis} == {TimeBasis.STATED}
-        if after.kind in BOOTS or -seconds > _MOST_FALL_S or (not stated and abs(seconds / 900 - round(seconds / 900)) < 0.01):
+        if (
+            after.kind in BOOTS
+            or -seconds > _MOST_FALL_S
+            or (not stated and abs(seconds / 900 - round(seconds / 900)) < 0.01)
+        ):
             continue
         if _one_file(earlier, later) and _is_continuous(earlier, later):
             proof = before.evidence[:1] + after.evidence[:1]
@@ -164,11 +186,21 @@ def _one_file(earlier: Sequence[Event], later: Sequence[Event]) -> bool:
     numbers = [proof.line for proof in (*above, *below)]
     shared = {event.program for event in earlier} & {event.program for event in later}
     again = {proof.text for proof in above} & {proof.text for proof in below}
-    return len({proof.path for proof in (*above, *below)}) == 1 and numbers == sorted(numbers) and len(shared) > 1 and not again
+    return (
+        len({proof.path for proof in (*above, *below)}) == 1
+        and numbers == sorted(numbers)
+        and len(shared) > 1
+        and not again
+    )
 
 
 def _is_continuous(earlier: Sequence[Event], later: Sequence[Event]) -> bool:
     """True if time runs forward on both sides, the later side below where the earlier one ended, above where it began."""
     sides = [[event.at.us for event in side if event.at is not None] for side in (earlier, later)]
     rising = all(side == sorted(side) for side in sides)
-    return rising and len(sides[1]) >= _SEEN_ROUND and sides[0][0] < sides[1][0] and sides[1][_SEEN_ROUND - 1] < sides[0][-1]
+    return (
+        rising
+        and len(sides[1]) >= _SEEN_ROUND
+        and sides[0][0] < sides[1][0]
+        and sides[1][_SEEN_ROUND - 1] < sides[0][-1]
+    )

@@ -30,11 +30,15 @@ class ClockError(NamedTuple):
     events: int
     against: tuple[str, ...] = ()
     evidence: tuple[Evidence, ...] = ()
-    doubt: float = 0.0  # a difference too small to shift by, signed as `seconds`: it widens the error of every moment of the node
+    doubt: float = (
+        0.0  # a difference too small to shift by, signed as `seconds`: it widens the error of every moment of the node
+    )
     kinds: tuple[tuple[str, int], ...] = ()  # the anchors, counted by kind
     pairs: tuple[AnchorPair, ...] = ()  # lines to redo the sum from
     stepped: float = 0.0  # what steps since those lines added
-    drift: float = 0.0  # by how much more it runs ahead each hour, if nobody sets it; its offsets then follow each other closely
+    drift: float = (
+        0.0  # by how much more it runs ahead each hour, if nobody sets it; its offsets then follow each other closely
+    )
 
 
 NO_ERROR = ClockError(0, None, 0.0, 0.0, 0, 0)
@@ -79,7 +83,9 @@ def find_common_clock(
 ) -> CommonClock:
     """The offsets of all nodes that share enough anchors. `zoned` are the nodes whose zone is known."""
     seen = {node: found for node, found in find_shared_lines(by_node).items() if found}
-    reference = _reference(seen, frozenset(zoned), frozenset(node for node in eras if all(era.step is None for era in eras[node])))
+    reference = _reference(
+        seen, frozenset(zoned), frozenset(node for node in eras if all(era.step is None for era in eras[node]))
+    )
     offsets = {node: own for node, each in eras.items() if (own := _offsets_of_boots_put_right(each))}
     if not reference:
         return CommonClock(offsets, "", {}, ())
@@ -102,7 +108,9 @@ def find_common_clock(
             offsets[node], steps[node] = known, found
             _add_shared_lines(places, node, seen[node], known)
         elif len(measured) >= 2 * AGREEING and (apart := _seconds_apart(measured)) > _STEP_S:
-            notes.append(f"the clock of {node} cannot be compared: what it shares with other nodes lies up to {apart:.0f} s apart")
+            notes.append(
+                f"the clock of {node} cannot be compared: what it shares with other nodes lies up to {apart:.0f} s apart"
+            )
     return CommonClock(offsets, reference, steps, tuple(notes))
 
 
@@ -123,7 +131,8 @@ def _reference(seen: Mapping[str, tuple[SharedLine, ...]], zoned: frozenset[str]
                 agreeing[each] += 1
                 apart[each] += abs(whole.doubt)
     ranks = {
-        each: (-agreeing[each], each not in steady, each not in zoned, round(apart[each], 1), -len(seen[each]), each) for each in shares
+        each: (-agreeing[each], each not in steady, each not in zoned, round(apart[each], 1), -len(seen[each]), each)
+        for each in shares
     }
     return min(shares, key=lambda node: ranks[node], default="")
 
@@ -188,7 +197,9 @@ def _error_shown_by(used: Sequence[ClockDifference], examples: Iterable[ClockDif
     return NO_ERROR._replace(anchors=len(used), against=against, evidence=lines, kinds=tuple(sorted(kinds.items())))
 
 
-def _offsets_by_drift(measured: Sequence[ClockDifference], line: Sequence[Event], eras: Sequence[ClockEra]) -> tuple[ClockError, ...]:
+def _offsets_by_drift(
+    measured: Sequence[ClockDifference], line: Sequence[Event], eras: Sequence[ClockEra]
+) -> tuple[ClockError, ...]:
     """An offset for every second that a clock ran apart, if it drifts; nothing for one that steps or keeps its distance."""
     sure = [each for each in measured if each.is_sure]
     if any(era.step is not None for era in eras) or len(sure) < AGREEING or _seconds_apart(sure) < AGREE_S:
@@ -199,14 +210,19 @@ def _offsets_by_drift(measured: Sequence[ClockDifference], line: Sequence[Event]
     shown = _error_shown_by(sure, (sure[0], sure[-1]))._replace(error=drift.error, drift=drift.rate * 3600)
     ahead = ((drift.seconds_at(event.at), event) for event in line if event.at is not None)
     pieces = (list(piece) for _, piece in groupby(ahead, key=lambda each: round(each[0] / PIECE_S)))
-    return tuple(shown._replace(seq=piece[0][1].seq, start=piece[0][1].at, seconds=piece[0][0], events=len(piece)) for piece in pieces)
+    return tuple(
+        shown._replace(seq=piece[0][1].seq, start=piece[0][1].at, seconds=piece[0][0], events=len(piece))
+        for piece in pieces
+    )
 
 
 def _differences_by_era(
     eras: tuple[ClockEra, ...], measured: Sequence[ClockDifference]
 ) -> tuple[list[tuple[ClockEra, AgreedDifference | None]], tuple[ClockStep, ...]]:
     """Each era with the difference that its own anchors prove; eras are parted where the others' anchors show a step in them."""
-    inside = group_by_key((max(0, bisect_right(eras, each.sighting.seq, key=lambda era: era.seq) - 1), each) for each in measured)
+    inside = group_by_key(
+        (max(0, bisect_right(eras, each.sighting.seq, key=lambda era: era.seq) - 1), each) for each in measured
+    )
     parts: list[tuple[ClockEra, AgreedDifference | None]] = []
     steps: list[ClockStep] = []
     for index, era in enumerate(eras):
@@ -217,11 +233,17 @@ def _differences_by_era(
         parts.append((era._replace(events=len(runs[0])), find_agreement(runs[0])))
         for before, run in pairwise(runs):
             tail, head, size = before[-1].sighting, run[0].sighting, _middle_value(run) - _middle_value(before)
-            steps.append(ClockStep(head.seq, tail.at, head.at, size, "other_nodes", tail.evidence + head.evidence, exact=False))
+            steps.append(
+                ClockStep(head.seq, tail.at, head.at, size, "other_nodes", tail.evidence + head.evidence, exact=False)
+            )
             parts.append((ClockEra(head.seq, head.at, size, len(run)), find_agreement(run)))
     unproven = any(_step_of(era) and None in (own, before) for (_, before), (era, own) in pairwise(parts))
     whole = find_agreement(measured)
-    if whole is not None and not unproven and all(own is None or abs(own.seconds - whole.seconds) <= AGREE_S for _, own in parts):
+    if (
+        whole is not None
+        and not unproven
+        and all(own is None or abs(own.seconds - whole.seconds) <= AGREE_S for _, own in parts)
+    ):
         return [(eras[0]._replace(events=sum(era.events for era in eras)), whole)], ()
     return parts, tuple(steps)
 
@@ -264,7 +286,13 @@ def _fill_offsets(parts: Sequence[tuple[ClockEra, AgreedDifference | None]]) -> 
         moved = round(stepped[index] - stepped[source], 6)
         seconds = own.seconds + moved
         shown = _error_shown_by(own.used, own.used[:2])._replace(
-            seq=era.seq, start=era.start, error=own.error, events=era.events, doubt=own.doubt, pairs=_example_pairs(own), stepped=moved
+            seq=era.seq,
+            start=era.start,
+            error=own.error,
+            events=era.events,
+            doubt=own.doubt,
+            pairs=_example_pairs(own),
+            stepped=moved,
         )
         found.append(shown._replace(seconds=0.0 if abs(seconds) < NOTICED_S else seconds))
     return tuple(found)

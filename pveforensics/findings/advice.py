@@ -32,16 +32,24 @@ class ClusterAtEnd:
     def __init__(self, history: History) -> None:
         """Nodes that went off and did not come back, that run without quorum or are known to have it, and their major versions; guests that run again."""
         last = {boot.node: boot for boot in sorted(history.boots, key=lambda each: each.end.us if each.end else 0)}
-        windows = [each for each in history.intervals if each.state == "inquorate" and each.subject == f"node:{each.node}"]
-        self.off = {node for node, boot in last.items() if boot.manner in ("clean", "unclean") and boot.next_start is None}
+        windows = [
+            each for each in history.intervals if each.state == "inquorate" and each.subject == f"node:{each.node}"
+        ]
+        self.off = {
+            node for node, boot in last.items() if boot.manner in ("clean", "unclean") and boot.next_start is None
+        }
         self.inquorate = {each.node for each in windows if each.end is None} - self.off
-        self.quorate = {each.node for each in windows if each.fields.get("closed_by") == "gained"} - self.inquorate - self.off
+        self.quorate = (
+            {each.node for each in windows if each.fields.get("closed_by") == "gained"} - self.inquorate - self.off
+        )
         down = {
             each.subject.removeprefix("guest:"): each
             for each in history.intervals
             if each.state == "down" and each.subject.startswith("guest:")
         }
-        self.running_again = {guest for guest, last in down.items() if last.end is not None and last.fields.get("closed_by") == "started"}
+        self.running_again = {
+            guest for guest, last in down.items() if last.end is not None and last.fields.get("closed_by") == "started"
+        }
         packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
         self.versions = {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
 
@@ -64,10 +72,14 @@ def _typeable(finding: Finding, forbidden: Mapping[str, set[str]], state: Cluste
         does = (*remedy.acts, remedy.command)
         if remedy.while_down and finding.guests and state.running_again.issuperset(finding.guests):
             continue
-        if remedy.step in ("press", "later") and any(f"{act} ".startswith(f"{command} ") for act in does for command in others):
+        if remedy.step in ("press", "later") and any(
+            f"{act} ".startswith(f"{command} ") for act in does for command in others
+        ):
             continue
         node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
-        version = state.versions.get(node) or (next(iter(state.versions.values())) if len(set(state.versions.values())) == 1 else "")
+        version = state.versions.get(node) or (
+            next(iter(state.versions.values())) if len(set(state.versions.values())) == 1 else ""
+        )
         if remedy.pve and version and version not in remedy.pve.split():
             continue
         yield _after_what_it_needs(remedy, node, state)
@@ -91,7 +103,12 @@ def _after_what_it_needs(remedy: Remedy, node: str, state: ClusterAtEnd) -> Reme
 def _in_order_of_haste(findings: Sequence[Finding], state: ClusterAtEnd) -> tuple[AdvisedStep, ...]:
     """Each step once, with the findings that ask for it: first what will be lost soon, last what would show the cause."""
     rows = [
-        (HASTES.index(remedy.haste or _usual_haste(finding, remedy, state)), -finding.criticality.rank, finding.id, remedy)
+        (
+            HASTES.index(remedy.haste or _usual_haste(finding, remedy, state)),
+            -finding.criticality.rank,
+            finding.id,
+            remedy,
+        )
         for finding in findings
         for remedy in sorted(finding.remedies, key=lambda each: _STEPS.index(each.step))
     ]
@@ -109,7 +126,9 @@ def _in_order_of_haste(findings: Sequence[Finding], state: ClusterAtEnd) -> tupl
         known |= dict.fromkeys(places, same)
     return tuple(
         AdvisedStep(
-            max((row[-1] for row in same if row[:2] == same[0][:2]), key=lambda remedy: _MOMENT.findall(remedy.command)),
+            max(
+                (row[-1] for row in same if row[:2] == same[0][:2]), key=lambda remedy: _MOMENT.findall(remedy.command)
+            ),
             HASTES[same[0][0]],
             tuple(dict.fromkeys(row[2] for row in same)),
         )

@@ -27,7 +27,9 @@ class FindingDraft(Struct, frozen=True):
     times: int = 1
 
 
-def try_steps(rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun) -> Iterator[tuple[RuleStep, Result, RuleContext]]:
+def try_steps(
+    rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun
+) -> Iterator[tuple[RuleStep, Result, RuleContext]]:
     """Each step with its answer, up to a required one that does not hold, and what it was tried on: the steps before it are bound there."""
     bound: dict[str, FactMatch] = {}
     missing: dict[str, Result] = {}
@@ -43,7 +45,9 @@ def try_steps(rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun) -> Ite
             return
 
 
-def apply_to_match(rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun) -> FindingDraft | DoesNotHold | CannotTell:
+def apply_to_match(
+    rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun
+) -> FindingDraft | DoesNotHold | CannotTell:
     """The draft of a finding if every required step holds; else why not."""
     tried = list(try_steps(rule, primaries, run))
     required = [result for step, result, _ in tried if not step.optional]
@@ -52,7 +56,9 @@ def apply_to_match(rule: Rule, primaries: tuple[FactMatch, ...], run: RuleRun) -
     doubt = next((result for result in required if isinstance(result, CannotTell)), None)
     if doubt is not None:
         return replace(doubt, node=primaries[0].node or doubt.node)
-    return _draft(rule, {step.name: result.matches for step, result, _ in tried if isinstance(result, Holds)}, run, tried[-1][2])
+    return _draft(
+        rule, {step.name: result.matches for step, result, _ in tried if isinstance(result, Holds)}, run, tried[-1][2]
+    )
 
 
 def _draft(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]], run: RuleRun, context: RuleContext) -> FindingDraft:
@@ -75,7 +81,9 @@ def _draft(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]], run: RuleRun,
         confidence=confidence,
         title="",
         summary="",
-        nodes=tuple(dict.fromkeys(match.node for step in (name, *rule.nodes) for match in found.get(step, ()) if match.node)),
+        nodes=tuple(
+            dict.fromkeys(match.node for step in (name, *rule.nodes) for match in found.get(step, ()) if match.node)
+        ),
         guests=tuple(map(str.lower, _subjects("guest", rule.guests, context))),  # a log may call it VM or CT
         storages=_subjects("storage", rule.storages, context),
         jobs=_subjects("job", rule.jobs, context),
@@ -94,7 +102,11 @@ def _draft(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]], run: RuleRun,
 
 def _subjects(kind: str, templates: Sequence[str], context: RuleContext) -> tuple[str, ...]:
     """What the matches are about (`vm:100` for `guest:vm:100@pve1`), and what the rule names from fields, several apart by blanks."""
-    own = (match.subject.removeprefix(f"{kind}:") for match in context.bound.values() if match.subject.startswith(f"{kind}:"))
+    own = (
+        match.subject.removeprefix(f"{kind}:")
+        for match in context.bound.values()
+        if match.subject.startswith(f"{kind}:")
+    )
     named = (word for value in map(context.sentence_words().value, templates) if value for word in value.split())
     return tuple(dict.fromkeys(each.partition("@")[0] for each in (*own, *named)))
 
@@ -111,17 +123,25 @@ def _confidence(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleConte
     for each in rule.confidence_when:
         if isinstance(evaluate(each.clause, context), Holds):
             confidence += each.weight
-            remarks.append(f"{'Surer' if each.weight > 0 else 'Less sure'}: {context.sentence_words().fill(each.because)}.")
+            remarks.append(
+                f"{'Surer' if each.weight > 0 else 'Less sure'}: {context.sentence_words().fill(each.because)}."
+            )
     top = 1.0 if rule.confidence == 1.0 else 0.99  # only what is so by definition is certain
     return round(min(max(confidence, 0.01), top), 2), tuple(remarks)
 
 
-def _causes(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleContext) -> tuple[tuple[Cause, ...], tuple[RuledOut, ...]]:
+def _causes(
+    rule: Rule, primary: FactMatch, run: RuleRun, context: RuleContext
+) -> tuple[tuple[Cause, ...], tuple[RuledOut, ...]]:
     """Causes best first, and what is ruled out by them or by the verdict that the rule rests on."""
     causes: tuple[Cause, ...] = ()
     ruled_out: tuple[RuledOut, ...] = ()
     if rule.causes:
-        answer = run.answer_question(rule.causes, primary) if isinstance(rule.causes, str) else weigh_hypotheses(rule.causes, context)
+        answer = (
+            run.answer_question(rule.causes, primary)
+            if isinstance(rule.causes, str)
+            else weigh_hypotheses(rule.causes, context)
+        )
         causes, ruled_out = causes_and_ruled_out(answer)
     clause = rule.find[0].clause
     if isinstance(clause, VerdictClause) and clause.question != rule.causes:

@@ -12,7 +12,9 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.model import Cause, Evidence, Reason, RuledOut
 from pveforensics.rulepack.clauses import Hypothesis, ReasonedClause
 
-RULED_OUT_BELOW = 0.05  # a hypothesis less probable than this, with something that speaks against it, is told as ruled out
+RULED_OUT_BELOW = (
+    0.05  # a hypothesis less probable than this, with something that speaks against it, is told as ruled out
+)
 DECIDED_FROM = 0.95  # from here on a cause is proven and nothing is left to decide
 
 
@@ -26,7 +28,9 @@ class WeighedHypothesis(Struct, frozen=True):
     excluded: RuledOut | None
 
 
-QuestionAnswer = tuple[WeighedHypothesis, ...]  # all hypotheses of a question about one match, best first and those that are excluded last
+QuestionAnswer = tuple[
+    WeighedHypothesis, ...
+]  # all hypotheses of a question about one match, best first and those that are excluded last
 
 
 def first_evidence(matches: Sequence[FactMatch]) -> tuple[Evidence, ...]:
@@ -40,8 +44,12 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
     """Weigh the hypotheses: log-odds, then softmax over those that nothing excludes."""
     rows = []
     for hypothesis in hypotheses:
-        speaks_for, against = (tuple(_reasons_that_hold(each, context)) for each in (hypothesis.speaks_for, hypothesis.against))
-        log_odds = hypothesis.prior + sum(reason.weight for reason in speaks_for) - sum(reason.weight for reason in against)
+        speaks_for, against = (
+            tuple(_reasons_that_hold(each, context)) for each in (hypothesis.speaks_for, hypothesis.against)
+        )
+        log_odds = (
+            hypothesis.prior + sum(reason.weight for reason in speaks_for) - sum(reason.weight for reason in against)
+        )
         proof = next(_reasons_that_hold(hypothesis.excluded_by, context), None)
         excluded = RuledOut(hypothesis.cause, proof.text, proof.evidence) if proof else None
         filled = replace(hypothesis, decided_by=context.sentence_words().fill(hypothesis.decided_by))

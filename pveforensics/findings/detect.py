@@ -15,11 +15,15 @@ from pveforensics.findings.sentences import SentenceWords
 from pveforensics.model import Benign, Check, Facts, Finding, Outcome, Verdicts, join_names
 from pveforensics.rulepack.clauses import BenignRule, Question, Rule
 
-STRICT = "PVEFORENSICS_STRICT"  # environment variable under which a failing rule raises instead of leaving a note; for tests
+STRICT = (
+    "PVEFORENSICS_STRICT"  # environment variable under which a failing rule raises instead of leaving a note; for tests
+)
 FINDINGS_PER_RULE = 300  # more findings of one rule than anybody reads: the newest are told, the others as a number
 
 
-def apply_rules(rules: Sequence[Rule], questions: Sequence[Question], facts: Facts, benign: Sequence[BenignRule] = ()) -> Verdicts:
+def apply_rules(
+    rules: Sequence[Rule], questions: Sequence[Question], facts: Facts, benign: Sequence[BenignRule] = ()
+) -> Verdicts:
     """What the rules say of the facts. A rule that raises becomes a note and a `could_not_check` row."""
     run = RuleRun(FactIndex(facts), tuple(questions))
     by_rule: list[Verdicts] = []
@@ -30,8 +34,16 @@ def apply_rules(rules: Sequence[Rule], questions: Sequence[Question], facts: Fac
         except Exception as error:  # one broken rule must not cost the others: a post-mortem with a hole beats none
             if os.environ.get(STRICT):
                 raise
-            failed = (Check(rule.id, Outcome.COULD_NOT_CHECK, "the rule failed on this bundle"),) if isinstance(rule, Rule) else ()
-            by_rule.append(Verdicts(checks=failed, notes=(f"rule {rule.id} failed and was left out: {type(error).__name__}: {error}",)))
+            failed = (
+                (Check(rule.id, Outcome.COULD_NOT_CHECK, "the rule failed on this bundle"),)
+                if isinstance(rule, Rule)
+                else ()
+            )
+            by_rule.append(
+                Verdicts(
+                    checks=failed, notes=(f"rule {rule.id} failed and was left out: {type(error).__name__}: {error}",)
+                )
+            )
     findings = sorted(
         (finding for each in by_rule for finding in each.findings),
         key=lambda finding: (*time_order(finding)[:3], finding.rule, finding.nodes),
@@ -52,13 +64,20 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     doubts = [*primaries.doubts, *(result for result in results if isinstance(result, CannotTell))]
     drafts = [result for result in results if isinstance(result, FindingDraft)]
     findings, occurrences = write_findings(rule, drafts, FINDINGS_PER_RULE, dated=run.index.several_days)
-    notes = [f"rule {rule.id}: {node} has more occurrences than are looked at; the first {PRIMARIES} are" for node in primaries.cut]
+    notes = [
+        f"rule {rule.id}: {node} has more occurrences than are looked at; the first {PRIMARIES} are"
+        for node in primaries.cut
+    ]
     if occurrences > FINDINGS_PER_RULE:
         notes.append(f"rule {rule.id} found {occurrences} occurrences; the newest {FINDINGS_PER_RULE} are told")
-    return Verdicts(tuple(findings), checks=tuple(_checks(rule, findings, doubts, primaries, run.index)), notes=tuple(notes))
+    return Verdicts(
+        tuple(findings), checks=tuple(_checks(rule, findings, doubts, primaries, run.index)), notes=tuple(notes)
+    )
 
 
-def _checks(rule: Rule, findings: list[Finding], doubts: list[CannotTell], primaries: FirstMatches, index: FactIndex) -> list[Check]:
+def _checks(
+    rule: Rule, findings: list[Finding], doubts: list[CannotTell], primaries: FirstMatches, index: FactIndex
+) -> list[Check]:
     rows: list[Check] = []
     if findings:
         nodes = join_names(tuple(dict.fromkeys(node for finding in findings for node in finding.nodes)), most=None)
@@ -67,7 +86,9 @@ def _checks(rule: Rule, findings: list[Finding], doubts: list[CannotTell], prima
     doubtful = {doubt.node: doubt for doubt in reversed(doubts)}
     shown = tuple(node for node in index.nodes if node not in doubtful)
     if not findings and shown and (primaries.clear or primaries.matches):
-        rows.append(Check(rule.id, Outcome.CLEAR, f"the evidence of {join_names(shown, most=None)} would show it, and does not"))
+        rows.append(
+            Check(rule.id, Outcome.CLEAR, f"the evidence of {join_names(shown, most=None)} would show it, and does not")
+        )
     rows.extend(Check(rule.id, Outcome.COULD_NOT_CHECK, doubt.reason, node) for node, doubt in sorted(doubtful.items()))
     if not rows:
         reason = "nothing in the bundle speaks of it" if index.nodes else "the bundle has no log of any node"
@@ -87,6 +108,8 @@ def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:
     explained.sort(key=lambda match: (start_us(match), match.node))
     nodes = join_names(tuple(dict.fromkeys(match.node for match in explained if match.node)), most=None)
     times = sum(match.count for match in explained)
-    wording = SentenceWords({name: explained[0]}, {"node": nodes, "nodes": nodes, "times": str(times)}, dated=run.index.several_days)
+    wording = SentenceWords(
+        {name: explained[0]}, {"node": nodes, "nodes": nodes, "times": str(times)}, dated=run.index.several_days
+    )
     text = f"{wording.fill(rule.text)} ({f'{times} times' if times > 1 else 'once'}, on {nodes})"
     return Verdicts(benign=(Benign(text, wording.fill(rule.why), first_evidence(explained), rule.id),))

@@ -9,7 +9,16 @@ from typing import Any
 from msgspec.structs import replace
 
 from pveforensics.findings.conditions import UNKNOWN, Passes, check_fields, fill_tests
-from pveforensics.findings.context import CLEAR, CannotTell, DoesNotHold, Holds, Result, RuleContext, TimeWindow, resolve_window
+from pveforensics.findings.context import (
+    CLEAR,
+    CannotTell,
+    DoesNotHold,
+    Holds,
+    Result,
+    RuleContext,
+    TimeWindow,
+    resolve_window,
+)
 from pveforensics.findings.index import FactIndex, FactMatch, FactsByNode, NodeFacts, start_us
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Where
@@ -50,14 +59,18 @@ def missing_coverage(on: str, window: TimeWindow, context: RuleContext, *, peers
     index, nodes = context.facts, nodes_to_look_at(on, context)
     meant = index.nodes if nodes is None or peers else nodes
     if not meant:
-        return CannotTell(f"the bundle has no {'log of another' if on == 'other' else 'full log of any'} node", context.node)
+        return CannotTell(
+            f"the bundle has no {'log of another' if on == 'other' else 'full log of any'} node", context.node
+        )
     bare = [node for node in meant if not index.covers(node, window.low.us, window.high.us)]
     if not bare or (peers and len(bare) < len(meant)):
         return None
     node = context.node if context.node in bare else bare[0]
     if node in index.extent:
         return CannotTell(f"the log of {node} does not show the whole time that would have to be looked at", node)
-    return CannotTell(f"the bundle has {'only excerpts of the log' if node in index.in_bundle else 'no log'} of {node}", node)
+    return CannotTell(
+        f"the bundle has {'only excerpts of the log' if node in index.in_bundle else 'no log'} of {node}", node
+    )
 
 
 def _evaluate_event(clause: clauses.EventClause, window: TimeWindow, context: RuleContext) -> Result:
@@ -67,13 +80,19 @@ def _evaluate_event(clause: clauses.EventClause, window: TimeWindow, context: Ru
     return _not_found(clause.on, window, context, clause.kinds)
 
 
-def _find_events(clause: clauses.EventClause, window: TimeWindow, context: RuleContext, limit: int | None = None) -> tuple[FactMatch, ...]:
+def _find_events(
+    clause: clauses.EventClause, window: TimeWindow, context: RuleContext, limit: int | None = None
+) -> tuple[FactMatch, ...]:
     facts_of_nodes = _facts_of_kinds(context.facts.events, clause.kinds, clause.on, context)
     where = fill_tests(clause.where, context.sentence_words)
-    return _ordered(facts_of_nodes, window, where, lambda match: check_fields(where, match.fields) is Passes.YES, clause.pick, limit)
+    return _ordered(
+        facts_of_nodes, window, where, lambda match: check_fields(where, match.fields) is Passes.YES, clause.pick, limit
+    )
 
 
-def _facts_of_kinds(facts: FactsByNode, kinds: Iterable[str], on: str, context: RuleContext, *, seen: bool = False) -> list[NodeFacts]:
+def _facts_of_kinds(
+    facts: FactsByNode, kinds: Iterable[str], on: str, context: RuleContext, *, seen: bool = False
+) -> list[NodeFacts]:
     nodes = nodes_to_look_at(on, context, seen=seen)
     return [each for kind in kinds for each in facts.of_kind(kind, nodes)]
 
@@ -105,7 +124,9 @@ def _ordered(
     asked = next(((name, frozenset((*test.values, UNKNOWN))) for name, test in where if test.op == "in"), None)
     rows: list[FactMatch] = []
     for facts in facts_of_nodes:
-        near = facts.with_values(*asked) if asked else facts  # of thousands of jobs that ran a rule looks for the runs of one
+        near = (
+            facts.with_values(*asked) if asked else facts
+        )  # of thousands of jobs that ran a rule looks for the runs of one
         rows.extend(islice(filter(passing, _in_window(near, window, backwards=backwards)), limit))
     return tuple(sorted(rows, key=start_us, reverse=backwards)[:limit])
 
@@ -119,7 +140,9 @@ def _in_window(facts: NodeFacts, window: TimeWindow, *, backwards: bool) -> Iter
     return filter(window.holds, near) if window.bounded else chain(near, facts.undated)
 
 
-def _not_found(on: str, window: TimeWindow, context: RuleContext, kinds: Sequence[str] = (), *, peers: bool = False) -> Result:
+def _not_found(
+    on: str, window: TimeWindow, context: RuleContext, kinds: Sequence[str] = (), *, peers: bool = False
+) -> Result:
     """Clear if the logs would have shown it (an event of these kinds), else why it cannot be told."""
     if window.bounded and any(facts.undated for facts in _facts_of_kinds(context.facts.events, kinds, on, context)):
         return CannotTell("a line that may say so carries no time", context.node)
@@ -148,7 +171,11 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
         names = " and no ".join(sorted(clause.shown_by.values()))
         if not context.facts.cut_lists.isdisjoint(clause.shown_by):
             return CannotTell(f"the bundle has only a part of the {names}: it is cut", context.node)
-        return CLEAR if any(map(context.facts.holds, clause.shown_by)) else CannotTell(f"the bundle has no {names}", context.node)
+        return (
+            CLEAR
+            if any(map(context.facts.holds, clause.shown_by))
+            else CannotTell(f"the bundle has no {names}", context.node)
+        )
     return _not_found(clause.on, window, context, peers=clause.seen_by_peers)
 
 
@@ -206,7 +233,9 @@ def _evaluate_threshold(clause: clauses.ThresholdClause, window: TimeWindow, con
 
 def _crowded_runs(matches: Sequence[FactMatch], clause: clauses.ThresholdClause) -> Iterator[Sequence[FactMatch]]:
     """Maximal runs in which every match lies in some window that holds enough of them."""
-    lines = sorted((us, position, count) for position, match in enumerate(matches) for us, count in _spread_lines(match))
+    lines = sorted(
+        (us, position, count) for position, match in enumerate(matches) for us, count in _spread_lines(match)
+    )
     runs: list[tuple[int, int]] = []
     first = 0
     inside: Counter[str] = Counter()
@@ -215,10 +244,15 @@ def _crowded_runs(matches: Sequence[FactMatch], clause: clauses.ThresholdClause)
         while us - lines[first][0] > clause.within_s * SECOND:
             inside[matches[lines[first][1]].fields.get(clause.distinct, "")] -= lines[first][2]
             first += 1
-        if (sum(times > 0 for word, times in inside.items() if word) if clause.distinct else inside.total()) >= clause.count:
+        if (
+            sum(times > 0 for word, times in inside.items() if word) if clause.distinct else inside.total()
+        ) >= clause.count:
             begun = runs.pop()[0] if runs and first <= runs[-1][1] else first
             runs.append((begun, last))
-    return ([matches[position] for position in sorted({position for _, position, _ in lines[begun : last + 1]})] for begun, last in runs)
+    return (
+        [matches[position] for position in sorted({position for _, position, _ in lines[begun : last + 1]})]
+        for begun, last in runs
+    )
 
 
 def _spread_lines(match: FactMatch) -> Iterator[tuple[float, int]]:
@@ -226,14 +260,21 @@ def _spread_lines(match: FactMatch) -> Iterator[tuple[float, int]]:
     length = match.end.us - start_us(match) if match.end else 0
     parts = min(match.count, math.ceil(length / (30 * SECOND))) if length > 60 * SECOND else 1
     for part in range(parts):
-        yield start_us(match) + length * part / max(1, parts - 1), match.count * (part + 1) // parts - match.count * part // parts
+        yield (
+            start_us(match) + length * part / max(1, parts - 1),
+            match.count * (part + 1) // parts - match.count * part // parts,
+        )
 
 
 def _evaluate_setting(clause: clauses.SettingClause, _: TimeWindow, context: RuleContext) -> Result:
     by_node = context.facts.settings.by_node(clause.key)
     if clause.missing:
         return _nodes_without_key(clause, context, by_node.keys())
-    stated = [match for facts in _facts_of_kinds(context.facts.settings, (clause.key,), clause.on, context) for match in facts.dated]
+    stated = [
+        match
+        for facts in _facts_of_kinds(context.facts.settings, (clause.key,), clause.on, context)
+        for match in facts.dated
+    ]
     if not stated:
         return CannotTell(f"the bundle has no configuration that would state {clause.key}", context.node)
     if clause.differs:
@@ -259,7 +300,9 @@ def _nodes_without_key(clause: clauses.SettingClause, context: RuleContext, stat
 
 def _evaluate_verdict(clause: clauses.VerdictClause, window: TimeWindow, context: RuleContext) -> Result:
     nodes = nodes_to_look_at(clause.on, context)
-    found = tuple(match for match in context.verdicts(clause) if (nodes is None or match.node in nodes) and window.holds(match))
+    found = tuple(
+        match for match in context.verdicts(clause) if (nodes is None or match.node in nodes) and window.holds(match)
+    )
     return Holds(found) if found else missing_coverage(clause.on, window, context) or CLEAR
 
 
@@ -274,7 +317,13 @@ def _evaluate_parts(clause: clauses.AllClause | clauses.AnyClause, _: TimeWindow
 
 
 _EVALUATORS: dict[type, Callable[[Any, TimeWindow, RuleContext], Result]] = {
-    clauses.EventClause: _evaluate_event, clauses.StateClause: _evaluate_state, clauses.AbsenceClause: _evaluate_absence,
-    clauses.SettingClause: _evaluate_setting, clauses.SnapshotClause: _evaluate_snapshot, clauses.ThresholdClause: _evaluate_threshold,
-    clauses.VerdictClause: _evaluate_verdict, clauses.AllClause: _evaluate_parts, clauses.AnyClause: _evaluate_parts,
-}  # fmt: skip
+    clauses.EventClause: _evaluate_event,
+    clauses.StateClause: _evaluate_state,
+    clauses.AbsenceClause: _evaluate_absence,
+    clauses.SettingClause: _evaluate_setting,
+    clauses.SnapshotClause: _evaluate_snapshot,
+    clauses.ThresholdClause: _evaluate_threshold,
+    clauses.VerdictClause: _evaluate_verdict,
+    clauses.AllClause: _evaluate_parts,
+    clauses.AnyClause: _evaluate_parts,
+}

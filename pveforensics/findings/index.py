@@ -15,7 +15,9 @@ from msgspec.structs import replace
 from pveforensics.model import NO_FIELDS, Event, Evidence, Facts, Interval, Snapshot
 from pveforensics.timebase import SECOND, Instant, merge_spans
 
-_TOUCHING_US = 2 * SECOND  # two logs that are this close leave no hole between them: stamps have a resolution of a second
+_TOUCHING_US = (
+    2 * SECOND
+)  # two logs that are this close leave no hole between them: stamps have a resolution of a second
 
 
 class FactMatch(Struct, frozen=True):
@@ -34,7 +36,9 @@ class FactMatch(Struct, frozen=True):
     @classmethod
     def of_event(cls, event: Event) -> FactMatch:
         """An event as a match; a storm reaches from its first line to its last."""
-        return cls(event.node, event.at, event.last or event.at, event.fields, event.evidence, event.kind, count=event.count)
+        return cls(
+            event.node, event.at, event.last or event.at, event.fields, event.evidence, event.kind, count=event.count
+        )
 
     @classmethod
     def of_interval(cls, interval: Interval) -> FactMatch:
@@ -43,7 +47,9 @@ class FactMatch(Struct, frozen=True):
         if interval.subject.startswith("link:"):
             _, to, link = (*interval.subject.split("/"), "", "")[:3]
             fields.update(to=to, link=link)
-        return cls(interval.node, interval.start, interval.end, fields, interval.evidence, interval.state, interval.subject)
+        return cls(
+            interval.node, interval.start, interval.end, fields, interval.evidence, interval.state, interval.subject
+        )
 
     @classmethod
     def of_snapshot(cls, dump: Snapshot) -> FactMatch:
@@ -73,18 +79,26 @@ class NodeFacts:
         self._moments = moments
         self._starts = [start_us(fact) for fact in self.dated]
         self._ends = [math.inf if fact.end is None else fact.end.us for fact in self.dated]
-        self._latest_ends = list(accumulate(self._ends, max))  # they ascend, so that those before a moment are passed over by bisection
+        self._latest_ends = list(
+            accumulate(self._ends, max)
+        )  # they ascend, so that those before a moment are passed over by bisection
         self._by_value: dict[str, dict[str, list[int]]] = {}
         self._with_values: dict[tuple[str, frozenset[str]], NodeFacts] = {}
 
     def overlapping(self, start: float, end: float, *, backwards: bool = False) -> Iterator[FactMatch]:
         """Those that touch a span of microseconds (infinite for open), in order of start or `backwards`."""
         places = range(bisect_left(self._latest_ends, start), bisect_right(self._starts, end))
-        return (self.dated[position] for position in (reversed(places) if backwards else places) if self._ends[position] >= start)
+        return (
+            self.dated[position]
+            for position in (reversed(places) if backwards else places)
+            if self._ends[position] >= start
+        )
 
     def without_time(self) -> Iterator[FactMatch]:
         """Those of which neither the begin nor the end is known."""
-        return chain(self.undated, (fact for fact in takewhile(lambda fact: fact.start is None, self.dated) if fact.end is None))
+        return chain(
+            self.undated, (fact for fact in takewhile(lambda fact: fact.start is None, self.dated) if fact.end is None)
+        )
 
     def with_values(self, name: str, values: frozenset[str]) -> NodeFacts:
         """Those of which a field has one of these values (empty: it is not there)."""
@@ -102,7 +116,9 @@ class NodeFacts:
 class FactsByNode:
     """One sort of facts by key and node, sorted when they are first asked for: of most kinds no rule asks."""
 
-    def __init__(self, rows: Iterable[tuple[str, str, Any]], match_of: Callable[[Any], FactMatch], *, moments: bool) -> None:
+    def __init__(
+        self, rows: Iterable[tuple[str, str, Any]], match_of: Callable[[Any], FactMatch], *, moments: bool
+    ) -> None:
         self._facts: dict[str, dict[str, list[Any]]] = defaultdict(lambda: defaultdict(list))
         for key, node, fact in rows:
             self._facts[key][node].append(fact)
@@ -116,13 +132,19 @@ class FactsByNode:
         """The facts of a key by node."""
         if key in self._facts and key not in self._sorted:
             rows = sorted(self._facts[key].items())
-            self._sorted[key] = {node: NodeFacts(list(map(self._match_of, facts)), moments=self._moments) for node, facts in rows}
+            self._sorted[key] = {
+                node: NodeFacts(list(map(self._match_of, facts)), moments=self._moments) for node, facts in rows
+            }
         return self._sorted.get(key, {})
 
     def of_kind(self, key: str, nodes: Iterable[str] | None) -> list[NodeFacts]:
         """The facts of a key on each of some nodes (None: on all) that has any."""
         by_node = self.by_node(key)
-        return list(by_node.values()) if nodes is None or not by_node else [by_node[node] for node in nodes if node in by_node]
+        return (
+            list(by_node.values())
+            if nodes is None or not by_node
+            else [by_node[node] for node in nodes if node in by_node]
+        )
 
 
 class FactIndex:
@@ -133,11 +155,17 @@ class FactIndex:
         states = ((f"{each.subject.partition(':')[0]}.{each.state}", each.node, each) for each in intervals)
         settings = (*facts.settings, *(each for each in intervals if each.subject.startswith("setting:")))
         keys = ((each.subject.partition("/")[2], each.node, each) for each in settings)
-        self.events = FactsByNode(((event.kind, event.node, event) for event in facts.events), FactMatch.of_event, moments=True)
+        self.events = FactsByNode(
+            ((event.kind, event.node, event) for event in facts.events), FactMatch.of_event, moments=True
+        )
         self.states = FactsByNode(states, FactMatch.of_interval, moments=False)
-        self.snapshots = FactsByNode(((dump.kind, dump.node, dump) for dump in facts.snapshots), FactMatch.of_snapshot, moments=True)
+        self.snapshots = FactsByNode(
+            ((dump.kind, dump.node, dump) for dump in facts.snapshots), FactMatch.of_snapshot, moments=True
+        )
         self.settings = FactsByNode(keys, FactMatch.of_interval, moments=False)
-        self.nodes: tuple[str, ...] = tuple(sorted({*facts.nodes, *facts.in_bundle, *(each.node for each in facts.coverage)} - {""}))
+        self.nodes: tuple[str, ...] = tuple(
+            sorted({*facts.nodes, *facts.in_bundle, *(each.node for each in facts.coverage)} - {""})
+        )
         self.in_bundle = facts.in_bundle
         spoken_of = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes
         self.subjects: tuple[str, ...] = tuple(sorted(spoken_of.union(self.nodes)))
@@ -152,7 +180,12 @@ class FactIndex:
     def configured(self, section: str) -> frozenset[str]:
         """Nodes with any setting whose key begins with a section's name and a dot."""
         if section not in self._configured:
-            nodes = (node for key in self.settings.keys if key.startswith(section + ".") for node in self.settings.by_node(key))
+            nodes = (
+                node
+                for key in self.settings.keys
+                if key.startswith(section + ".")
+                for node in self.settings.by_node(key)
+            )
             self._configured[section] = frozenset(nodes)
         return self._configured[section]
 
@@ -183,7 +216,13 @@ def _covered_by_full_logs(facts: Facts) -> Iterator[tuple[str, Instant, Instant]
     logged = {each.node for each in facts.coverage if each.whole}
     yield from ((each.node, each.start, each.end) for each in facts.coverage if each.whole)
     for off in facts.history.intervals:
-        if off.state == "ended" and off.fields.get("manner") == "clean" and off.node in logged and off.start and off.end:
+        if (
+            off.state == "ended"
+            and off.fields.get("manner") == "clean"
+            and off.node in logged
+            and off.start
+            and off.end
+        ):
             yield off.node, off.start, off.end
 
 
@@ -192,7 +231,9 @@ def _merge_spans_by_name(rows: Iterable[tuple[str, Instant, Instant]]) -> dict[s
     spans: dict[str, list[tuple[Instant, Instant]]] = defaultdict(list)
     for name, start, end in rows:
         spans[name].append((start, end))
-    return {name: [(start.us, end.us) for start, end in merge_spans(each, _TOUCHING_US)] for name, each in spans.items()}
+    return {
+        name: [(start.us, end.us) for start, end in merge_spans(each, _TOUCHING_US)] for name, each in spans.items()
+    }
 
 
 def _spans_several_days(facts: Facts) -> bool:

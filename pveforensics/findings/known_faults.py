@@ -45,7 +45,11 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
     known = f"{package} {found.version}"
     fixed = f"It is fixed in {fault.cured}." if fault.cured else "No version is known to have it fixed."
     reboot = f" and reboot {finding.nodes[0]}" if package == KERNEL and len(finding.nodes) == 1 else ""
-    cure = f"Update {package} to {fault.cured} or newer{reboot}: this fault is known and fixed there" if fault.cured else ""
+    cure = (
+        f"Update {package} to {fault.cured} or newer{reboot}: this fault is known and fixed there"
+        if fault.cured
+        else ""
+    )
     headline = f"a known fault, fixed in {package} {fault.cured}" if fault.cured else f"a known fault of {known}"
     return replace(
         finding,
@@ -64,7 +68,9 @@ def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -
         if ran := trouble.fields.get(KERNEL) or "".join(logged):
             version = ran.removesuffix(_ABI)
             return FoundFault(fault, KERNEL, version) if _is_affected(fault, version) else None
-    installed = evaluate(StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),)), context)
+    installed = evaluate(
+        StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),)), context
+    )
     for match in installed.matches if isinstance(installed, Holds) else ():
         version = match.fields.get("version", "").removesuffix(_ABI)
         if _is_affected(fault, version):
@@ -73,4 +79,8 @@ def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -
 
 
 def _is_affected(fault: KnownFault, version: str) -> bool:
-    return is_version(version) and compare(fault.since, version) <= 0 and (not fault.cured or compare(version, fault.cured) < 0)
+    return (
+        is_version(version)
+        and compare(fault.since, version) <= 0
+        and (not fault.cured or compare(version, fault.cured) < 0)
+    )

@@ -19,7 +19,9 @@ EVIDENCE_LINES = 40  # lines that one finding cites at most
 GUESTS_TOLD = 7  # names of guests in a sentence; the finding holds them all
 _GUEST = re.compile(r"(?P<kind>vm|ct):(?P<vmid>\d+)")
 
-_GROUPS_OPEN = 8  # occurrences of one rule that go on at the same time on different nodes are compared with so many of the latest
+_GROUPS_OPEN = (
+    8  # occurrences of one rule that go on at the same time on different nodes are compared with so many of the latest
+)
 
 
 def write_findings(rule: Rule, drafts: Iterable[FindingDraft], most: int, *, dated: bool) -> tuple[list[Finding], int]:
@@ -49,14 +51,18 @@ def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: st
         # What happened to two storages, disks, file systems, devices or HA rules is never one finding.
         things = (frozenset(draft.finding.storages), draft.finding.devices)
         near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), [])
-        group = next((each for each in reversed(near[-_GROUPS_OPEN:]) if _is_close_to_group(draft.finding, each, merge)), None)
+        group = next(
+            (each for each in reversed(near[-_GROUPS_OPEN:]) if _is_close_to_group(draft.finding, each, merge)), None
+        )
         if group is None:
             group = _FindingGroup([], draft.finding.end)
             near.append(group)
             groups.append(group)
         group.drafts.append(draft)
         group.end = max(group.end, draft.finding.end) if group.end and draft.finding.end else None
-    return [_join_drafts(group.drafts, group.end, first) if len(group.drafts) > 1 else group.drafts[0] for group in groups]
+    return [
+        _join_drafts(group.drafts, group.end, first) if len(group.drafts) > 1 else group.drafts[0] for group in groups
+    ]
 
 
 def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule) -> bool:
@@ -105,7 +111,12 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     finding, primary = draft.finding, draft.bound[rule.find[0].name]
     # A log that nothing names is of a node that no sentence can name.
     nodes = "" if finding.nodes == (UNKNOWN_NODE,) else join_names(finding.nodes, most=None)
-    values = {"node": nodes, "nodes": nodes, "times": str(draft.times), "guests": join_names(finding.guests, GUESTS_TOLD)}
+    values = {
+        "node": nodes,
+        "nodes": nodes,
+        "times": str(draft.times),
+        "guests": join_names(finding.guests, GUESTS_TOLD),
+    }
     if len(finding.guests) == 1 and (guest := _GUEST.fullmatch(finding.guests[0])):
         values.update(tool="qm" if guest["kind"] == "vm" else "pct", vmid=guest["vmid"])
     wording = SentenceWords(draft.bound, values, dated=dated, phrases=rule.phrases)
@@ -117,7 +128,9 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         title=wording.fill(rule.title),
         summary=wording.fill(rule.summary),
         evidence=finding.evidence[:EVIDENCE_LINES],
-        remedies=write_remedies(rule.remedies, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over),
+        remedies=write_remedies(
+            rule.remedies, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over
+        ),
         why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),
         headline=replace(rule.headline, **headline),
         docs=f"docs/rules/{rule.id}.md",

@@ -11,9 +11,13 @@ from pveforensics.model import NO_FIELDS, Remedy
 from pveforensics.rulepack.clauses import PLACEHOLDER, WORDS, RemedyTemplate
 from pveforensics.timebase import SECOND, Instant
 
-_QUOTED = re.compile(r"""(['"])(\{[^{}]*\})\1""")  # a placeholder that its rule has put in quotes; its value gets its own
+_QUOTED = re.compile(
+    r"""(['"])(\{[^{}]*\})\1"""
+)  # a placeholder that its rule has put in quotes; its value gets its own
 _PLAIN = re.compile(r"[\w.:/@%+=,-]+", re.ASCII)  # what means itself wherever it stands in a shell's command
-_CLOSED = re.compile(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTALL)  # a shell that has read so far waits for no quote
+_CLOSED = re.compile(
+    r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTALL
+)  # a shell that has read so far waits for no quote
 
 
 def write_remedies(
@@ -50,7 +54,9 @@ def fill_command(template: str, wording: SentenceWords) -> str:
     for name, part, behind in placeholders:
         value = wording.value(f"{{{name}.{part}}}" if part else f"{{{name}}}")
         moment = wording.moment(name, part)
-        if moment is not None and command.endswith("--until "):  # stamps have whole seconds here, and the line itself is wanted
+        if moment is not None and command.endswith(
+            "--until "
+        ):  # stamps have whole seconds here, and the line itself is wanted
             value = clock_time(Instant(moment.us + SECOND), dated=True)
         # A value that begins a word could be taken for an option.
         if not value or not value.isprintable() or (value.startswith("-") and (not command or command[-1].isspace())):
@@ -69,7 +75,9 @@ def _split_command(template: str) -> tuple[str, tuple[tuple[str, str, str], ...]
     template = _QUOTED.sub(lambda quoted: quoted[2] if _is_placeholder(quoted[2]) else quoted[0], template)
     found = [each for each in PLACEHOLDER.finditer(template) if _is_placeholder(each[0])]
     first, *ends = [*(each.start() for each in found), len(template)]
-    return template[:first], tuple((each[1], each[2] or "", template[each.end() : end]) for each, end in zip(found, ends, strict=True))
+    return template[:first], tuple(
+        (each[1], each[2] or "", template[each.end() : end]) for each, end in zip(found, ends, strict=True)
+    )
 
 
 def _is_placeholder(text: str) -> bool:

@@ -33,7 +33,9 @@ class RuleRun:
         self._answers: dict[tuple[object, ...], QuestionAnswer] = {}
         self._subjects: dict[str, FirstMatches] = {}
 
-    def context(self, node: str, bound: Mapping[str, FactMatch], missing: Mapping[str, Result] | None = None) -> RuleContext:
+    def context(
+        self, node: str, bound: Mapping[str, FactMatch], missing: Mapping[str, Result] | None = None
+    ) -> RuleContext:
         """What to evaluate a clause on; the caller may add to `bound` and `missing`."""
         return RuleContext(self.index, bound, node, {} if missing is None else missing, self._verdicts)
 
@@ -50,7 +52,9 @@ class RuleRun:
         for node in self.index.subjects:
             result = evaluate(on_one_node(clause) if node else clause, replace(self.context(node, {}), limit=PRIMARIES))
             if isinstance(result, Holds):
-                found.matches += [(match,) for match in result.matches if node or not match.node]  # without a node: those of none
+                found.matches += [
+                    (match,) for match in result.matches if node or not match.node
+                ]  # without a node: those of none
                 found.cut += [node] if len(result.matches) >= PRIMARIES else []
             elif node in self.index.nodes and isinstance(result, CannotTell):
                 found.doubts.append(replace(result, node=node))
@@ -63,7 +67,9 @@ class RuleRun:
         key = (question_id, match.node, match.what, match.subject, match.start, match.end)
         if key not in self._answers:
             question = self.questions[question_id]
-            self._answers[key] = weigh_hypotheses(question.hypotheses, self.context(match.node, {question.about.name: match}))
+            self._answers[key] = weigh_hypotheses(
+                question.hypotheses, self.context(match.node, {question.about.name: match})
+            )
         return self._answers[key]
 
     def _of_question(self, question_id: str) -> FirstMatches:

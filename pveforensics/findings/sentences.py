@@ -68,7 +68,9 @@ class SentenceWords:
     def moment(self, name: str, part: str) -> Instant | None:
         """The moment that a placeholder stands for, or None if it is none or unknown."""
         match = self._matches.get(name)
-        return None if match is None or part not in ("start", "at", "end") else match.end if part == "end" else match.start
+        return (
+            None if match is None or part not in ("start", "at", "end") else match.end if part == "end" else match.start
+        )
 
     def _rendered(self, template: str) -> tuple[str, bool]:
         """The sentence, and whether everything in it was known. What a placeholder stands for is never read as a template itself."""
@@ -81,7 +83,9 @@ class SentenceWords:
             complete = complete and known
             if known or index % 2 == 0:
                 counts = "1 " in text and any(behind.startswith(" ") for *_, behind in placeholders)
-                sentence += _ONE.sub(lambda one: "once" if one[1] == "time" else f"1 {one[1]}", text) if counts else text
+                sentence += (
+                    _ONE.sub(lambda one: "once" if one[1] == "time" else f"1 {one[1]}", text) if counts else text
+                )
         sentence = (_GAP.sub(" ", sentence) if "  " in sentence else sentence).strip()
         return _ONE_MOMENT.sub(r"at \1", sentence) if " UTC " in sentence else sentence, complete
 
@@ -108,7 +112,9 @@ class SentenceWords:
             return value or "unknown", bool(value)
         if part == "quote":
             return (quote_line(match.evidence[0]), True) if match.evidence else ("unknown", False)
-        return {"node": match.node, "count": str(match.count), "state": match.fields.get("state", "")}[part] or "unknown", True
+        return {"node": match.node, "count": str(match.count), "state": match.fields.get("state", "")}[
+            part
+        ] or "unknown", True
 
     def _fill_phrase(self, phrase: str) -> str:
         """Inside a phrase fields read as they are: two phrases that name each other would have no end."""

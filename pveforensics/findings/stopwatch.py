@@ -14,7 +14,9 @@ WARNING_S = 50.0  # PVE 9 warns 10 s before
 DEVICE_S = 10.0  # the kernel's watchdog resets 10 s after its last feeding
 ROUND_S = 10.0  # LRM and CRM work in rounds of 10 s: the last renewal lies up to one before the cut
 LOCK_S = 120.0  # a lock is free 120 s after its last renewal (pve-cluster:src/pmxcfs/memdb.c `CFS_LOCK_TIMEOUT`)
-FENCE_DELAY_S = 60.0  # a node is missed for 60 s before it is fenced (pve-ha-manager:src/PVE/HA/NodeStatus.pm `$fence_delay`)
+FENCE_DELAY_S = (
+    60.0  # a node is missed for 60 s before it is fenced (pve-ha-manager:src/PVE/HA/NodeStatus.pm `$fence_delay`)
+)
 _CONSENSUS = 1.2  # this and the next three: corosync:exec/totemconfig.c
 _COEFFICIENT_MS = 650
 _DEFAULT_MS = [1000, 3000]
@@ -52,7 +54,10 @@ def add_stopwatch(findings: Sequence[Finding], facts: Facts) -> tuple[Finding, .
     if not any(finding.class_ == "fencing" for finding in findings):
         return tuple(findings)
     watch = _Stopwatch(facts)
-    return tuple(replace(f, stopwatch=tuple(watch.measure_steps(f))) if f.class_ == "fencing" and f.nodes else f for f in findings)
+    return tuple(
+        replace(f, stopwatch=tuple(watch.measure_steps(f))) if f.class_ == "fencing" and f.nodes else f
+        for f in findings
+    )
 
 
 class _Stopwatch:
@@ -86,13 +91,25 @@ class _Stopwatch:
         by += f", told by {token.told_by}"
         yield _measure("link down to token warning", (0.0, token.high / 2), link, warned, by)
         yield _measure(
-            "token warning to new membership", (takes[0] - _WARNED * token.low, takes[1] - _WARNED * token.high), warned, formed, by
+            "token warning to new membership",
+            (takes[0] - _WARNED * token.low, takes[1] - _WARNED * token.high),
+            warned,
+            formed,
+            by,
         )
-        yield _measure("network cut to new membership", takes, carrier, formed, by if carrier else f"{by}; no line shows the cut itself")
+        yield _measure(
+            "network cut to new membership",
+            takes,
+            carrier,
+            formed,
+            by if carrier else f"{by}; no line shows the cut itself",
+        )
         yield from _measure_watchdog(takes, quorum, own, expired, end.start if end else None)
         delay = (FENCE_DELAY_S - ROUND_S, FENCE_DELAY_S + ROUND_S)
         moved = "another node became master meanwhile and counted anew"
-        unknown, fenced = (parse_moment(fields[name]) if fields.get(name) else None for name in ("to_unknown", "to_fence"))
+        unknown, fenced = (
+            parse_moment(fields[name]) if fields.get(name) else None for name in ("to_unknown", "to_fence")
+        )
         yield _measure("node unknown to fence, as the master saw it", delay, unknown, fenced, late=moved)
 
         cut, notes, expected = carrier, [], (LOCK_S - ROUND_S, LOCK_S + ROUND_S)
@@ -107,7 +124,14 @@ class _Stopwatch:
         early = "the lock was free before it could run out: it was released in order, or the clocks differ"
         acknowledged = claim.end if claim and fields.get("acknowledged") == "yes" else None
         yield _measure(
-            "network cut to fence acknowledged", expected, cut, acknowledged, "; ".join(notes), slack=slack, late=late, early=early
+            "network cut to fence acknowledged",
+            expected,
+            cut,
+            acknowledged,
+            "; ".join(notes),
+            slack=slack,
+            late=late,
+            early=early,
         )
 
     def _signs_near(self, node: str, center: Instant | None) -> tuple[list[Sign], list[Sign]]:
@@ -116,19 +140,26 @@ class _Stopwatch:
             return [], []
         first = bisect_left(self._events, center.us - _BEFORE_S * SECOND, key=_microseconds)
         around = self._events[first : bisect_right(self._events, center.us + _AFTER_S * SECOND, key=_microseconds)]
-        own, theirs = ([(at, event.kind) for at, event in around if (event.node == node) is mine] for mine in (True, False))
+        own, theirs = (
+            [(at, event.kind) for at, event in around if (event.node == node) is mine] for mine in (True, False)
+        )
         return own, theirs
 
     def _nearest_state(self, node: str, state: str, center: Instant | None) -> Interval | None:
         """The interval of that state whose beginning lies nearest to the finding's."""
-        begun = [(each.start.seconds_since(center), each) for each in self._intervals[f"node:{node}", state] if center and each.start]
+        begun = [
+            (each.start.seconds_since(center), each)
+            for each in self._intervals[f"node:{node}", state]
+            if center and each.start
+        ]
         near = [(abs(away), each) for away, each in begun if -_BEFORE_S <= away <= _AFTER_S]
         return min(near, key=lambda pair: pair[0])[1] if near else None
 
     def _was_master(self, node: str, moment: Instant | None) -> bool:
         """True if a line tells that the node was the HA master at a moment."""
         return moment is not None and any(
-            (each.start is None or each.start.us <= moment.us) and (each.end is None or each.end.us >= moment.us - ROUND_S * SECOND)
+            (each.start is None or each.start.us <= moment.us)
+            and (each.end is None or each.end.us >= moment.us - ROUND_S * SECOND)
             for each in self._intervals["ha:master", node]
         )
 
@@ -158,7 +189,14 @@ def _measure_watchdog(
     yield Measure("last lock renewal to watchdog expired", (EXPIRY_S, EXPIRY_S), None, "renewals are not logged")
     about = next((at for at, kind in own if kind == "watchdog_about_to_expire"), None)
     off = "the multiplexer compares wall clocks: a step of the clock or a starved host lies between the two lines"
-    yield _measure("50 s warning to watchdog expired", (EXPIRY_S - WARNING_S, EXPIRY_S - WARNING_S), about, expired, late=off, early=off)
+    yield _measure(
+        "50 s warning to watchdog expired",
+        (EXPIRY_S - WARNING_S, EXPIRY_S - WARNING_S),
+        about,
+        expired,
+        late=off,
+        early=off,
+    )
     lives = "the node wrote on: the device did not reset it in its 10 s, or another client was fed on"
     note = "the reset itself leaves no line: measured to the last one"
     yield _measure("watchdog expired to reset", (0.0, DEVICE_S), expired, last, note, late=lives)

@@ -20,7 +20,13 @@ _LINES_OF_A_TURN = 10  # equal lines at one start or stop; of more it is not kno
 _LASTING = frozenset({"service_failure", "quorum_loss", "resource_exhaustion", "storage_failure"})
 """Classes of findings that go on if they have no end: services complain all that time."""
 
-_STACK = ("pmxcfs", "corosync", "pve", "watchdog-mux", "spiceproxy")  # how the names of the cluster's own services begin
+_STACK = (
+    "pmxcfs",
+    "corosync",
+    "pve",
+    "watchdog-mux",
+    "spiceproxy",
+)  # how the names of the cluster's own services begin
 _COROSYNC_TURNS = frozenset({"corosync_started", "corosync_shutdown", "corosync_stopping", "corosync_stopped"})
 _NEAR_LINES, _RESTART = 20, 10 * SECOND
 """So near to a stop or start of corosync pmxcfs complains of it: in lines, where there is no time, and in time."""
@@ -76,9 +82,19 @@ def find_unexplained_lines(
     quoted = lines <= _QUOTED_LINES and all(finding.class_ in _NO_NOISE for finding in verdicts.findings)
     by_id = {signature.id: signature for signature in signatures}
     explained = _ExplainedTimes(verdicts, events, boots)
-    known = set() if quoted else {(line.path, line.line) for event in events if event.signature in by_id for line in event.evidence}
-    unknown = (line for line in alarming if not explained.is_near(line) and not any((one.path, one.line) in known for one in line.evidence))
-    certain = (event for event in events if event.signature in by_id and by_id[event.signature].is_alarming and event.evidence)
+    known = (
+        set()
+        if quoted
+        else {(line.path, line.line) for event in events if event.signature in by_id for line in event.evidence}
+    )
+    unknown = (
+        line
+        for line in alarming
+        if not explained.is_near(line) and not any((one.path, one.line) in known for one in line.evidence)
+    )
+    certain = (
+        event for event in events if event.signature in by_id and by_id[event.signature].is_alarming and event.evidence
+    )
     alarms = [
         _Alarm(event, _CERTAIN, event.signature)
         for event in certain
@@ -89,11 +105,16 @@ def find_unexplained_lines(
     for alarm in (*alarms, *_find_alarms(unknown, SignatureIndex(signatures), vocabulary, quoted=quoted)):
         if not explained.covers(alarm) and (len(kinds) < _MOST or alarm.kind in kinds):
             kinds[alarm.kind].append(alarm)
-    ranked = sorted(kinds.values(), key=lambda group: (-max(alarm.weight for alarm in group), min(_us(alarm.event.at) for alarm in group)))
+    ranked = sorted(
+        kinds.values(),
+        key=lambda group: (-max(alarm.weight for alarm in group), min(_us(alarm.event.at) for alarm in group)),
+    )
     return tuple(_row(group) for group in ranked)
 
 
-def _find_alarms(lines: Iterable[Event], index: SignatureIndex, vocabulary: AlarmWords, *, quoted: bool) -> Iterator[_Alarm]:
+def _find_alarms(
+    lines: Iterable[Event], index: SignatureIndex, vocabulary: AlarmWords, *, quoted: bool
+) -> Iterator[_Alarm]:
     """Lines that no signature knows and that sound like trouble, and known warnings of damage."""
     for line in lines:
         message = line.fields.get("message", "")
@@ -113,7 +134,12 @@ class _ExplainedTimes:
     """What findings and benign rules speak for: their lines, and the time around them on their nodes."""
 
     def __init__(self, verdicts: Verdicts, events: Iterable[Event], boots: Iterable[Boot]) -> None:
-        reasons = (reason for each in verdicts.findings for cause in each.causes for reason in (*cause.speaks_for, *cause.speaks_against))
+        reasons = (
+            reason
+            for each in verdicts.findings
+            for cause in each.causes
+            for reason in (*cause.speaks_for, *cause.speaks_against)
+        )
         parts: tuple[Finding | Benign | Reason, ...] = (*verdicts.findings, *verdicts.benign, *reasons)
         self._lines = {(line.path, line.line) for part in parts for line in part.evidence}
         self._signatures = {(event.signature, event.node) for event in events if self._cites(event)}
@@ -151,7 +177,9 @@ class _ExplainedTimes:
         if event.at is None:
             return self._cites(event)
         first, last = event.at.us, (event.last or event.at).us
-        return any(begin.us <= first and last <= end.us for begin, end in self._spans.get(event.node, ())) or self._cites(event)
+        return any(
+            begin.us <= first and last <= end.us for begin, end in self._spans.get(event.node, ())
+        ) or self._cites(event)
 
     def covers(self, alarm: _Alarm) -> bool:
         """True if the line needs no more words."""
@@ -175,7 +203,9 @@ class _ExplainedTimes:
 
 def _row(group: Sequence[_Alarm]) -> Event:
     """Lines of one kind as one; copies of a line in several files count once."""
-    ordered = sorted(group, key=lambda alarm: (_us(alarm.event.at), alarm.event.evidence[0].path, alarm.event.evidence[0].line))
+    ordered = sorted(
+        group, key=lambda alarm: (_us(alarm.event.at), alarm.event.evidence[0].path, alarm.event.evidence[0].line)
+    )
     counts: Counter[tuple[str, str]] = Counter()
     for alarm in ordered:
         counts[alarm.event.node, alarm.event.evidence[0].path] += alarm.event.count
@@ -188,7 +218,11 @@ def _row(group: Sequence[_Alarm]) -> Event:
         kind="unexplained_line",
         node=first.node,
         at=first.at,
-        fields={"text": ordered[0].message, "nodes": " ".join(of_node), "weight": str(max(alarm.weight for alarm in ordered))},
+        fields={
+            "text": ordered[0].message,
+            "nodes": " ".join(of_node),
+            "weight": str(max(alarm.weight for alarm in ordered)),
+        },
         evidence=tuple(dict.fromkeys(alarm.event.evidence[0] for alarm in ordered[:10])),
         count=sum(of_node.values()),
         last=max(ends, default=None),

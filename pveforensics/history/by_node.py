@@ -15,7 +15,9 @@ Answer = TypeVar("Answer")
 Asked = ParamSpec("Asked")
 
 
-def for_every_node(find: Callable[[TimelineIndex, str], Iterable[Interval]]) -> Callable[[TimelineIndex], tuple[Interval, ...]]:
+def for_every_node(
+    find: Callable[[TimelineIndex, str], Iterable[Interval]],
+) -> Callable[[TimelineIndex], tuple[Interval, ...]]:
     """Makes a tracker of a function that looks at one node."""
 
     @wraps(find)
@@ -25,7 +27,9 @@ def for_every_node(find: Callable[[TimelineIndex, str], Iterable[Interval]]) -> 
     return track
 
 
-def remembered(make: Callable[Concatenate[TimelineIndex, Asked], Answer]) -> Callable[Concatenate[TimelineIndex, Asked], Answer]:
+def remembered(
+    make: Callable[Concatenate[TimelineIndex, Asked], Answer],
+) -> Callable[Concatenate[TimelineIndex, Asked], Answer]:
     """Lets the view remember what a function makes of it, as several trackers ask for the same."""
 
     def find(view: TimelineIndex, /, *args: Asked.args, **named: Asked.kwargs) -> Answer:

@@ -10,7 +10,9 @@ from pveforensics.model import Snapshot
 from pveforensics.timebase import SECOND, Instant
 
 _ROOT = re.compile(r"^(?P<root>(?:.*/)?(?:etc/pve|config\.db))/")
-_INNER = re.compile(r"/?(?:nodes/[^/]+/(?:qemu-server|lxc)|qemu-server|lxc|ha|mapping|sdn|ha-config|vm-configs|ct-configs|sdn-config)$")
+_INNER = re.compile(
+    r"/?(?:nodes/[^/]+/(?:qemu-server|lxc)|qemu-server|lxc|ha|mapping|sdn|ha-config|vm-configs|ct-configs|sdn-config)$"
+)
 
 
 _TELLING = frozenset({"storage_cfg", "ha_resources", "guest_config"})

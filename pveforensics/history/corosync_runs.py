@@ -15,10 +15,16 @@ from pveforensics.timebase import SECOND, Instant
 STOPPING = frozenset({"corosync_shutdown", "corosync_stopping", "corosync_stopped"})
 """What corosync says as it stops in order (corosync:exec/main.c, exec/service.c)."""
 
-STARTING = frozenset({
-    "corosync_started", "corosync_features", "corosync_transport_initialized", "corosync_quorum_provider", "corosync_service_loaded",
-    "corosync_watchdog_disabled",
-})  # fmt: skip
+STARTING = frozenset(
+    {
+        "corosync_started",
+        "corosync_features",
+        "corosync_transport_initialized",
+        "corosync_quorum_provider",
+        "corosync_service_loaded",
+        "corosync_watchdog_disabled",
+    }
+)
 """What it says only as it starts; in an excerpt its first line may be missing."""
 
 DYING = frozenset({"corosync_fatal_exit", "corosync_killed_by_peer", "corosync_config_version_mismatch"})
@@ -63,21 +69,30 @@ class _RunReader(Struct):
 
     def begin(self, at: Instant | None, event: Event) -> None:
         self.open = CorosyncRun(
-            self.node, at, version=event.fields.get("version", ""), evidence=event.evidence[:1], start_seq=event.seq, seen=event.at
+            self.node,
+            at,
+            version=event.fields.get("version", ""),
+            evidence=event.evidence[:1],
+            start_seq=event.seq,
+            seen=event.at,
         )
         self.stopped = None
 
     def finish(self, at: Instant, ended: str, event: Event | None = None) -> None:
         if self.open is not None:
             evidence = self.open.evidence + (event.evidence[:1] if event else ())
-            self.done.append(replace(self.open, end=at, ended=ended, evidence=evidence, end_seq=event.seq if event else 0))
+            self.done.append(
+                replace(self.open, end=at, ended=ended, evidence=evidence, end_seq=event.seq if event else 0)
+            )
         self.open, self.stopped = None, at
 
 
 def is_corosync(event: Event) -> bool:
     """True for a line that corosync itself wrote."""
     return event.program.lower() == "corosync" or (
-        not event.program and event.kind.startswith(("corosync_", "totem_", "knet_")) and event.kind != "corosync_unit_failed"
+        not event.program
+        and event.kind.startswith(("corosync_", "totem_", "knet_"))
+        and event.kind != "corosync_unit_failed"
     )
 
 
@@ -86,7 +101,9 @@ def corosync_of(view: TimelineIndex, node: str) -> tuple[Event, ...]:
     """The lines of a node that its corosync wrote, in order."""
     # processes that were started beside the running one and gave up: none of them was the node's corosync
     second = {_process_of(event) for event in view.events_of(node, "corosync_already_running")} - {""}
-    return tuple(e for e in view.events_of_program(node, "corosync", "") if is_corosync(e) and _process_of(e) not in second)
+    return tuple(
+        e for e in view.events_of_program(node, "corosync", "") if is_corosync(e) and _process_of(e) not in second
+    )
 
 
 def _process_of(event: Event) -> str:
@@ -100,7 +117,9 @@ def is_unit_failure(event: Event) -> bool:
     if event.kind != "service_failed":
         return False
     named = event.fields.get("unit") or event.signature
-    return (named.startswith("corosync") and not named.startswith("corosync-")) or any("corosync.service" in e.text for e in event.evidence)
+    return (named.startswith("corosync") and not named.startswith("corosync-")) or any(
+        "corosync.service" in e.text for e in event.evidence
+    )
 
 
 @remembered
@@ -114,8 +133,14 @@ def corosync_runs(view: TimelineIndex, node: str) -> tuple[CorosyncRun, ...]:
     others = view.dated_events(node, DISCONNECTED, "service_failed")
     marks += ((at, 0, event) for at, event in others if event.kind == DISCONNECTED or is_unit_failure(event))
     if not signs:  # of systemd's lines alone, its start is the only one that tells that corosync came back
-        marks += ((at, 0, event) for at, event in view.dated_events(node, UNIT_STARTED) if _NAME in event.fields.get("desc", ""))
-    for boot in view.boots_of(node):  # its end comes after the events of its moment, the start of the next boot before them
+        marks += (
+            (at, 0, event)
+            for at, event in view.dated_events(node, UNIT_STARTED)
+            if _NAME in event.fields.get("desc", "")
+        )
+    for boot in view.boots_of(
+        node
+    ):  # its end comes after the events of its moment, the start of the next boot before them
         if boot.end is not None and boot.manner != "open":
             marks.append((boot.end, 1, None))
         elif boot.end is None and boot.next_start is not None:
@@ -134,7 +159,9 @@ def corosync_runs(view: TimelineIndex, node: str) -> tuple[CorosyncRun, ...]:
         elif sign.kind == DISCONNECTED:
             # corosync was gone when pmxcfs lost it, if not a line of the same corosync follows
             following = [each for _, each in signs[bisect_right(signs, at.us, key=lambda each: each[0].us) :][:1]]
-            is_gone = following[0].kind in STARTING if following else unreachable.any_between(at.us, at.us + 60 * SECOND)
+            is_gone = (
+                following[0].kind in STARTING if following else unreachable.any_between(at.us, at.us + 60 * SECOND)
+            )
             if reading.open is not None and is_gone and not stops.any_between(at.us - 15 * SECOND, at.us + 5 * SECOND):
                 reading.finish(at, "unknown" if reading.is_cut else "crash", sign)
         else:
@@ -158,7 +185,9 @@ def _read_own_line(view: TimelineIndex, reading: _RunReader, at: Instant, event:
         killed = event.kind == "corosync_killed_by_peer"
         ordered = killed and "corosync-cfgtool" in event.fields.get("reason", "")
         reading.finish(at, "clean" if ordered else "unknown" if killed and reading.is_cut else "crash", event)
-    elif event.kind in STOPPING or (event.kind == ANNOUNCED and view.resolve(event.fields.get("node", "")) == reading.node):
+    elif event.kind in STOPPING or (
+        event.kind == ANNOUNCED and view.resolve(event.fields.get("node", "")) == reading.node
+    ):
         if reading.open is None and reading.stopped is None:
             reading.begin(None, event)
         if reading.open is not None:

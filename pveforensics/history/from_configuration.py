@@ -31,10 +31,20 @@ ABOUT = {14: "image", 24: "image", 25: "lock", 26: "nodes", 30: "memory", **dict
 """What a row of the table is about; the others are about disks."""
 
 CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Estate, Sequence[Interval]], Iterable[Interval]], ...] = (
-    diverged_replicas.track, replication_runs.track, recovered_guests.track, node_tasks.locked_guests, cluster.track, guests.track,
-    dumped_states.failed_units, dumped_states.expired_certificates, dumped_states.damaged_packets, dumped_states.installed_packages,
-    dumped_states.broken_upgrades, renamed_hosts.track, unmounted_storages.track,
-)  # fmt: skip
+    diverged_replicas.track,
+    replication_runs.track,
+    recovered_guests.track,
+    node_tasks.locked_guests,
+    cluster.track,
+    guests.track,
+    dumped_states.failed_units,
+    dumped_states.expired_certificates,
+    dumped_states.damaged_packets,
+    dumped_states.installed_packages,
+    dumped_states.broken_upgrades,
+    renamed_hosts.track,
+    unmounted_storages.track,
+)
 """What else is told of the estate, each for itself."""
 
 
@@ -42,7 +52,9 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     """The history with what configuration, lists and the trackers' intervals say together."""
     known = attempt(notes, estate_of_view(view), move_stranded_guests_back, view, estate_of_view(view))
     # the age of copies is counted at the last sign of the node's logs, else of its state file
-    homes = {guest.node: [sync.seen for sync in known.syncs if sync.source == guest.node] for guest in known.guests.values()}
+    homes = {
+        guest.node: [sync.seen for sync in known.syncs if sync.source == guest.node] for guest in known.guests.values()
+    }
     now = {node: max(filter(None, (*seen, view.last_sign(node))), default=None) for node, seen in homes.items()}
     places = list(placements(known, now))
     more = [*_intervals_of_places(places)]
@@ -65,17 +77,29 @@ def _intervals_of_places(places: Iterable[GuestPlacement]) -> Iterator[Interval]
     grouped: dict[tuple[str, int, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
     for target in places:
         decisive = target.verdict
-        for check in (decisive, *(each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict))):
+        for check in (
+            decisive,
+            *(each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict)),
+        ):
             if check.verdict != "ok" and (check.bad or check.row == 25 or check.verdict == "unknown"):
                 grouped[target.guest.sid, check.row, check.verdict].append((target, check))
     for (sid, row, word), group in grouped.items():
         (first, verdict), alike = group[0], [target for target, _ in group]
         fields = {
-            "guest": sid, "vmid": first.guest.vmid, "name": first.guest.name, "home": first.guest.node,
-            "nodes": join_names(list(dict.fromkeys(target.node for target in alike)), 9), "row": str(row), "about": ABOUT.get(row, "disk"),
-            "verdict": word, "never_copied": "yes" if verdict.never_copied else "no", "why": verdict.why, "disk": verdict.subject,
-            "storage": verdict.storage, "first": "yes" if any(target.first for target in alike) else "no",
+            "guest": sid,
+            "vmid": first.guest.vmid,
+            "name": first.guest.name,
+            "home": first.guest.node,
+            "nodes": join_names(list(dict.fromkeys(target.node for target in alike)), 9),
+            "row": str(row),
+            "about": ABOUT.get(row, "disk"),
+            "verdict": word,
+            "never_copied": "yes" if verdict.never_copied else "no",
+            "why": verdict.why,
+            "disk": verdict.subject,
+            "storage": verdict.storage,
+            "first": "yes" if any(target.first for target in alike) else "no",
             "lower": join_names(list(dict.fromkeys(node for target in alike for node in target.lower)), 9),
-        }  # fmt: skip
+        }
         lines = distinct_lines(*(line for _, check in group for line in check.evidence))[:12]
         yield Interval(f"guest:{sid}@{first.guest.node}", "placement", None, None, fields, lines)

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from pveforensics.resources import read_table
 
 MEANINGS: Mapping[str, Mapping[str, re.Pattern[str]]] = {
-    about: {meaning: re.compile(text) for meaning, text in rows.items()} for about, rows in read_table(__file__, "meanings.toml").items()
+    about: {meaning: re.compile(text) for meaning, text in rows.items()}
+    for about, rows in read_table(__file__, "meanings.toml").items()
 }
 
 

@@ -57,7 +57,9 @@ def quorum_by_votes(
     if needed is None:
         needed = needed_votes(total or 0, two_node=cluster.two_node)
     if votes >= needed:
-        return QuorumByVotes(True, firm=not cluster.wait_for_all)  # which counts only once all nodes have been seen together
+        return QuorumByVotes(
+            True, firm=not cluster.wait_for_all
+        )  # which counts only once all nodes have been seen together
     # a status dump names a device and not its votes: then they are not known
     if cluster.qdevice and (not cluster.qdevice_votes or votes + cluster.qdevice_votes >= needed):
         return UNDECIDED
@@ -75,9 +77,12 @@ def quorum_by_votes(
 # --- the configuration -------------------------------------------------------------------------------
 
 _FLAGS = {
-    "qdevice": "Qdevice", "two_node": "2Node", "wait_for_all": "WaitForAll", "last_man_standing": "LastManStanding",
+    "qdevice": "Qdevice",
+    "two_node": "2Node",
+    "wait_for_all": "WaitForAll",
+    "last_man_standing": "LastManStanding",
     "auto_tie_breaker": "AutoTieBreaker",
-}  # fmt: skip
+}
 """Settings of the quorum, and what status dumps call them."""
 
 
@@ -93,10 +98,21 @@ def choose_cluster_configuration(timeline: Timeline, naming: NodeNames) -> Clust
     if not dumps:
         return Cluster(members=members)
     dump = max(dumps, key=lambda dump: (number_in_dump(dump, "expected_votes") or 0, dump.at.us if dump.at else 0))
-    expected, quorum, flags = number_in_dump(dump, "expected_votes"), number_in_dump(dump, "quorum"), dump.fields.get("flags", "").split()
+    expected, quorum, flags = (
+        number_in_dump(dump, "expected_votes"),
+        number_in_dump(dump, "quorum"),
+        dump.fields.get("flags", "").split(),
+    )
     stated = {field: True for field, flag in _FLAGS.items() if flag in flags}
     return with_votes_counted(
-        Cluster(dump.fields.get("name", ""), members, expected_votes=expected, quorum=quorum, evidence=dump.evidence, **stated)
+        Cluster(
+            dump.fields.get("name", ""),
+            members,
+            expected_votes=expected,
+            quorum=quorum,
+            evidence=dump.evidence,
+            **stated,
+        )
     )
 
 

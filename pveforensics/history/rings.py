@@ -17,9 +17,13 @@ from pveforensics.timebase import SECOND, Instant
 
 MEMBERSHIP = "totem_membership_changed"
 _LISTS = {
-    MEMBERSHIP: {"joined": "joined", "left": "left"}, "corosync_sync_members": {"sync": "ids"}, "corosync_sync_joined": {"joined": "ids"},
-    "corosync_sync_left": {"left": "ids"}, "corosync_members": {"members": "ids"}, "totem_leave_not_received": {"failed": "failed"},
-}  # fmt: skip
+    MEMBERSHIP: {"joined": "joined", "left": "left"},
+    "corosync_sync_members": {"sync": "ids"},
+    "corosync_sync_joined": {"joined": "ids"},
+    "corosync_sync_left": {"left": "ids"},
+    "corosync_members": {"members": "ids"},
+    "totem_leave_not_received": {"failed": "failed"},
+}
 """What the lines of one membership list, and in which fields: the sync lists come before it, the leave failures and members behind it."""
 
 DatedEvent = tuple[Instant, Event]
@@ -90,7 +94,11 @@ def _is_same_membership(lines: list[DatedEvent], line: DatedEvent) -> bool:
     ring = next((_ring_id(each) for _, each in reversed(lines) if each.kind == MEMBERSHIP), "")
     if event.kind == MEMBERSHIP and ring:
         return ring == _ring_id(event)
-    if event.kind in ("corosync_sync_members", "corosync_members") and last.kind == event.kind and last.fields.get("more"):
+    if (
+        event.kind in ("corosync_sync_members", "corosync_members")
+        and last.kind == event.kind
+        and last.fields.get("more")
+    ):
         return True  # a list over several lines
     has_members = any(each.kind == "corosync_members" for _, each in lines)
     if event.kind == "corosync_sync_members" or (has_members and event.kind in ("corosync_members", MEMBERSHIP)):
@@ -111,7 +119,9 @@ def _ring(view: TimelineIndex, node: str, lines: list[DatedEvent], before: tuple
             lists[key].update(dict.fromkeys(names_in(view, event.fields.get(field))))
     joined, departed, failed = (tuple(lists[key]) for key in ("joined", "left", "failed"))
     # a list of fewer names than its line counts was cut
-    cut = {key for _, event in lines for key in _LISTS[event.kind] if len(lists[key]) < whole_number(event.fields.get("n"))}
+    cut = {
+        key for _, event in lines for key in _LISTS[event.kind] if len(lists[key]) < whole_number(event.fields.get("n"))
+    }
     members = next((tuple(lists[key]) for key in ("sync", "members") if lists[key] and key not in cut), ())
     if not members and not cut and before is not None:
         members = tuple(dict.fromkeys((*(name for name in before if name not in departed), *joined)))
@@ -145,7 +155,9 @@ def _from_pmxcfs(view: TimelineIndex, node: str) -> Iterator[RingMembership]:
         before = members
 
 
-def losses_by_ring(rings: Sequence[RingMembership], node: str) -> Iterator[tuple[RingMembership, list[tuple[str, Instant | None]]]]:
+def losses_by_ring(
+    rings: Sequence[RingMembership], node: str
+) -> Iterator[tuple[RingMembership, list[tuple[str, Instant | None]]]]:
     """Each ring that `node` tells of, with the other nodes that left in it and when each was a member again."""
     found = []
     member_again: dict[str, Instant] = {}

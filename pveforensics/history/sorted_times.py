@@ -26,7 +26,11 @@ def line_times_of(event: Event) -> Iterator[Instant]:
         yield at
     if event.last is not None:
         yield event.last
-    if len(evidence) == 1 and at is not None and (evidence[0].at is at or (evidence[0].at is not None and evidence[0].at.us != at.us)):
+    if (
+        len(evidence) == 1
+        and at is not None
+        and (evidence[0].at is at or (evidence[0].at is not None and evidence[0].at.us != at.us))
+    ):
         return  # the only line's moment is the event's, also where both were moved
     for line in evidence:
         moment = line_time_on_common_clock(event, line)
@@ -68,7 +72,9 @@ class SortedSpans(Struct, frozen=True):
     def at(self, us: int) -> Interval | None:
         """The one that holds the moment; its end does not belong to it."""
         index = bisect_right(self.all, us, key=_start_us)
-        return next((span for span in self.all[max(0, index - 3) : index] if span.end is None or us < span.end.us), None)
+        return next(
+            (span for span in self.all[max(0, index - 3) : index] if span.end is None or us < span.end.us), None
+        )
 
 
 def _start_us(span: Interval) -> int:

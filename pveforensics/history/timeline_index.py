@@ -34,7 +34,9 @@ class NodeEvents(Struct, frozen=True):
 
     def of_kinds(self, kinds: Iterable[str] = (), programs: Iterable[str] = ()) -> tuple[Event, ...]:
         """The events of these kinds and those that these programs wrote, in order, each once."""
-        lists = [self.kinds.get(kind, []) for kind in set(kinds)] + [self.programs.get(name, []) for name in set(programs)]
+        lists = [self.kinds.get(kind, []) for kind in set(kinds)] + [
+            self.programs.get(name, []) for name in set(programs)
+        ]
         places = lists[0] if len(lists) == 1 else sorted(set().union(*lists))
         return tuple(self.events[index] for index in places)
 
@@ -57,13 +59,22 @@ def find_node_ids(logs: Mapping[str, NodeEvents], known: Mapping[int, str]) -> d
     found = {number: nodes[0] for number, nodes in claims.items() if number and number not in named and len(nodes) == 1}
     # the one id without a name is that of the one node without an id, if the member lists name no more ids than nodes
     listed = {
-        whole_number(word) for log in logs.values() for event in log.of_kinds(_LISTS) for word in event.fields.get("ids", "").split()
+        whole_number(word)
+        for log in logs.values()
+        for event in log.of_kinds(_LISTS)
+        for word in event.fields.get("ids", "").split()
     } - {0}
     ids, nodes = listed - {*named, *found}, [node for node in nameless if node not in found.values()]
     only = {next(iter(ids)): nodes[0]} if len(ids) == len(nodes) == 1 and len(listed) == len(logs) else {}
     # after `pvecm delnode` the configuration names all but the one that left
-    removed = {event.fields["node"] for log in logs.values() for event in log.of_kinds(("change.node_removed",))} - {*named.values()}
-    departed = {whole_number(event.fields.get("left", "").strip()) for log in logs.values() for event in log.of_kinds((_MEMBERSHIP,))} - {
+    removed = {event.fields["node"] for log in logs.values() for event in log.of_kinds(("change.node_removed",))} - {
+        *named.values()
+    }
+    departed = {
+        whole_number(event.fields.get("left", "").strip())
+        for log in logs.values()
+        for event in log.of_kinds((_MEMBERSHIP,))
+    } - {
         0,
         *named,
         *found,
@@ -81,7 +92,9 @@ def _ids_beside_names(logs: Mapping[str, NodeEvents]) -> dict[int, str]:
         for loss in _LOSSES:
             for departed, name in _id_lost_with_name(log, *loss):
                 names_of[departed].add(name)
-    return {number: next(iter(names)) for number, names in names_of.items() if number and len(names) == 1 and names != {""}}
+    return {
+        number: next(iter(names)) for number, names in names_of.items() if number and len(names) == 1 and names != {""}
+    }
 
 
 def _id_lost_with_name(log: NodeEvents, kind: str, soon_us: int, lost: Mapping[str, str]) -> Iterator[tuple[int, str]]:
@@ -111,7 +124,9 @@ def _own_id(log: NodeEvents) -> int:
         if writer is not None and (own := re.findall(rf"(\d+)/{writer[1]}\b", event.fields.get("members", ""))):
             lists.append(set(own))
     of_links = [kind for kind in log.kinds if kind.startswith("knet_link_") or kind == "knet_no_active_links"]
-    possible = set.intersection(*lists) - {event.fields.get("node") for event in log.of_kinds(of_links)} if lists else set()
+    possible = (
+        set.intersection(*lists) - {event.fields.get("node") for event in log.of_kinds(of_links)} if lists else set()
+    )
     return whole_number(possible.pop()) if len(possible) == 1 else 0
 
 
@@ -154,12 +169,20 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
 
     def times_of(self, node: str, *kinds: str) -> SortedTimes:
         """When events of the named kinds happened on a node."""
-        return self.remember(("times", node, kinds), lambda: SortedTimes.build(at for at, _ in self.dated_events(node, *kinds)))
+        return self.remember(
+            ("times", node, kinds), lambda: SortedTimes.build(at for at, _ in self.dated_events(node, *kinds))
+        )
 
     def events_between(self, node: str, first: int, last: int, *kinds: str) -> Sequence[tuple[Instant, Event]]:
         """The dated events of the named kinds in a span of time, in microseconds with both edges, by time."""
-        known = self.remember(("by time", node, kinds), lambda: sorted(self.dated_events(node, *kinds), key=lambda each: each[0].us))
-        return known[bisect_left(known, first, key=lambda each: each[0].us) : bisect_right(known, last, key=lambda each: each[0].us)]
+        known = self.remember(
+            ("by time", node, kinds), lambda: sorted(self.dated_events(node, *kinds), key=lambda each: each[0].us)
+        )
+        return known[
+            bisect_left(known, first, key=lambda each: each[0].us) : bisect_right(
+                known, last, key=lambda each: each[0].us
+            )
+        ]
 
     def events_of_all(self, *kinds: str) -> Iterator[tuple[Instant, Event]]:
         """The dated events of the named kinds, node after node."""
@@ -167,12 +190,18 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
 
     def coverage_of(self, node: str) -> tuple[Coverage, ...]:
         """Every span in which some log of the node exists, whole or not, by start."""
-        return tuple(sorted((c for c in self.timeline.coverage if c.node == node), key=lambda c: (c.start.us, c.end.us)))
+        return tuple(
+            sorted((c for c in self.timeline.coverage if c.node == node), key=lambda c: (c.start.us, c.end.us))
+        )
 
     def is_glimpse(self, node: str) -> bool:
         """True if all that is there of the node's logs is a minute of picked lines: one of a kind then stands for many."""
         spans = self.coverage_of(node)
-        return bool(spans) and not any(c.whole for c in spans) and max(c.end.us for c in spans) - spans[0].start.us <= 60 * SECOND
+        return (
+            bool(spans)
+            and not any(c.whole for c in spans)
+            and max(c.end.us for c in spans) - spans[0].start.us <= 60 * SECOND
+        )
 
     def is_cut(self, node: str) -> bool:
         """True if many lines of all logs of the node lack their ends: what those do not tell proves nothing."""
@@ -191,7 +220,9 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
     def last_sign(self, node: str) -> Instant | None:
         """The last moment of any log of the node."""
         ends = (c.end for c in self.timeline.coverage if c.node == node)
-        return self.remember(("last sign", node), lambda: max((*(at for at, _ in self.dated_events(node)), *ends), default=None))
+        return self.remember(
+            ("last sign", node), lambda: max((*(at for at, _ in self.dated_events(node)), *ends), default=None)
+        )
 
     def boots_of(self, node: str) -> tuple[Boot, ...]:
         """The boots of a node in order."""
@@ -200,12 +231,16 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
     def starts_of_boots(self, node: str) -> SortedTimes:
         """When the boots of a node began, as far as that is known."""
         starts = (boot.start for boot in self.boots_of(node))
-        return self.remember(("starts of boots", node, len(self.boots)), lambda: SortedTimes.build(filter(None, starts)))
+        return self.remember(
+            ("starts of boots", node, len(self.boots)), lambda: SortedTimes.build(filter(None, starts))
+        )
 
     def ends_of_boots(self, node: str, *manners: str) -> SortedTimes:
         """When the boots of a node ended that did so in one of these manners (in any, if none is named)."""
         ends = (boot.end for boot in self.boots_of(node) if not manners or boot.manner in manners)
-        return self.remember(("ends of boots", node, manners, len(self.boots)), lambda: SortedTimes.build(filter(None, ends)))
+        return self.remember(
+            ("ends of boots", node, manners, len(self.boots)), lambda: SortedTimes.build(filter(None, ends))
+        )
 
     def boot_at(self, node: str, moment: Instant) -> Boot | None:
         """The boot of the node that holds the moment, edges included; an edge that is unknown is open."""
@@ -235,12 +270,20 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
             return text
         head, _, rest = text.partition(".")
         short = head if rest and not head.isdigit() else text
-        return self.naming.aliases.get(text) or next((each.name for each in members if text in (each.name, *each.addresses)), short)
+        return self.naming.aliases.get(text) or next(
+            (each.name for each in members if text in (each.name, *each.addresses)), short
+        )
 
     @property
     def numbered(self) -> frozenset[str]:
         """The nodes whose corosync id is known."""
-        return frozenset((*self._learned.values(), *self.naming.ids.values(), *(each.name for each in self.cluster.members if each.nodeid)))
+        return frozenset(
+            (
+                *self._learned.values(),
+                *self.naming.ids.values(),
+                *(each.name for each in self.cluster.members if each.nodeid),
+            )
+        )
 
     def without_doubles(self, names: Iterable[str]) -> set[str]:
         """The nodes, each once: one whose id is unknown is one of those that are known by their id alone."""
@@ -259,7 +302,9 @@ class TimelineIndex(Struct, frozen=True):  # what it has made and kept may hold 
         return replace(self, boots=tuple(boots))
 
 
-def index_timeline(timeline: Timeline, naming: NodeNames, cluster: Cluster | None = None, boots: Iterable[Boot] = ()) -> TimelineIndex:
+def index_timeline(
+    timeline: Timeline, naming: NodeNames, cluster: Cluster | None = None, boots: Iterable[Boot] = ()
+) -> TimelineIndex:
     """The view of a timeline, indexed once."""
     chosen = cluster or Cluster()
     logs: dict[str, NodeEvents] = defaultdict(NodeEvents)
@@ -273,5 +318,7 @@ def index_timeline(timeline: Timeline, naming: NodeNames, cluster: Cluster | Non
         tuple(boots),
         (*(node for node in naming.nodes if node in seen), *sorted(seen - set(naming.nodes))),
         logs,
-        find_node_ids(logs, {**{member.nodeid: member.name for member in chosen.members if member.nodeid}, **naming.ids}),
+        find_node_ids(
+            logs, {**{member.nodeid: member.name for member in chosen.members if member.nodeid}, **naming.ids}
+        ),
     )

@@ -14,7 +14,9 @@ def attempt(notes: list[str], nothing: Answer, make: Callable[..., Answer], *giv
     """What `make` makes of what is given, or `nothing` and a note with its name if it fails: the others' work stands."""
     try:
         found: Any = make(*given)
-        return cast("Answer", tuple(found) if isinstance(found, Iterator) else found)  # a generator fails only as it is read
+        return cast(
+            "Answer", tuple(found) if isinstance(found, Iterator) else found
+        )  # a generator fails only as it is read
     except Exception as error:
         if os.environ.get(STRICT):
             raise

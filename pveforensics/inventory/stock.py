@@ -118,7 +118,9 @@ def _node(name: str, members: set[str], naming: NodeNames, timeline: Timeline, b
     sources = [source for source in timeline.sources if source.node == name or source.path in shown_in]
     manifests = (dump for dump in timeline.snapshots if dump.kind == "collect_manifest" and dump.node == name)
     # words of the collector's manifest for what should be there and is not (see docs/collect.md)
-    missed = (row for dump in manifests for row in dump.rows if row.get("outcome") in ("failed", "limit", "hangs", "skipped"))
+    missed = (
+        row for dump in manifests for row in dump.rows if row.get("outcome") in ("failed", "limit", "hangs", "skipped")
+    )
     return NodeInventory(
         name=name,
         nodeid=min(ids) if ids else None,
@@ -141,9 +143,19 @@ def _node(name: str, members: set[str], naming: NodeNames, timeline: Timeline, b
 def _starts(name: str, timeline: Timeline, boots: Sequence[Boot]) -> tuple[Instant, ...]:
     """The starts of a node's boots; where a log merely begins, the boot began before, and its start is not known."""
     begins = {span.start.us for span in timeline.coverage if span.node == name}
-    marks = [event.at.us for event in timeline.events if event.node == name and event.kind.startswith("boot_") and event.at is not None]
+    marks = [
+        event.at.us
+        for event in timeline.events
+        if event.node == name and event.kind.startswith("boot_") and event.at is not None
+    ]
     found = {boot.start for boot in boots if boot.node == name and boot.start is not None}
-    return tuple(sorted(start for start in found if start.us not in begins or any(abs(start.us - mark) <= _NEAR_US for mark in marks)))
+    return tuple(
+        sorted(
+            start
+            for start in found
+            if start.us not in begins or any(abs(start.us - mark) <= _NEAR_US for mark in marks)
+        )
+    )
 
 
 def _holdings(sources: Iterable[SourceInfo]) -> Iterator[FilesOfKind]:
@@ -154,13 +166,17 @@ def _holdings(sources: Iterable[SourceInfo]) -> Iterator[FilesOfKind]:
         last = max((source.last for source in group if source.last is not None), default=None)
         size, lines = sum(source.size for source in group), sum(source.lines for source in group)
         found.append(FilesOfKind(kind, len(group), size, lines, first, last))
-    yield from sorted(found, key=lambda each: (each.first is None, -each.lines if each.first is not None else 0, each.kind))
+    yield from sorted(
+        found, key=lambda each: (each.first is None, -each.lines if each.first is not None else 0, each.kind)
+    )
 
 
 # --- what to collect next time -------------------------------------------------------------------
 
 
-def _missing_evidence(nodes: Sequence[NodeInventory], naming: NodeNames, timeline: Timeline) -> Iterator[wanted.WantedEvidence]:
+def _missing_evidence(
+    nodes: Sequence[NodeInventory], naming: NodeNames, timeline: Timeline
+) -> Iterator[wanted.WantedEvidence]:
     """For each node of which there is a file what is missing of it; then what is missing of the cluster. A node without any file wants all."""
     have = {node.name: _evidence_of_node(node, timeline) for node in nodes}
     anywhere = frozenset().union(*have.values()) if have else frozenset()
@@ -168,7 +184,9 @@ def _missing_evidence(nodes: Sequence[NodeInventory], naming: NodeNames, timelin
     for node in nodes:
         known = facts | ({"boot"} if node.boots else set())
         if node.files:
-            yield from (replace(want, node=node.name) for want in wanted.missing_evidence(have[node.name], anywhere, known))
+            yield from (
+                replace(want, node=node.name) for want in wanted.missing_evidence(have[node.name], anywhere, known)
+            )
         elif node.member is not False:
             yield replace(wanted.ALL_OF_A_NODE, node=node.name, command=wanted.collect_command(node.name))
     yield from wanted.missing_evidence(anywhere, anywhere, facts, wanted.CLUSTER)
@@ -192,14 +210,27 @@ def _known_features(anywhere: frozenset[str], naming: NodeNames, timeline: Timel
     rows = {kind: [row for dump in timeline.snapshots if dump.kind == kind for row in dump.rows] for kind in _TELLING}
     features = {
         "cluster": len(naming.nodes) > 1 or "corosync.conf" in anywhere,
-        "ha": bool(rows["ha_resources"] or any(row.get("type") == "service" for row in (*rows["ha_status"], *rows["manager_status"]))),
+        "ha": bool(
+            rows["ha_resources"]
+            or any(row.get("type") == "service" for row in (*rows["ha_status"], *rows["manager_status"]))
+        ),
         "replication": bool(rows["replication_cfg"] or rows["pvesr_list"] or rows["pvesr_status"]),
-        "zfs": bool({"zfs_list", "zpool_status"} & anywhere or any(row.get("_type") == "zfspool" for row in rows["storage_cfg"])),
+        "zfs": bool(
+            {"zfs_list", "zpool_status"} & anywhere or any(row.get("_type") == "zfspool" for row in rows["storage_cfg"])
+        ),
     }
     return frozenset(name for name, holds in features.items() if holds)
 
 
-_TELLING = ("ha_resources", "ha_status", "manager_status", "replication_cfg", "pvesr_list", "pvesr_status", "storage_cfg")
+_TELLING = (
+    "ha_resources",
+    "ha_status",
+    "manager_status",
+    "replication_cfg",
+    "pvesr_list",
+    "pvesr_status",
+    "storage_cfg",
+)
 
 
 SCHEMA = "pveforensics.inventory/1"
@@ -209,7 +240,11 @@ def inventory_document(inventory: Inventory) -> dict[str, Any]:
     """Plain dictionaries, lists, texts and numbers, with every key of the schema present."""
     options, cluster = inventory.options, inventory.cluster
     # As in the case document, rule packs are told by their folder's own name: the path would name the analyst's machine.
-    chosen = {"timezone": options.timezone, "year": options.year, "rules": [Path(path).resolve().name for path in options.rules]}
+    chosen = {
+        "timezone": options.timezone,
+        "year": options.year,
+        "rules": [Path(path).resolve().name for path in options.rules],
+    }
     return {
         "schema": SCHEMA,
         "generator": {
@@ -230,7 +265,8 @@ def inventory_document(inventory: Inventory) -> dict[str, Any]:
         "sources": _rows(inventory.sources, "path node kind size sha256 lines first last"),
         "not_read": _rows(inventory.not_read, "path reason damage"),
         "collect": [
-            {"id": each.id, "node": each.node or None, **_fields(each, "what question why command decisive")} for each in inventory.asked
+            {"id": each.id, "node": each.node or None, **_fields(each, "what question why command decisive")}
+            for each in inventory.asked
         ],
         "notes": list(dict.fromkeys(inventory.notes)),
     }
@@ -255,7 +291,11 @@ def _document_of_node(node: NodeInventory) -> dict[str, Any]:
         "coverage": [{"start": start.iso(), "end": end.iso()} for start, end in node.coverage],
         "whole": [{"start": start.iso(), "end": end.iso()} for start, end in node.whole],
         "gaps": [
-            {**_fields(gap, "start end"), "seconds": round(gap.end.seconds_since(gap.start), 3), "boot_follows": gap.boot}
+            {
+                **_fields(gap, "start end"),
+                "seconds": round(gap.end.seconds_since(gap.start), 3),
+                "boot_follows": gap.boot,
+            }
             for gap in node.gaps
         ],
         "boots": [boot.iso() for boot in node.boots],

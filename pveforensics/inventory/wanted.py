@@ -33,7 +33,9 @@ class WantedEvidence(Struct, frozen=True):
     node: str = ""
 
 
-ALL_OF_A_NODE, *WANTED_EVIDENCE = msgspec.convert(read_table(__file__, "wanted.toml")["wanted"], tuple[WantedEvidence, ...])
+ALL_OF_A_NODE, *WANTED_EVIDENCE = msgspec.convert(
+    read_table(__file__, "wanted.toml")["wanted"], tuple[WantedEvidence, ...]
+)
 """What is asked of a node that only the others tell of; then the pieces in the order in which they are asked for: what decides most first."""
 
 
@@ -44,7 +46,9 @@ def missing_evidence(
     return tuple(
         want
         for want in WANTED_EVIDENCE
-        if want.scope == scope and (not want.if_any or want.if_any & facts) and not want.met_by & (anywhere if scope == CLUSTER else have)
+        if want.scope == scope
+        and (not want.if_any or want.if_any & facts)
+        and not want.met_by & (anywhere if scope == CLUSTER else have)
     )
 
 

@@ -36,7 +36,9 @@ def report_html(document: Mapping[str, Any] | schema.Document | ReportSummary) -
         doc=doc,
         clock=clock,
         drawings=draw_incident(doc, clock, lead, summary.moments) if lead and summary.moments else [],
-        weeks=[draw_weeks(doc, clock, summary.views, lead, wide=wide) for wide in (True, False)] if summary.kinds else [],
+        weeks=[draw_weeks(doc, clock, summary.views, lead, wide=wide) for wide in (True, False)]
+        if summary.kinds
+        else [],
         strips=[draw_strip(kind, span, clock) for kind in summary.kinds] if span else [],
         markdown=markdown_summary(summary),
         style=Markup(style),  # noqa: S704 - our own file

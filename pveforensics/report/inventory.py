@@ -24,8 +24,12 @@ def inventory_text(inventory: Inventory, *, colour: bool = False) -> str:
         _summary(inventory),
         *(_of_node(node) for node in inventory.nodes if node.files),
         [
-            *_listed(_alert(f"Damaged, unsafe or beyond a limit: {count_words(len(damaged), 'file')}"), damaged, MOST_FILES),
-            *_listed(_bold(f"Not read, empty or of no known kind: {count_words(len(unknown), 'file')}"), unknown, MOST_FILES),
+            *_listed(
+                _alert(f"Damaged, unsafe or beyond a limit: {count_words(len(damaged), 'file')}"), damaged, MOST_FILES
+            ),
+            *_listed(
+                _bold(f"Not read, empty or of no known kind: {count_words(len(unknown), 'file')}"), unknown, MOST_FILES
+            ),
         ],
         _listed(_bold("Could not be collected"), failed),
         _collect(inventory),
@@ -61,11 +65,18 @@ def _minute(moment: Instant | None) -> str:
 def _summary(inventory: Inventory) -> list[str]:
     nodes = inventory.nodes
     spans = [moment for node in nodes for span in node.whole or node.coverage for moment in span]
-    files, lines = count_words(len(inventory.sources), "file"), count_words(sum(source.lines for source in inventory.sources), "line")
+    files, lines = (
+        count_words(len(inventory.sources), "file"),
+        count_words(sum(source.lines for source in inventory.sources), "line"),
+    )
     logs = f"logs of {sum(node.has_log for node in nodes)} of {count_words(len(nodes), 'node')}"
-    text = wrap_lines(f"{join_names([bundle.name for bundle in inventory.bundles])}: {files} read, {lines}, {logs}", WIDTH)
+    text = wrap_lines(
+        f"{join_names([bundle.name for bundle in inventory.bundles])}: {files} read, {lines}, {logs}", WIDTH
+    )
     if spans:
-        text += wrap_lines(f"{stamp_words(min(spans).us)} to {stamp_words(max(spans).us)} UTC, each node by its own clock", WIDTH)
+        text += wrap_lines(
+            f"{stamp_words(min(spans).us)} to {stamp_words(max(spans).us)} UTC, each node by its own clock", WIDTH
+        )
     wide = min(24, max((len(as_one_line(node.name)) for node in nodes), default=0))
     for node in nodes:
         name = f"{as_one_line(node.name)[: WIDTH - 2]:<{wide}}"
@@ -74,7 +85,11 @@ def _summary(inventory: Inventory) -> list[str]:
         text.append(f"  {_bold(name) if node.has_log else _alert(name)}  {first}".rstrip())
         text += [" " * (wide + 4) + line for line in state]
     homeless = sum(source.node not in {node.name for node in nodes} for source in inventory.sources)
-    return [*text, *_wrapped(f"{count_words(homeless, 'file')} that nothing ties to a node", hanging="")] if homeless else text
+    return (
+        [*text, *_wrapped(f"{count_words(homeless, 'file')} that nothing ties to a node", hanging="")]
+        if homeless
+        else text
+    )
 
 
 def _state(node: NodeInventory) -> str:
@@ -110,7 +125,9 @@ def _of_node(node: NodeInventory) -> list[str]:
     if node.boots:
         more = f" and {len(node.boots) - 3} before" if len(node.boots) > 3 else ""
         lines += _wrapped(f"boots: {', '.join(stamp_words(boot.us) for boot in node.boots[-3:])}{more}")
-    others = [f"{each.kind}{f' x{each.files}' if each.files > 1 else ''}" for each in node.holdings if each.first is None]
+    others = [
+        f"{each.kind}{f' x{each.files}' if each.files > 1 else ''}" for each in node.holdings if each.first is None
+    ]
     return [*lines, *_wrapped(f"state and settings: {', '.join(others)}")] if others else lines
 
 

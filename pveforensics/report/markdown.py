@@ -12,7 +12,9 @@ from pveforensics.report.safe_text import as_one_line
 
 LIMIT = 4_000
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
-_COMES_ALIVE = re.compile(r"(?i)(?<=:)(?=//)|(?<=\bwww)(?=\.)|(?<=@)(?=[\w-]+\.\w)|(?<=(?<!\w)@)(?=\w)|(?<=(?<!\w)[#!$&~%])(?=\d)")
+_COMES_ALIVE = re.compile(
+    r"(?i)(?<=:)(?=//)|(?<=\bwww)(?=\.)|(?<=@)(?=[\w-]+\.\w)|(?<=(?<!\w)@)(?=\w)|(?<=(?<!\w)[#!$&~%])(?=\d)"
+)
 """Where an address, a mention or a reference has to be parted: GitHub and GitLab look for them after the backslashes are gone."""
 
 _UNEXPLAINED = 3
@@ -89,7 +91,9 @@ def _code(text: str, most: int = 200) -> str:
 
 def _now(summary: ReportSummary) -> str:
     at, clock = summary.now.at, summary.clock
-    when = "" if at is None else f" ({clock.time(at)}{'' if clock.is_utc else f', {clock.utc(at)} UTC'}, end of the logs)"
+    when = (
+        "" if at is None else f" ({clock.time(at)}{'' if clock.is_utc else f', {clock.utc(at)} UTC'}, end of the logs)"
+    )
     return f"**Now**{when}: {' '.join(_plain(part.text) for part in summary.now_words)}"
 
 
@@ -119,14 +123,20 @@ def _moments(summary: ReportSummary) -> str:
     rows = [f"| {clock.label} |{'' if clock.is_utc else ' UTC |'} |", f"|---|{'' if clock.is_utc else '---|'}---|"]
     for each in summary.moments:
         utc = "" if clock.is_utc else f" {clock.utc(each.at, seconds=True)} |"
-        day = "" if clock.same_day(summary.moments[0].at, summary.moments[-1].at) else f"{clock.day(each.at, year=False)}, "
+        day = (
+            ""
+            if clock.same_day(summary.moments[0].at, summary.moments[-1].at)
+            else f"{clock.day(each.at, year=False)}, "
+        )
         rows.append(f"| {day}{clock.time(each.at, seconds=True)} |{utc} {_plain(each.long, 200)} |")
     return "\n".join(("### What happened", "", *rows)) if summary.moments else ""
 
 
 def _lines(summary: ReportSummary) -> str:
     lines = [line for card in summary.cards for line in card.lines[:1]][:4]
-    quoted = [f"{as_one_line(line.location)}: {as_one_line(line.before + line.telling + line.after)[:220]}" for line in lines]
+    quoted = [
+        f"{as_one_line(line.location)}: {as_one_line(line.before + line.telling + line.after)[:220]}" for line in lines
+    ]
     fence = _fence(quoted, 3)
     return "\n".join(("The lines that prove it:", "", fence, *quoted, fence)) if lines else ""
 

@@ -79,11 +79,17 @@ def in_local_time(text: str, clock: WallClock, near: int | None) -> str:
 def find_wall_clock(doc: schema.Document) -> WallClock:
     """The zone of most nodes that wrote logs; UTC where none tells it."""
     seen = [node for node in doc.nodes if node.in_bundle] or doc.nodes
-    sure = [node for node in seen if not any(word in node.timezone_basis.lower() for word in ("assum", "default", "unknown"))]
+    sure = [
+        node
+        for node in seen
+        if not any(word in node.timezone_basis.lower() for word in ("assum", "default", "unknown"))
+    ]
     stated = Counter(node.timezone for node in sure if node.timezone and load_zone(node.timezone))
     year_assumed = bool(seen) and all("assum" in node.year_basis or "mtime" in node.year_basis for node in seen)
     zone = min(stated, key=lambda name: (-stated[name], name), default="UTC")
-    return WallClock("UTC" if zone in ("Etc/UTC", "Etc/GMT") else zone, assumed=bool(seen) and not stated, year_assumed=year_assumed)
+    return WallClock(
+        "UTC" if zone in ("Etc/UTC", "Etc/GMT") else zone, assumed=bool(seen) and not stated, year_assumed=year_assumed
+    )
 
 
 _UNITS = ((180, "s", 1), (7_200, "minutes", 60), (172_800, "hours", 3_600), (float("inf"), "days", 86_400))
@@ -110,7 +116,20 @@ def downtime_words(least_s: float, most_s: float) -> str:
     return duration_words(most_s) if most_s - least_s < 15.0 else duration_range(least_s, most_s + 1)
 
 
-MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December")
+MONTHS = (
+    "January",
+    "February",
+    "March",
+    "April",
+    "May",
+    "June",
+    "July",
+    "August",
+    "September",
+    "October",
+    "November",
+    "December",
+)
 
 CAUSES: dict[str, dict[str, str]] = read_table(__file__, "causes.toml")
 

@@ -15,18 +15,25 @@ _UNEXPLAINED, _LONGEST = 3, 160
 _BOLD, _RED, _PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
-def terminal_summary(document: Mapping[str, Any] | schema.Document | ReportSummary, width: int = WIDTH, *, colour: bool = False) -> str:
+def terminal_summary(
+    document: Mapping[str, Any] | schema.Document | ReportSummary, width: int = WIDTH, *, colour: bool = False
+) -> str:
     """The first sentence, how it is now, what to do first, and the five answers."""
     summary = summarize(document)
     width = max(40, min(width, 100))
-    answers = zip(("Again tonight?", "Changed before?", "Who was hit?", "How sure?", "Missing?"), summary.answers, strict=True)
+    answers = zip(
+        ("Again tonight?", "Changed before?", "Who was hit?", "How sure?", "Missing?"), summary.answers, strict=True
+    )
     at, clock = summary.now.at, summary.clock
     end = "" if at is None else f", {clock.time(at)}{plain_text(in_utc(clock, at))}, end of the logs"
     blocks = [
         _wrap(plain_text(summary.sentence), width),
         _wrap(f"Now{end}: {plain_text(summary.now_words)}", width),
         "\n".join(_steps(summary, width)),
-        "\n".join(_wrap(f"{each.short} {each.more}".replace("`", ""), width, f"{name:<17}", " " * 17) for name, each in answers),
+        "\n".join(
+            _wrap(f"{each.short} {each.more}".replace("`", ""), width, f"{name:<17}", " " * 17)
+            for name, each in answers
+        ),
         *(["\n".join(_unexplained(summary, width))] if summary.doc.unexplained else []),
     ]
     if colour:

@@ -46,7 +46,11 @@ class RulePack(NamedTuple):
         """The part of the pack that stands in some folders (all of it for none), to be looked at alone."""
         roots = tuple(Path(folder).resolve() for folder in folders)
         chosen: dict[str, Any] = {
-            name: tuple(each for each in getattr(self, name) if any(Path(each.path).resolve().is_relative_to(root) for root in roots))
+            name: tuple(
+                each
+                for each in getattr(self, name)
+                if any(Path(each.path).resolve().is_relative_to(root) for root in roots)
+            )
             for name in ("signatures", "rules", "questions", "benign")
         }
         return self._replace(**chosen) if folders else self

@@ -37,13 +37,16 @@ class AlarmWords(Struct, frozen=True):
         """How much a line sounds like trouble: from `TROUBLE` on it does, and 0 is nothing."""
         name, text = program.lower(), message[:1_000]  # characters of a message that are judged
         if any(
-            (not each.program or name in each.program) and compile_once(each.match, re.IGNORECASE).search(text) for each in self.everyday
+            (not each.program or name in each.program) and compile_once(each.match, re.IGNORECASE).search(text)
+            for each in self.everyday
         ):
             return 0
         for each in self.harmless:
             text = compile_once(each.match, re.IGNORECASE).sub(" ", text)
         text = text.lower()
-        weight = 3 if any(word in text for word in self.broken) else 2 if any(word in text for word in self.failed) else 0
+        weight = (
+            3 if any(word in text for word in self.broken) else 2 if any(word in text for word in self.failed) else 0
+        )
         if not weight:
             return 0
         return weight + (1 if name.startswith(self.weighty) else -1 if name.startswith(self.light) else 0)

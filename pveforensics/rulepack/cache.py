@@ -51,7 +51,11 @@ def _is_private(status: os.stat_result) -> bool:
     """True if only this user can have written there: under sudo the home may be another's, and a folder may be open to all."""
     if not hasattr(os, "geteuid"):  # Windows keeps each user's folder to the user
         return True
-    return status.st_uid == os.geteuid() and not stat.S_ISLNK(status.st_mode) and not status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+    return (
+        status.st_uid == os.geteuid()
+        and not stat.S_ISLNK(status.st_mode)
+        and not status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+    )
 
 
 def _path(name: str, key: str) -> Path:

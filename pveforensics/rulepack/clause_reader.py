@@ -23,7 +23,8 @@ def parse_edge(value: Any, origin: YamlPlace) -> clauses.WindowEdge:
         raise origin.expected("an edge such as loss.start, loss.end + 30s or loss.at - 2m", value)
     if found[1] not in origin.names:
         raise origin.error(
-            f"'{found[1]}' is bound by no step before this one" + (fields.suggest_word(found[1], origin.names) if origin.names else "")
+            f"'{found[1]}' is bound by no step before this one"
+            + (fields.suggest_word(found[1], origin.names) if origin.names else "")
         )
     offset = fields.parse_duration(found[4].strip(), origin) if found[4] else 0.0
     return clauses.WindowEdge(found[1], found[2], -offset if found[3] == "-" else offset)
@@ -82,7 +83,10 @@ _OPERATORS: dict[str, Callable[[Any, YamlPlace], tuple[str, ...]]] = {
 
 def parse_field_tests(value: Any, origin: YamlPlace) -> tuple[tuple[str, FieldTest], ...]:
     """Fields with their tests."""
-    return tuple((key, parse_field_test(each, here)) for key, each, here in fields.parse_entries(value, origin, "fields to values"))
+    return tuple(
+        (key, parse_field_test(each, here))
+        for key, each, here in fields.parse_entries(value, origin, "fields to values")
+    )
 
 
 _parse_state = fields.accept_name("a state such as node.inquorate", r"[a-z]+\.[A-Za-z0-9_]+")
@@ -145,45 +149,87 @@ def _setting(values: dict[str, Any], origin: YamlPlace) -> clauses.SettingClause
     if operator in ("below", "above"):
         test = FieldTest(operator, (str(values[operator]),))
     return clauses.SettingClause(
-        values["setting"], test, missing=operator == "missing", differs=operator == "differs_between_nodes", on=values.get("on", "")
+        values["setting"],
+        test,
+        missing=operator == "missing",
+        differs=operator == "differs_between_nodes",
+        on=values.get("on", ""),
     )
 
 
 CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] = {
     "event": (
-        {"event": fields.parse_one_or_more(fields.parse_text), "where": parse_field_tests, "on": _ON, "between": parse_between, "count": fields.parse_count, "pick": _PICK},
+        {
+            "event": fields.parse_one_or_more(fields.parse_text),
+            "where": parse_field_tests,
+            "on": _ON,
+            "between": parse_between,
+            "count": fields.parse_count,
+            "pick": _PICK,
+        },
         lambda values, _: clauses.EventClause(values.pop("event"), **values),
     ),
     "state": (
         {
-            "state": fields.parse_one_or_more(_parse_state), "where": parse_field_tests, "on": _ON, "between": parse_between, "min": fields.parse_duration,
-            "max": fields.parse_duration, "count": fields.parse_count, "pick": _PICK,
+            "state": fields.parse_one_or_more(_parse_state),
+            "where": parse_field_tests,
+            "on": _ON,
+            "between": parse_between,
+            "min": fields.parse_duration,
+            "max": fields.parse_duration,
+            "count": fields.parse_count,
+            "pick": _PICK,
         },
         _state,
     ),
     "absence": ({"absence": parse_clause, "coverage": fields.parse_one_of(("required", "best_effort"))}, _absence),
     "setting": (
         {
-            "setting": fields.parse_text, "is": parse_field_test, "below": fields.parse_number, "above": fields.parse_number, "on": _ON,
-            **dict.fromkeys(("missing", "differs_between_nodes"), fields.accept("true, or the key left out", lambda value: value is True)),
+            "setting": fields.parse_text,
+            "is": parse_field_test,
+            "below": fields.parse_number,
+            "above": fields.parse_number,
+            "on": _ON,
+            **dict.fromkeys(
+                ("missing", "differs_between_nodes"),
+                fields.accept("true, or the key left out", lambda value: value is True),
+            ),
         },
         _setting,
     ),
     "snapshot": (
-        {"snapshot": fields.parse_one_or_more(fields.parse_text), "where": parse_field_tests, "rows": parse_field_tests, "on": _ON, "between": parse_between, "pick": _PICK},
+        {
+            "snapshot": fields.parse_one_or_more(fields.parse_text),
+            "where": parse_field_tests,
+            "rows": parse_field_tests,
+            "on": _ON,
+            "between": parse_between,
+            "pick": _PICK,
+        },
         lambda values, _: clauses.SnapshotClause(values.pop("snapshot"), **values),
     ),
     "threshold": (
-        {"threshold": parse_clause, "count": Required(fields.parse_count), "within": Required(fields.parse_duration), "distinct": fields.parse_text},
+        {
+            "threshold": parse_clause,
+            "count": Required(fields.parse_count),
+            "within": Required(fields.parse_duration),
+            "distinct": fields.parse_text,
+        },
         _threshold,
     ),
     "verdict": (
-        {"verdict": fields.parse_text, "is": Required(fields.parse_one_or_more(fields.parse_text)), "at_least": fields.parse_share, "on": _ON, "between": parse_between},
+        {
+            "verdict": fields.parse_text,
+            "is": Required(fields.parse_one_or_more(fields.parse_text)),
+            "at_least": fields.parse_share,
+            "on": _ON,
+            "between": parse_between,
+        },
         lambda values, _: clauses.VerdictClause(values.pop("verdict"), values.pop("is"), **values),
     ),
     "all": ({"all": fields.parse_list(parse_clause)}, lambda values, _: clauses.AllClause(values["all"])),
     "any": ({"any": fields.parse_list(parse_clause)}, lambda values, _: clauses.AnyClause(values["any"])),
-}  # fmt: skip
+}
 """Each clause by the key that names it: its fields and what is made of them."""
 
 
@@ -217,13 +263,18 @@ def parse_steps(value: Any, origin: YamlPlace) -> tuple[clauses.RuleStep, ...]:
 
 
 _ABOVE_ZERO = fields.accept(
-    "a number above 0; what speaks against stands under `against`", lambda value: fields.is_number(value) and value > 0, float
+    "a number above 0; what speaks against stands under `against`",
+    lambda value: fields.is_number(value) and value > 0,
+    float,
 )
 
 
 def parse_reason(*, weighted: bool) -> Parser:
     """A parser for a clause with `because`, and `weight` if it has one."""
-    beside: Table = {**({"weight": Required(_ABOVE_ZERO)} if weighted else {}), "because": Required(fields.parse_sentence)}
+    beside: Table = {
+        **({"weight": Required(_ABOVE_ZERO)} if weighted else {}),
+        "because": Required(fields.parse_sentence),
+    }
 
     def parse(data: Any, origin: YamlPlace) -> clauses.ReasonedClause:
         aside, clause = split_clause_from_rest(data, origin, beside)

@@ -12,7 +12,9 @@ from pveforensics.model import NO_FIELDS, Criticality, Headline, Remedy
 WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool"})
 """Placeholders that are there in every sentence; `vmid` and `tool` are the number of its one guest and the command for it, `qm` or `pct`."""
 
-PLACEHOLDER = re.compile(r"\{([a-z_][a-z0-9_]*)(?:\.(start|end|at|duration|node|count|state|quote|fields\.[A-Za-z0-9_]+))?\}")
+PLACEHOLDER = re.compile(
+    r"\{([a-z_][a-z0-9_]*)(?:\.(start|end|at|duration|node|count|state|quote|fields\.[A-Za-z0-9_]+))?\}"
+)
 
 
 def placeholders(template: str) -> tuple[tuple[str, str], ...]:
@@ -148,7 +150,15 @@ class AnyClause(Struct, frozen=True, tag=True):
 
 
 Clause = (
-    EventClause | StateClause | AbsenceClause | SettingClause | SnapshotClause | ThresholdClause | VerdictClause | AllClause | AnyClause
+    EventClause
+    | StateClause
+    | AbsenceClause
+    | SettingClause
+    | SnapshotClause
+    | ThresholdClause
+    | VerdictClause
+    | AllClause
+    | AnyClause
 )
 
 
@@ -333,5 +343,7 @@ def all_clauses(part: object) -> tuple[Clause, ...]:
     """All clauses of a rule, a question, a benign line or a clause, with those inside them."""
     if isinstance(part, tuple):
         return tuple(clause for each in part for clause in all_clauses(each))
-    inner = all_clauses(tuple(getattr(part, name) for name in part.__struct_fields__)) if isinstance(part, Struct) else ()
+    inner = (
+        all_clauses(tuple(getattr(part, name) for name in part.__struct_fields__)) if isinstance(part, Struct) else ()
+    )
     return (part, *inner) if isinstance(part, Clause) else inner

@@ -57,7 +57,9 @@ def parse_mapping(table: Table, data: Any, origin: YamlPlace) -> dict[str, Any]:
     for key, field in table.items():
         if isinstance(field, Required) and key not in data:
             raise replace(origin, line=data.line, key=key).error("is missing")
-    parsers = {key: field.parse if isinstance(field, Required) else field for key, field in table.items() if key in data}
+    parsers = {
+        key: field.parse if isinstance(field, Required) else field for key, field in table.items() if key in data
+    }
     return {key: parse(data[key], replace(origin, line=data.lines[key], key=key)) for key, parse in parsers.items()}
 
 
@@ -100,7 +102,9 @@ parse_step_name = accept_name(
 )
 parse_number = accept("a number", is_number, float)
 parse_share = accept("a number from 0 to 1", lambda value: is_number(value) and 0 <= value <= 1, float)
-parse_count = accept("a whole number from 1", lambda value: is_number(value) and isinstance(value, int) and 1 <= value <= 1_000_000)
+parse_count = accept(
+    "a whole number from 1", lambda value: is_number(value) and isinstance(value, int) and 1 <= value <= 1_000_000
+)
 parse_flag = accept("true or false", lambda value: isinstance(value, bool))
 parse_scalar = accept(
     "a text",
@@ -125,7 +129,9 @@ def parse_sentence(value: Any, origin: YamlPlace) -> str:
     sentence: str = parse_text(value, origin)
     check_placeholders(sentence, origin)
     if stray_braces(sentence):
-        raise origin.error("expected placeholders such as {node}, {loss.start} or {loss.fields.votes}; got a stray brace")
+        raise origin.error(
+            "expected placeholders such as {node}, {loss.start} or {loss.fields.votes}; got a stray brace"
+        )
     return sentence
 
 

@@ -82,19 +82,29 @@ def _sample(value: Any, origin: YamlPlace) -> SampleLine:
 
 
 def _sample_fields(value: Any, origin: YamlPlace) -> dict[str, str]:
-    return {key: "" if each is None else str(each) for key, each, _ in fields.parse_entries(value, origin, "fields to values")}
+    return {
+        key: "" if each is None else str(each)
+        for key, each, _ in fields.parse_entries(value, origin, "fields to values")
+    }
 
 
 _SAMPLE: Table = {"line": Required(fields.parse_text_or_empty), "fields": _sample_fields}
 
 _SIGNATURE: Table = {
-    "id": Required(fields.parse_text), "kind": Required(fields.parse_text), "says": Required(fields.parse_text),
-    "match": Required(fields.parse_expression), "source": Required(fields.parse_text),
-    "samples": Required(fields.parse_one_or_more(_sample)), "not": fields.parse_list(fields.parse_text_or_empty),
-    "program": fields.parse_one_or_more(fields.parse_text), "pid": fields.parse_scalar, "severity": fields.parse_text,
-    "everyday": _everyday, **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged"), fields.parse_flag),
+    "id": Required(fields.parse_text),
+    "kind": Required(fields.parse_text),
+    "says": Required(fields.parse_text),
+    "match": Required(fields.parse_expression),
+    "source": Required(fields.parse_text),
+    "samples": Required(fields.parse_one_or_more(_sample)),
+    "not": fields.parse_list(fields.parse_text_or_empty),
+    "program": fields.parse_one_or_more(fields.parse_text),
+    "pid": fields.parse_scalar,
+    "severity": fields.parse_text,
+    "everyday": _everyday,
+    **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged"), fields.parse_flag),
     **dict.fromkeys(("since", "until", "versions"), fields.parse_scalar),
-}  # fmt: skip
+}
 """The keys of a signature."""
 
 
@@ -151,17 +161,29 @@ def _remedies(word: str) -> Callable[[Any, YamlPlace], tuple[RemedyTemplate, ...
 
 
 _REMEDY: Table = {
-    "text": Required(fields.parse_sentence), "on": fields.parse_sentence,
-    **dict.fromkeys(("command", "caution", "expect"), fields.parse_text_or_empty), "while": fields.parse_one_of(("lasting", "down")),
-    "pve": fields.parse_text, **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
-    "haste": fields.parse_one_of(HASTES), "allow": fields.parse_named_texts, "where": parse_field_tests,
-}  # fmt: skip
+    "text": Required(fields.parse_sentence),
+    "on": fields.parse_sentence,
+    **dict.fromkeys(("command", "caution", "expect"), fields.parse_text_or_empty),
+    "while": fields.parse_one_of(("lasting", "down")),
+    "pve": fields.parse_text,
+    **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
+    "haste": fields.parse_one_of(HASTES),
+    "allow": fields.parse_named_texts,
+    "where": parse_field_tests,
+}
 
 
-_HEADLINE: Table = {**dict.fromkeys(("subject", "says", "many", "reason", "detail"), fields.parse_sentence), "weight": fields.parse_count}
+_HEADLINE: Table = {
+    **dict.fromkeys(("subject", "says", "many", "reason", "detail"), fields.parse_sentence),
+    "weight": fields.parse_count,
+}
 
 
-_MERGE: Table = {"within": fields.parse_duration, "on": fields.parse_one_of(("same", "any")), "edges": fields.parse_one_of(("gap", "both"))}
+_MERGE: Table = {
+    "within": fields.parse_duration,
+    "on": fields.parse_one_of(("same", "any")),
+    "edges": fields.parse_one_of(("gap", "both")),
+}
 
 
 def _merge(value: Any, origin: YamlPlace) -> MergeRule:
@@ -226,9 +248,12 @@ def _fires(value: Any, origin: YamlPlace) -> dict[str, Any]:
     if isinstance(value, bool):
         return {"fires": value}
     table: Table = {
-        "nodes": fields.parse_one_or_more(fields.parse_text), "cause": fields.parse_one_of(vocabulary().causes), "criticality": _criticality,
-        "at_least": fields.parse_share, "count": fields.parse_count,
-    }  # fmt: skip
+        "nodes": fields.parse_one_or_more(fields.parse_text),
+        "cause": fields.parse_one_of(vocabulary().causes),
+        "criticality": _criticality,
+        "at_least": fields.parse_share,
+        "count": fields.parse_count,
+    }
     return {"fires": True, **fields.parse_mapping(table, value, origin)}
 
 
@@ -249,27 +274,37 @@ def _phrases(value: Any, origin: YamlPlace) -> dict[str, dict[str, str]]:
         if name != "guests" and not any(part.startswith("fields.") for _, part in placeholders(f"{{{name}}}")):
             raise here.error("expected a step's field such as loss.fields.votes, or guests")
         fields.check_placeholders(f"{{{name}}}", here)
-        phrases[name] = {value: fields.parse_sentence(text, here) for value, text in fields.parse_named_texts(readings, here).items()}
+        phrases[name] = {
+            value: fields.parse_sentence(text, here) for value, text in fields.parse_named_texts(readings, here).items()
+        }
     return phrases
 
 
 _REMEDY_STEPS = ("look", "hold", "press", "later")
 _APPLIES: Table = {"because": Required(fields.parse_text), "when": Required(parse_clause)}
 _RULE: Table = {
-    "find": Required(parse_steps), "id": Required(fields.parse_identifier), "class": Required(fields.parse_one_of(vocabulary().classes)),
-    **dict.fromkeys(("title", "summary", "why"), Required(fields.parse_sentence)), "criticality": Required(_criticality),
-    "criticality_when": fields.parse_list(_conditional("to", _criticality, "criticality")), "confidence": fields.parse_share,
+    "find": Required(parse_steps),
+    "id": Required(fields.parse_identifier),
+    "class": Required(fields.parse_one_of(vocabulary().classes)),
+    **dict.fromkeys(("title", "summary", "why"), Required(fields.parse_sentence)),
+    "criticality": Required(_criticality),
+    "criticality_when": fields.parse_list(_conditional("to", _criticality, "criticality")),
+    "confidence": fields.parse_share,
     "confidence_when": fields.parse_list(_conditional("add", fields.parse_number, "weight")),
     "applies": lambda value, origin: ReasonedClause(*fields.parse_mapping(_APPLIES, value, origin).values()),
-    "per": fields.parse_one_of(("node", "cluster")), "nodes": fields.parse_one_or_more(fields.parse_text),
-    **dict.fromkeys(("guests", "storages", "jobs"), fields.parse_one_or_more(fields.parse_sentence)), "merge": _merge,
+    "per": fields.parse_one_of(("node", "cluster")),
+    "nodes": fields.parse_one_or_more(fields.parse_text),
+    **dict.fromkeys(("guests", "storages", "jobs"), fields.parse_one_or_more(fields.parse_sentence)),
+    "merge": _merge,
     **dict.fromkeys(("start", "end"), parse_edge),
     "causes": lambda value, origin: (fields.parse_identifier if isinstance(value, str) else _hypotheses)(value, origin),
     **{word: _remedies(word) for word in _REMEDY_STEPS},
-    "headline": lambda value, origin: Headline(**fields.parse_mapping(_HEADLINE, value, origin)), "phrases": _phrases,
-    **dict.fromkeys(("not_to_confuse", "references"), fields.parse_list(fields.parse_text)), "always_tells": fields.parse_text,
+    "headline": lambda value, origin: Headline(**fields.parse_mapping(_HEADLINE, value, origin)),
+    "phrases": _phrases,
+    **dict.fromkeys(("not_to_confuse", "references"), fields.parse_list(fields.parse_text)),
+    "always_tells": fields.parse_text,
     "examples": fields.parse_list(_example),
-}  # fmt: skip
+}
 
 
 def parse_rule(data: Any, origin: YamlPlace) -> Rule:

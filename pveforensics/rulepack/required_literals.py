@@ -95,7 +95,9 @@ def _required_by_element(element: Any, run: frozenset[str]) -> frozenset[str] | 
     if kind in (ops.MAX_REPEAT, ops.MIN_REPEAT, ops.POSSESSIVE_REPEAT):
         least, _, inner = value
         if least and _is_digit(inner):
-            return frozenset(head + DIGIT * min(least, 3) for head in run)  # digits of a longer number that an anchor goes on with
+            return frozenset(
+                head + DIGIT * min(least, 3) for head in run
+            )  # digits of a longer number that an anchor goes on with
         best = _best(inner)  # also where nothing is demanded: it refuses what the engines do not share
         return best if least else None
     if kind is ops.ATOMIC_GROUP:

@@ -93,7 +93,9 @@ class SignatureIndex:
         self.texts = tuple(users)
         self.users = tuple(tuple(numbers) for numbers in users.values())
         boots = {number for number, signature in enumerate(self.signatures) if signature.kind == "boot_started"}
-        self.boot_anchors = frozenset(position for position, numbers in enumerate(self.users) if not boots.isdisjoint(numbers))
+        self.boot_anchors = frozenset(
+            position for position, numbers in enumerate(self.users) if not boots.isdisjoint(numbers)
+        )
 
     def numbers_by_text(self, text: str) -> list[int]:
         """Numbers of the signatures of which an anchor stands in `text`, in pack order."""
@@ -103,7 +105,9 @@ class SignatureIndex:
         """Numbers of the signatures to which the anchors with these indexes belong, in pack order."""
         return sorted({number for anchor in found if anchor < len(self.users) for number in self.users[anchor]})
 
-    def first_match(self, numbers: Sequence[int], program: str, pid: str, message: str) -> tuple[Signature, re.Match[str]] | None:
+    def first_match(
+        self, numbers: Sequence[int], program: str, pid: str, message: str
+    ) -> tuple[Signature, re.Match[str]] | None:
         """The first of these signatures that matches the message."""
         for number in numbers:
             signature = self.signatures[number]

@@ -29,23 +29,36 @@ def add_known_faults(rules: Sequence[Rule], faults: Sequence[KnownFault]) -> tup
 
 
 def _parse_fault(data: Any, origin: YamlPlace) -> KnownFault:
-    fault = KnownFault(path=origin.path, line=origin.line, **fields.parse_mapping(_FAULT, data, replace(origin, names=("trouble",))))
+    fault = KnownFault(
+        path=origin.path, line=origin.line, **fields.parse_mapping(_FAULT, data, replace(origin, names=("trouble",)))
+    )
     if fault.cured and compare(fault.since, fault.cured) >= 0:
         raise origin.error(f"cured: expected a version after {fault.since}; got '{fault.cured}'")
     return fault
 
 
-_version = fields.accept("a version of a package, in quotes", lambda value: isinstance(value, str) and is_version(value))
+_version = fields.accept(
+    "a version of a package, in quotes", lambda value: isinstance(value, str) and is_version(value)
+)
 
 _FAULT: Table = {
-    "id": Required(fields.parse_identifier), "package": Required(fields.parse_one_or_more(fields.parse_text)),
-    "since": Required(_version), "cured": _version, "rules": Required(fields.parse_one_or_more(fields.parse_identifier)),
-    "where": parse_field_tests, "when": parse_clause, "says": Required(fields.parse_text), "until": fields.parse_text,
+    "id": Required(fields.parse_identifier),
+    "package": Required(fields.parse_one_or_more(fields.parse_text)),
+    "since": Required(_version),
+    "cured": _version,
+    "rules": Required(fields.parse_one_or_more(fields.parse_identifier)),
+    "where": parse_field_tests,
+    "when": parse_clause,
+    "says": Required(fields.parse_text),
+    "until": fields.parse_text,
     "sources": Required(fields.parse_list(fields.parse_text)),
-}  # fmt: skip
+}
 
 
-_CLASSES, _BEGINNINGS = fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)), fields.parse_one_or_more(fields.parse_text)
+_CLASSES, _BEGINNINGS = (
+    fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)),
+    fields.parse_one_or_more(fields.parse_text),
+)
 _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
     "shared": Required(fields.parse_one_of(("same", "other", "any", "guest", "storage"))),
@@ -77,15 +90,25 @@ def _phrase(table: Table) -> Parser:
 
 
 _PHRASE: Table = {"because": Required(fields.parse_text), "match": Required(fields.parse_expression)}
-_LOWER_CASE = fields.accept("a text in lower case", lambda value: isinstance(value, str) and value.strip() and value == value.lower())
+_LOWER_CASE = fields.accept(
+    "a text in lower case", lambda value: isinstance(value, str) and value.strip() and value == value.lower()
+)
 _NAMES = fields.parse_list(_LOWER_CASE)
 _WORDS: Table = {
-    "broken": _NAMES, "failed": _NAMES, "harmless": fields.parse_list(_phrase(_PHRASE)),
-    "everyday": fields.parse_list(_phrase({**_PHRASE, "program": _NAMES})), "weighty": _NAMES, "light": _NAMES,
-}  # fmt: skip
+    "broken": _NAMES,
+    "failed": _NAMES,
+    "harmless": fields.parse_list(_phrase(_PHRASE)),
+    "everyday": fields.parse_list(_phrase({**_PHRASE, "program": _NAMES})),
+    "weighty": _NAMES,
+    "light": _NAMES,
+}
 
 
-_BASE: Table = {"name": Required(fields.parse_identifier), "base": fields.parse_identifier, "files": Required(fields.parse_named_texts)}
+_BASE: Table = {
+    "name": Required(fields.parse_identifier),
+    "base": fields.parse_identifier,
+    "files": Required(fields.parse_named_texts),
+}
 
 
 def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:

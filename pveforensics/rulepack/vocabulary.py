@@ -31,7 +31,11 @@ class Vocabulary(Struct, frozen=True):
 
     def find_states(self, states: Iterable[str]) -> list[KnownState]:
         """Those that are known."""
-        return [known for kind, _, name in (state.partition(".") for state in states) if (known := self.states.get(kind, {}).get(name))]
+        return [
+            known
+            for kind, _, name in (state.partition(".") for state in states)
+            if (known := self.states.get(kind, {}).get(name))
+        ]
 
 
 @functools.cache
@@ -53,4 +57,6 @@ def state_problem(kind: str, state: str, field_names: frozenset[str]) -> str:
         return f"unknown state '{kind}.{state}'; known: {', '.join(sorted(known))}"
     fields = known[state].fields.split()
     unknown = sorted(field_names.difference(fields))
-    return f"{kind}.{state} has no field '{unknown[0]}'; it has: {', '.join(sorted(fields)) or 'none'}" if unknown else ""
+    return (
+        f"{kind}.{state} has no field '{unknown[0]}'; it has: {', '.join(sorted(fields)) or 'none'}" if unknown else ""
+    )

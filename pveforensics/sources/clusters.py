@@ -17,7 +17,12 @@ _COMPARED = 100
 
 def find_cluster(documents: Sequence[Document]) -> Cluster:
     """The newest of the cluster configurations. Raises UsageError where two files are of two clusters."""
-    found = [(cluster, document.path) for document in documents for cluster in document.clusters if cluster.members or cluster.name]
+    found = [
+        (cluster, document.path)
+        for document in documents
+        for cluster in document.clusters
+        if cluster.members or cluster.name
+    ]
     live = [pair for pair in found if not _COPY.search(pair[1])]
     dumped = [(cluster, document.path) for document in documents for cluster in _dumped_clusters(document)]
     for several, whole in ((live, True), ([*live, *dumped], False)):
@@ -29,7 +34,9 @@ def find_cluster(documents: Sequence[Document]) -> Cluster:
                     f"({_node_examples(theirs)}); analyze each in a call of its own"
                 )
     clusters = [cluster for cluster, _ in found]
-    return max(clusters, key=lambda each: (bool(each.members), each.config_version or 0, len(each.members)), default=Cluster())
+    return max(
+        clusters, key=lambda each: (bool(each.members), each.config_version or 0, len(each.members)), default=Cluster()
+    )
 
 
 def _dumped_clusters(document: Document) -> Iterable[Cluster]:
@@ -47,7 +54,10 @@ def _are_two_clusters(one: Cluster, other: Cluster, *, whole: bool) -> bool:
     version at other addresses are other machines; with another version they may have moved.
     """
     mine, theirs = ({short_host_name(member.name).lower() for member in each.members} for each in (one, other))
-    here, there = ({address for member in each.members for address in member.addresses if is_address(address)} for each in (one, other))
+    here, there = (
+        {address for member in each.members for address in member.addresses if is_address(address)}
+        for each in (one, other)
+    )
     if not (one.name and other.name and mine and theirs):
         return False
     if one.name != other.name:

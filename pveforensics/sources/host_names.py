@@ -58,14 +58,20 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
         one.host: other.host
         for index, (one, other) in enumerate(pairwise(records))
         if (last[one.host], first[other.host]) == (index, index + 1)
-        and (_gives_name(one, other.host) or _gives_name(other, other.host) or _restarts_as(records[first[one.host] : index + 1], other))
+        and (
+            _gives_name(one, other.host)
+            or _gives_name(other, other.host)
+            or _restarts_as(records[first[one.host] : index + 1], other)
+        )
     }
 
 
 def _gives_name(record: MatchedLine, name: str) -> bool:
     """True for the word of the service that renames a running machine; at boot each machine is given its name."""
     return (
-        record.kind == NAMED and record.program == "systemd-hostnamed" and short_host_name(record.fields["name"]) == short_host_name(name)
+        record.kind == NAMED
+        and record.program == "systemd-hostnamed"
+        and short_host_name(record.fields["name"]) == short_host_name(name)
     )
 
 
@@ -82,7 +88,12 @@ def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
 
 def find_machines(scan: ScannedLog) -> set[str]:
     """The hosts under whose names daemons of a cluster write in turn, however few lines they have: one that was renamed has one name after the other."""
-    turns = [host for host, _ in groupby(record.host for record in scan.records if record.program in _OF_EACH_NODE and record.host)]
+    turns = [
+        host
+        for host, _ in groupby(
+            record.host for record in scan.records if record.program in _OF_EACH_NODE and record.host
+        )
+    ]
     return set(turns) if len(turns) > len(set(turns)) else set()
 
 

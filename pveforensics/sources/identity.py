@@ -23,7 +23,8 @@ _NOT_A_NODE = re.compile(
     re.IGNORECASE,
 )
 _PLACEHOLDER = re.compile(
-    r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration)", re.IGNORECASE
+    r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration)",
+    re.IGNORECASE,
 )
 """Also what stands in the place of a host where a task tells the status of a migration."""
 _LOOPBACK = re.compile(r"127\.|::1$|0\.0\.0\.0$|::$|ff0|fe00::|localhost|ip6-|255\.")
@@ -54,33 +55,50 @@ def name_nodes(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> No
         _name_hosts(scan, own, node, aliases, {**{host.lower(): host for host in several}, **known})
         for host in several or (node,):
             nodes_with_logs[aliases.get(host.lower(), host)] = None
-    hints = {scan.path: "" if scan.node_hint.lower() in scan.path.rpartition("/")[2].lower() else scan.node_hint for scan in scans}
+    hints = {
+        scan.path: "" if scan.node_hint.lower() in scan.path.rpartition("/")[2].lower() else scan.node_hint
+        for scan in scans
+    }
     _name_files_without_host(node_of_path, nodes_with_logs, {*members, *folders.values()}, hints)
     named = [node for node in folders.values() if node not in members]
     others = sorted({node for node in (*nodes_with_logs, *named) if node and node not in members})
     nodes = (*sorted(members, key=lambda name: (members[name].nodeid or 1 << 40, name)), *others)
     for document in documents:
         node_of_path.setdefault(document.path, _node_of_document(document, folders, aliases, members, nodes))
-    if len(sent := {*node_of_path.values()} - {UNKNOWN}) == 1:  # a loose `last.txt` beside the files of one node is that node's
-        loose = [document.path for document in documents if "/" not in document.path and node_of_path[document.path] == UNKNOWN]
+    if (
+        len(sent := {*node_of_path.values()} - {UNKNOWN}) == 1
+    ):  # a loose `last.txt` beside the files of one node is that node's
+        loose = [
+            document.path
+            for document in documents
+            if "/" not in document.path and node_of_path[document.path] == UNKNOWN
+        ]
         node_of_path |= dict.fromkeys(loose, *sent)
     for name in nodes:
         aliases.setdefault(name.lower(), name)
     ids = _ids(documents, members, aliases, node_of_path)
     nodes = (
         *nodes,
-        *(name for name in dict.fromkeys((*(ids[nodeid] for nodeid in sorted(ids)), *_nodes_under_ha(documents))) if name not in nodes),
+        *(
+            name
+            for name in dict.fromkeys((*(ids[nodeid] for nodeid in sorted(ids)), *_nodes_under_ha(documents)))
+            if name not in nodes
+        ),
     )
     notes = tuple(
         f"folder {hint!r} holds logs of {node}"
         for hint, node in sorted(folders.items())
         if hint and not _NOT_A_NODE.fullmatch(hint) and hint != node
     )
-    aliases |= {node: node for node in aliases.values()}  # as the folder writes it: exact and lower-case look-ups both succeed
+    aliases |= {
+        node: node for node in aliases.values()
+    }  # as the folder writes it: exact and lower-case look-ups both succeed
     return NodeNames(nodes, frozenset(node for node in nodes_with_logs if node), node_of_path, aliases, ids, notes)
 
 
-def _addresses(documents: Sequence[Document], scans: Sequence[ScannedLog], members: Mapping[str, Member]) -> dict[str, str]:
+def _addresses(
+    documents: Sequence[Document], scans: Sequence[ScannedLog], members: Mapping[str, Member]
+) -> dict[str, str]:
     """Lower-case name or address to node name; what two files contradict stays out, unless corosync.conf says it.
 
     Beside files that list addresses, pmxcfs says at each start to which one its node's name resolves.
@@ -89,7 +107,9 @@ def _addresses(documents: Sequence[Document], scans: Sequence[ScannedLog], membe
     for scan in scans:
         former = find_former_names(scan) if len(scan.hosts) > 1 else {}
         aliases |= {
-            short_host_name(old).lower(): short_host_name(new) for old, new in former.items() if short_host_name(old) not in members
+            short_host_name(old).lower(): short_host_name(new)
+            for old, new in former.items()
+            if short_host_name(old) not in members
         }
     for name, member in members.items():
         for other in (name, member.name, *member.addresses):
@@ -97,8 +117,13 @@ def _addresses(documents: Sequence[Document], scans: Sequence[ScannedLog], membe
             aliases.setdefault(short_host_name(other).lower(), name)
     sure = set(aliases)
     disputed: set[str] = set()
-    pairs = [{line.fields["ip"]: line.fields["node"] for line in scan.records if line.signature == "pmxcfs.resolved"} for scan in scans]
-    for other, name in itertools.chain.from_iterable(each.items() for each in (*(document.aliases for document in documents), *pairs)):
+    pairs = [
+        {line.fields["ip"]: line.fields["node"] for line in scan.records if line.signature == "pmxcfs.resolved"}
+        for scan in scans
+    ]
+    for other, name in itertools.chain.from_iterable(
+        each.items() for each in (*(document.aliases for document in documents), *pairs)
+    ):
         key, node = other.lower(), short_host_name(name)
         node = aliases.get(node.lower(), node)
         if not key or not node or _LOOPBACK.match(key) or _LOOPBACK.match(node.lower()) or key in sure:
@@ -115,7 +140,9 @@ def _addresses(documents: Sequence[Document], scans: Sequence[ScannedLog], membe
 _Source = TypeVar("_Source", ScannedLog, Document)
 
 
-def _spell_hints_as_hosts(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> tuple[Sequence[ScannedLog], Sequence[Document]]:
+def _spell_hints_as_hosts(
+    scans: Sequence[ScannedLog], documents: Sequence[Document]
+) -> tuple[Sequence[ScannedLog], Sequence[Document]]:
     """The files with the whole name of their folder for a hint where a host is called so: `pve1-backup` is not `pve1`.
 
     Folders that differ in case alone are one node's.
@@ -137,7 +164,9 @@ def _spell_hints_as_hosts(scans: Sequence[ScannedLog], documents: Sequence[Docum
     return [respell(scan) for scan in scans], [respell(document) for document in documents]
 
 
-def _logs_of_other_machines(scans: Sequence[ScannedLog], folders: Mapping[str, str], aliases: Mapping[str, str]) -> dict[str, str]:
+def _logs_of_other_machines(
+    scans: Sequence[ScannedLog], folders: Mapping[str, str], aliases: Mapping[str, str]
+) -> dict[str, str]:
     """The logs that somebody put into the folder of another node, by path: their host column names one, that of its own logs the folder's.
 
     Files of one log stay together: a node may have been renamed.
@@ -176,12 +205,17 @@ def _host_of_most_lines(counts: Counter[str]) -> str:
 
 def _hosts_of_central_log(counts: Counter[str], machines: Collection[str] = ()) -> list[str]:
     """The hosts of a log that gathers several (a central rsyslog); empty for the log of one. Small ones count if they are known to be `machines`."""
-    large = sorted(host for host, lines in counts.items() if (lines >= _SHARE * counts.total() and lines > 1) or host in machines)
+    large = sorted(
+        host for host, lines in counts.items() if (lines >= _SHARE * counts.total() and lines > 1) or host in machines
+    )
     return large if len(large) > 1 else []
 
 
 def _folders(
-    scans: Sequence[ScannedLog], documents: Sequence[Document], aliases: Mapping[str, str], members: Mapping[str, Member]
+    scans: Sequence[ScannedLog],
+    documents: Sequence[Document],
+    aliases: Mapping[str, str],
+    members: Mapping[str, Member],
 ) -> dict[str, str]:
     """The node of each folder that is one; a folder that is none, or whose files tell of several nodes, is left out."""
     stated: dict[str, Counter[str]] = defaultdict(Counter)
@@ -190,7 +224,9 @@ def _folders(
     confirmed: set[str] = set()
     for document in documents:
         hints.setdefault(document.node_hint, document.path)
-        name = short_host_name(document.hostname) or (_local_name(document) if _NOT_A_NODE.fullmatch(document.node_hint) else "")
+        name = short_host_name(document.hostname) or (
+            _local_name(document) if _NOT_A_NODE.fullmatch(document.node_hint) else ""
+        )
         if name and not _PLACEHOLDER.fullmatch(name):
             stated[document.node_hint][aliases.get(name.lower(), name)] += 1
     logs = {scan.node_hint for scan in scans if scan.runs}
@@ -251,7 +287,9 @@ def _node_of_scan(scan: ScannedLog, own: Counter[str], folders: Mapping[str, str
     return folder
 
 
-def _name_hosts(scan: ScannedLog, own: Counter[str], node: str, aliases: dict[str, str], known: Mapping[str, str]) -> None:
+def _name_hosts(
+    scan: ScannedLog, own: Counter[str], node: str, aliases: dict[str, str], known: Mapping[str, str]
+) -> None:
     """Let the host columns of a log stand for nodes: each for its own in a log of several, all for one otherwise."""
     several = _hosts_of_central_log(own)
     for host in scan.hosts:
@@ -285,7 +323,11 @@ def name_said(node: str, aliases: Mapping[str, str]) -> str:
 
 
 def _node_of_document(
-    document: Document, folders: Mapping[str, str], aliases: Mapping[str, str], members: Mapping[str, Member], nodes: Sequence[str]
+    document: Document,
+    folders: Mapping[str, str],
+    aliases: Mapping[str, str],
+    members: Mapping[str, Member],
+    nodes: Sequence[str],
 ) -> str:
     """The node of a configuration file or dump: its folder's, the one it names, the only one, or `unknown`."""
     folder = folders.get(document.node_hint, "")
@@ -304,14 +346,19 @@ def _node_of_document(
 def _nodes_under_ha(documents: Sequence[Document]) -> Iterable[str]:
     """The nodes whose agents `ha-manager status` lists, and it lists all."""
     for snapshot in (each for document in documents for each in document.snapshots if each.kind == "ha_status"):
-        yield from (row["name"] for row in snapshot.rows if row["type"] == "lrm" and not _PLACEHOLDER.fullmatch(row["name"]))
+        yield from (
+            row["name"] for row in snapshot.rows if row["type"] == "lrm" and not _PLACEHOLDER.fullmatch(row["name"])
+        )
 
 
 # --- ids ---------------------------------------------------------------------------------------
 
 
 def _ids(
-    documents: Sequence[Document], members: Mapping[str, Member], aliases: dict[str, str], node_of_path: Mapping[str, str]
+    documents: Sequence[Document],
+    members: Mapping[str, Member],
+    aliases: dict[str, str],
+    node_of_path: Mapping[str, str],
 ) -> dict[int, str]:
     """Corosync node ids to names: from corosync.conf first, then from the membership rows of status dumps."""
     ids = {member.nodeid: name for name, member in members.items() if member.nodeid}
@@ -319,11 +366,17 @@ def _ids(
         for cluster in document.clusters:
             for member in cluster.members:
                 if member.nodeid and member.name:
-                    ids.setdefault(member.nodeid, aliases.get(short_host_name(member.name).lower(), short_host_name(member.name)))
+                    ids.setdefault(
+                        member.nodeid, aliases.get(short_host_name(member.name).lower(), short_host_name(member.name))
+                    )
     for document in documents:
         for nodeid, name, local in _membership_rows(document):
             here = node_of_path.get(document.path, UNKNOWN) if local else ""
-            node = aliases.get(name.lower()) or (here if here != UNKNOWN else "") or ("" if is_address(name) else short_host_name(name))
+            node = (
+                aliases.get(name.lower())
+                or (here if here != UNKNOWN else "")
+                or ("" if is_address(name) else short_host_name(name))
+            )
             if not node or _PLACEHOLDER.fullmatch(node):
                 continue
             ids.setdefault(nodeid, node)
@@ -334,7 +387,11 @@ def _ids(
 
 def _local_name(document: Document) -> str:
     """The node that a membership table calls its own: `1 1 alpha (local)`; empty if it shows an address, or several."""
-    names = {short_host_name(name) for _, name, local in _membership_rows(document) if local and name and not is_address(name)}
+    names = {
+        short_host_name(name)
+        for _, name, local in _membership_rows(document)
+        if local and name and not is_address(name)
+    }
     return next(iter(names)) if len(names) == 1 else ""
 
 

@@ -10,11 +10,33 @@ _DATED = re.compile(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>
 FEWEST_PROGRAMS = 4
 
 # rsyslog's facility files of Debian: each has several programs and yet proves nothing about the others.
-_AUTH = frozenset({"sshd", "sshd-session", "sudo", "su", "cron", "login", "systemd-logind", "systemd", "polkitd", "passwd", "useradd", "usermod",
-                   "groupadd", "chpasswd", "chfn", "pkexec", "pvedaemon", "pveproxy", "dbus-daemon"})  # fmt: skip
+_AUTH = frozenset(
+    {
+        "sshd",
+        "sshd-session",
+        "sudo",
+        "su",
+        "cron",
+        "login",
+        "systemd-logind",
+        "systemd",
+        "polkitd",
+        "passwd",
+        "useradd",
+        "usermod",
+        "groupadd",
+        "chpasswd",
+        "chfn",
+        "pkexec",
+        "pvedaemon",
+        "pveproxy",
+        "dbus-daemon",
+    }
+)
 _CRON = frozenset({"cron", "crond", "anacron", "crontab", "atd"})
 _PARTIAL = re.compile(
-    r"auth|kern|cron|daemon|corosync|pve-firewall|secure|user-\d|(?:mail|user|debug|error)(?:\.(?:log|err|info|warn)|$)", re.IGNORECASE
+    r"auth|kern|cron|daemon|corosync|pve-firewall|secure|user-\d|(?:mail|user|debug|error)(?:\.(?:log|err|info|warn)|$)",
+    re.IGNORECASE,
 )
 
 

@@ -137,7 +137,9 @@ def read_sources(
             readings.append(_MemberReading())
         elif kind in _LARGEST_PART:
             owner, name = workbook_part(member.path) or (member.path.removesuffix("-wal"), kind)
-            waiting[owner][name] = MadeMember(member.path, member.read(_LARGEST_PART[kind]), member.mtime, member.node_hint)
+            waiting[owner][name] = MadeMember(
+                member.path, member.read(_LARGEST_PART[kind]), member.mtime, member.node_hint
+            )
         elif kind == SEVERAL:
             readings += [reader.read(part) for part in _parts_of_nodes(member)]
         elif kind == REPORT:
@@ -148,14 +150,18 @@ def read_sources(
     more = _read_deferred_files(deferred, readings, reader, workers)
     readings += [reading for owner, parts in waiting.items() for reading in _read_kept_parts(owner, parts, reader)]
     scans = tuple(reading.scan for reading in readings if reading.scan is not None)
-    documents = tuple(document for reading in readings for document in (reading.document, *reading.parts) if document is not None)
+    documents = tuple(
+        document for reading in readings for document in (reading.document, *reading.parts) if document is not None
+    )
     skipped = [reading.skipped for reading in readings if reading.skipped is not None]
     skipped += [NotRead(scan.path, problem) for scan in scans for problem in scan.problems]
     skipped += [NotRead(document.path, problem) for document in documents for problem in document.problems]
     if not scans and not documents:
         names = ", ".join(info.name for info in bundle.infos)
         example = next((f" ({each.path}: {each.reason})" for each in (*bundle.not_read, *more, *skipped)), "")
-        raise InputError(f"{names}: no file was recognized{example}; give a log, a journalctl text or a folder or archive of them")
+        raise InputError(
+            f"{names}: no file was recognized{example}; give a log, a journalctl text or a folder or archive of them"
+        )
     unread = tuple(each.path for each in skipped if not each.damage)
     not_read = (*bundle.not_read, *more, *skipped)
     damaged = {each.path for each in (*bundle.not_read, *more) if each.damage}
@@ -165,14 +171,22 @@ def read_sources(
 
 def _mark_cut_list(document: Document) -> Document:
     """What a list that is cut lacks proves nothing, so each dump says it in its field `is_cut`."""
-    return replace(document, snapshots=tuple(replace(dump, fields={**dump.fields, "is_cut": "yes"}) for dump in document.snapshots))
+    return replace(
+        document, snapshots=tuple(replace(dump, fields={**dump.fields, "is_cut": "yes"}) for dump in document.snapshots)
+    )
 
 
 def _kind_of_part(member: TextMember) -> str:
     """What a member is that is not read by itself, or not as one thing; an empty string for all others."""
     if is_side_part(member.path):
         return SIDE_PART
-    return WORKBOOK if workbook_part(member.path) else kind_of_container(member.head(HEAD)) if not member.link_target else ""
+    return (
+        WORKBOOK
+        if workbook_part(member.path)
+        else kind_of_container(member.head(HEAD))
+        if not member.link_target
+        else ""
+    )
 
 
 def _parts_of_nodes(member: TextMember) -> Iterator[TextMember]:
@@ -201,7 +215,9 @@ def _read_deferred_files(
     more: list[NotRead] = []
     if deferred:
         reader.prepare_workers(workers, journals=any(".journal" in each.job.origin.path for each in deferred))
-    for each, result in zip(deferred, map_in_processes([each.job for each in deferred], reader.read_deferred, workers), strict=True):
+    for each, result in zip(
+        deferred, map_in_processes([each.job for each in deferred], reader.read_deferred, workers), strict=True
+    ):
         reading, size, sha256, not_read = result
         readings[each.position] = reading
         each.counted.tell(size, sha256)
@@ -211,17 +227,23 @@ def _read_deferred_files(
 
 def _read_parts(whole: TextMember, read: Callable[[], tuple[Document, ...]]) -> _MemberReading:
     """What lies in a file that holds others; those that name no node belong to its own."""
-    return _MemberReading(parts=tuple(each if each.node_hint else replace(each, node_hint=whole.node_hint) for each in read()))
+    return _MemberReading(
+        parts=tuple(each if each.node_hint else replace(each, node_hint=whole.node_hint) for each in read())
+    )
 
 
 def _read_kept_parts(owner: str, parts: Mapping[str, MadeMember], reader: _MemberReader) -> Iterator[_MemberReading]:
     """A database with its write-ahead log, or the sheets of a workbook, whose cells and texts are files of their own."""
     data = {name: part.read(part.size) for name, part in parts.items()}
     if database := parts.get(DATABASE):
-        read = functools.partial(documents_of_config_db, owner, data[DATABASE], data.get(LOG_OF_DATABASE, b""), database.mtime)
+        read = functools.partial(
+            documents_of_config_db, owner, data[DATABASE], data.get(LOG_OF_DATABASE, b""), database.mtime
+        )
         yield _try_to_read(owner, functools.partial(_read_parts, database, read))
     elif log := parts.get(LOG_OF_DATABASE):
-        yield _MemberReading(skipped=NotRead(log.path, "the database that this write-ahead log belongs to is not in the bundle"))
+        yield _MemberReading(
+            skipped=NotRead(log.path, "the database that this write-ahead log belongs to is not in the bundle")
+        )
     else:
         for name, text in sheets_of_workbook(data):
             yield reader.read(MadeMember(f"{owner}{name}", text, parts[name].mtime, parts[name].node_hint))
@@ -252,9 +274,16 @@ class _MemberReader:
         """Read a file by itself, as a pure function of the file; its size, hash and what was not read."""
         gone = _MemberReading(skipped=NotRead(job.origin.path, "it is no file any more"))
         try:
-            reading, tally, not_read = read_deferred_file(job, lambda member: self.read(member, long=True) if member is not None else gone)
+            reading, tally, not_read = read_deferred_file(
+                job, lambda member: self.read(member, long=True) if member is not None else gone
+            )
         except OSError as error:
-            return gone._replace(skipped=NotRead(job.origin.path, f"cannot be read: {error.strerror or error}")), 0, "", ()
+            return (
+                gone._replace(skipped=NotRead(job.origin.path, f"cannot be read: {error.strerror or error}")),
+                0,
+                "",
+                (),
+            )
         return reading, tally.size, tally.sha256, not_read
 
     def read(self, member: TextMember, *, long: bool | None = None) -> _MemberReading:
@@ -266,7 +295,10 @@ class _MemberReader:
         """All signatures for a short file; for a long one those alone that something is concluded from, as ordinary traffic is most of it."""
         if long not in self._searches:
             index = SignatureIndex([each for each in self._signatures if not long or each.guard or not each.timeline])
-            self._searches[long] = index, make_matcher(index, alarm_words=self._alarm_words, sample=self.sample if long else b"")
+            self._searches[long] = (
+                index,
+                make_matcher(index, alarm_words=self._alarm_words, sample=self.sample if long else b""),
+            )
         return self._searches[long]
 
     def _read(self, stored: TextMember, *, long: bool) -> _MemberReading:
@@ -298,13 +330,17 @@ class _MemberReader:
             scan = scan_log(stored.path, chunks, index, recognition=seen, keeps_everyday=long, **about)
             if isinstance(member, RestoredMember):
                 scan = replace(scan, moved_lines=member.moved_lines)
-            if isinstance(member, RestoredMember) and member.is_cut:  # what half a line sounds like is no word of the node
+            if (
+                isinstance(member, RestoredMember) and member.is_cut
+            ):  # what half a line sounds like is no word of the node
                 scan = replace(scan, is_cut=True, alarming=())
         if scan is not None and document is not None and not scan.recognized:
             scan = None
         is_cut = isinstance(member, RestoredMember) and member.is_cut
         if scan is None and not is_cut and (document is None or document.kind in QUOTING or is_terminal_session(start)):
-            scan = _scan_quoted_messages(stored, start or member.read(LONGEST_EXCERPT + 1), index, matcher, sink, document)
+            scan = _scan_quoted_messages(
+                stored, start or member.read(LONGEST_EXCERPT + 1), index, matcher, sink, document
+            )
         problems = member.problems if isinstance(member, RestoredMember) else ()
         if scan is None and document is None:
             reason = (
@@ -322,7 +358,9 @@ class _MemberReader:
         return _reading_of(stored, scan, document)
 
 
-def _read_journal(stored: TextMember, chunks: Iterable[bytes], index: SignatureIndex, about: dict[str, Any]) -> _MemberReading:
+def _read_journal(
+    stored: TextMember, chunks: Iterable[bytes], index: SignatureIndex, about: dict[str, Any]
+) -> _MemberReading:
     """One of systemd's binary journals; a file that lost its head is known by its name and by the entries in it."""
     from pveforensics.sources.logs.journal import scan_journal  # noqa: PLC0415 - much to load, and many bundles have none
 
@@ -334,7 +372,12 @@ def _read_journal(stored: TextMember, chunks: Iterable[bytes], index: SignatureI
 
 
 def _scan_quoted_messages(
-    stored: TextMember, text: bytes, index: SignatureIndex, matcher: Matcher, sink: LineSink | None, document: Document | None
+    stored: TextMember,
+    text: bytes,
+    index: SignatureIndex,
+    matcher: Matcher,
+    sink: LineSink | None,
+    document: Document | None,
 ) -> ScannedLog | None:
     """A text without stamps and tags is evidence only if a message that we know stands in it, beside the rows that the document read there."""
     if len(text) > LONGEST_EXCERPT or is_binary(text) or text.lstrip().startswith(_NO_EXCERPT):
@@ -360,12 +403,20 @@ def _date_by_task_name(scan: ScannedLog, text: bytes, sink: LineSink | None) -> 
     times = dated_lines(text.decode(errors="replace").splitlines()) or [(0, 0)]
     next_times = (next((us for line, us in times if line >= record.line), times[-1][1]) for record in scan.records)
     stamps = (replace(stamp, epoch_us=began + us - times[0][1]) for us in next_times)
-    return replace(scan, records=tuple(replace(each, stamp=each.stamp or at) for each, at in zip(scan.records, stamps, strict=True)))
+    return replace(
+        scan,
+        records=tuple(replace(each, stamp=each.stamp or at) for each, at in zip(scan.records, stamps, strict=True)),
+    )
 
 
 def _reading_of(stored: TextMember, scan: ScannedLog | None, document: Document | None) -> _MemberReading:
     """What was read, with what is told of the file as it is stored."""
-    about: dict[str, Any] = {"node_hint": stored.node_hint, "size": stored.size, "sha256": stored.sha256, "mtime": stored.mtime}
+    about: dict[str, Any] = {
+        "node_hint": stored.node_hint,
+        "size": stored.size,
+        "sha256": stored.sha256,
+        "mtime": stored.mtime,
+    }
     return _MemberReading(replace(scan, **about) if scan else None, replace(document, **about) if document else None)
 
 

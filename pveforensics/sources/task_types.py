@@ -9,7 +9,9 @@ STOPPING_TASKS = frozenset({"qmstop", "qmshutdown", "vzstop", "vzshutdown"})
 MOVING_TASKS = frozenset({"qmigrate", "vzmigrate"})
 """Tasks after whose end a guest is on another node."""
 
-CONSOLE_TASKS = frozenset({"vncproxy", "vncshell", "termproxy", "spiceproxy", "spiceshell", "vncwebsocket", "aptupdate"})
+CONSOLE_TASKS = frozenset(
+    {"vncproxy", "vncshell", "termproxy", "spiceproxy", "spiceshell", "vncwebsocket", "aptupdate"}
+)
 """Consoles, and the list of updates: nothing is done to a guest or a node. They end in error whenever somebody closes a window, or the network is slow."""
 
 _OF_BOTH = "clone create delsnapshot destroy reboot remotemigrate restore rollback shutdown snapshot start stop suspend template"

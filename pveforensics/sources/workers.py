@@ -33,13 +33,17 @@ def map_in_processes(jobs: Sequence[Job], run: Callable[[Job], Result], workers:
     import multiprocessing  # noqa: PLC0415 - most runs have nothing to share
     from concurrent.futures import ProcessPoolExecutor  # noqa: PLC0415
 
-    pool = ProcessPoolExecutor(min(workers, len(jobs)), multiprocessing.get_context("fork"), initializer=_start_worker, initargs=(run,))
+    pool = ProcessPoolExecutor(
+        min(workers, len(jobs)), multiprocessing.get_context("fork"), initializer=_start_worker, initargs=(run,)
+    )
     try:
         with _no_interrupts():
             futures = deque(pool.submit(_run_job, job) for job in jobs)
         for job in jobs:
             try:
-                result: Result = futures.popleft().result()  # whoever takes it may let go of it: all together may be much
+                result: Result = (
+                    futures.popleft().result()
+                )  # whoever takes it may let go of it: all together may be much
             except Exception:  # noqa: BLE001 - a job that fails here as well says so itself
                 result = run(job)
             yield result
@@ -72,7 +76,9 @@ def _start_worker(run: Callable[[Any], Any]) -> None:
     if sys.platform == "linux":
         signal.signal(signal.SIGHUP, signal.SIG_IGN)
         signal.pthread_sigmask(signal.SIG_SETMASK, ())
-    bytes(16 << 20)  # glibc then keeps twice as much free memory; else it gives back what each page of a log took, and asks for it anew
+    bytes(
+        16 << 20
+    )  # glibc then keeps twice as much free memory; else it gives back what each page of a log took, and asks for it anew
     threading.Thread(target=_end_with_parent, args=(os.getppid(),), daemon=True).start()
     _task_of_worker[:] = [run]
 

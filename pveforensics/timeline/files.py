@@ -56,7 +56,9 @@ def write_csv(file: BinaryIO, schema: pa.Schema, batches: Batches) -> None:
 
     stamped = [pa.types.is_timestamp(field.type) for field in schema]
     texts = [is_time or pa.types.is_dictionary(field.type) for is_time, field in zip(stamped, schema, strict=True)]
-    plain = pa.schema([(field.name, pa.string() if is_text else field.type) for is_text, field in zip(texts, schema, strict=True)])
+    plain = pa.schema(
+        [(field.name, pa.string() if is_text else field.type) for is_text, field in zip(texts, schema, strict=True)]
+    )
     with csv.CSVWriter(file, plain) as writer:
         for batch in batches:
             columns = [
@@ -79,11 +81,22 @@ def write_jsonl(file: BinaryIO, schema: pa.Schema, batches: Batches) -> None:
     names = [name for name in schema.names if name not in ("time", "message")]
     for batch in batches:
         message = replace_odd(
-            batch["message"], pc.match_substring_regex(batch["message"], _ESCAPED), lambda text: msgspec.json.encode(text)[1:-1].decode()
+            batch["message"],
+            pc.match_substring_regex(batch["message"], _ESCAPED),
+            lambda text: msgspec.json.encode(text)[1:-1].decode(),
         )
         rest = [_member(name, batch.column(name)) for name in names]
         file.write(
-            content(join_columns('{"message":"', message, '"', _for_timesketch(batch.column("time"), batch.column("basis")), *rest, "}\n"))
+            content(
+                join_columns(
+                    '{"message":"',
+                    message,
+                    '"',
+                    _for_timesketch(batch.column("time"), batch.column("basis")),
+                    *rest,
+                    "}\n",
+                )
+            )
         )
 
 
@@ -105,7 +118,11 @@ def _member(name: str, column: pa.Array) -> pa.Array:
     return join_columns(begin, column.cast(pa.string()), "").fill_null("")
 
 
-WRITERS: dict[str, Callable[[BinaryIO, pa.Schema, Batches], None]] = {".parquet": write_parquet, ".csv": write_csv, ".jsonl": write_jsonl}
+WRITERS: dict[str, Callable[[BinaryIO, pa.Schema, Batches], None]] = {
+    ".parquet": write_parquet,
+    ".csv": write_csv,
+    ".jsonl": write_jsonl,
+}
 
 
 MARKS = {"stated": " ", "zone inferred": "z", "year inferred": "y", "aligned": "a"}
@@ -117,7 +134,9 @@ _BOLD, _PALE = 1, 2
 _COLOURS = (36, 33, 32, 35, 34, 96, 93, 92, 95, 94)
 
 
-def text_lines(batches: Iterable[pa.RecordBatch], nodes: Sequence[str], *, colour: bool = False) -> Iterator[memoryview]:
+def text_lines(
+    batches: Iterable[pa.RecordBatch], nodes: Sequence[str], *, colour: bool = False
+) -> Iterator[memoryview]:
     """The rows as lines of UTF-8, many at a time: moment, mark of its basis, node, and kind or program with the message."""
     width = max(map(len, nodes), default=0)
     codes = {node: _COLOURS[index % len(_COLOURS)] for index, node in enumerate(nodes)}
@@ -129,13 +148,17 @@ def text_lines(batches: Iterable[pa.RecordBatch], nodes: Sequence[str], *, colou
     for batch in batches:
         time = join_columns(before, stamps(batch["time"], "ms", "Z"), behind).fill_null(paint(NO_TIME, _PALE))
         mark = written_values(batch["basis"], lambda basis: MARKS.get(basis, " ")).fill_null(" ")
-        node = written_values(batch["node"], lambda name: f" {paint(as_one_line(name).ljust(width), codes.get(name))}  ")
+        node = written_values(
+            batch["node"], lambda name: f" {paint(as_one_line(name).ljust(width), codes.get(name))}  "
+        )
         kind = written_values(batch["kind"], lambda name: paint(name, _BOLD) + "  ").fill_null("")
         message = batch["message"]
         odd = pc.or_(pc.match_substring_regex(message, "[^ -~]"), pc.greater(pc.binary_length(message), LONGEST))
         message = replace_odd(message, odd, _printable_message)
         is_counted = "count" in batch.schema.names
-        times = written_values(batch["count"], lambda count: f" (× {count:,})" if count > 1 else "") if is_counted else ""
+        times = (
+            written_values(batch["count"], lambda count: f" (× {count:,})" if count > 1 else "") if is_counted else ""
+        )
         yield content(join_columns(time, mark, node, kind, *_writer(batch), message, times, "\n"))
 
 

@@ -51,7 +51,9 @@ class LineTimes:
     def date(self, at: Indexes, form: Indexes, line: Indexes) -> LineMoments:
         """The moments of lines, by their stamps as `comparable_time` counts them."""
         # One rule dates all stamps of a form in a quarter of an hour, but where the file's own dates tell of another year in between.
-        kind = (at // QUARTER * len(self._forms) + form) * (len(self._turns) + 1) + np.searchsorted(self._turns, line, "right")
+        kind = (at // QUARTER * len(self._forms) + form) * (len(self._turns) + 1) + np.searchsorted(
+            self._turns, line, "right"
+        )
         _, first, kinds = np.unique(kind, return_index=True, return_inverse=True)
         rules, uneven = [], []
         for number, row in enumerate(first.tolist()):
@@ -75,12 +77,20 @@ class LineTimes:
         if form == NO_FORM:
             return _NO_MOMENT
         if form.kind == "uptime":
-            first, second = self._clock.start.instant(at, form.resolution_us) if self._clock.start is not None else None, None
+            first, second = (
+                self._clock.start.instant(at, form.resolution_us) if self._clock.start is not None else None,
+                None,
+            )
         else:
             first, second = both_passes(self._clock.book, self._clock.zone, line, _stamp(form, at))
         if first is None:
             return _NO_MOMENT
-        return first.us - at, second.us - first.us if second is not None else 0, BASES.index(first.basis), first.error_us
+        return (
+            first.us - at,
+            second.us - first.us if second is not None else 0,
+            BASES.index(first.basis),
+            first.error_us,
+        )
 
     def _settle(self, found: LineMoments, second: Indexes, dated: Indexes) -> None:
         """Choose the pass of each line in an hour of a clock change by the lines around it, as for events."""
@@ -102,7 +112,11 @@ class LineTimes:
         decide_by_next_line(chosen, doubtful)
         for row, moment in zip(rows, chosen, strict=True):
             if moment is not None:
-                found.us[row], found.basis[row], found.error_us[row] = moment.us, BASES.index(moment.basis), moment.error_us
+                found.us[row], found.basis[row], found.error_us[row] = (
+                    moment.us,
+                    BASES.index(moment.basis),
+                    moment.error_us,
+                )
 
 
 def _stamp(form: StampForm, at: int) -> WrittenStamp:
@@ -112,7 +126,9 @@ def _stamp(form: StampForm, at: int) -> WrittenStamp:
     year, of_year = divmod(at // DAY - 1, 366)
     month = sum(begin <= of_year for begin in MONTH_BEGINS)
     day, (second, micro) = of_year - MONTH_BEGINS[month - 1] + 1, divmod(at % DAY, SECOND)
-    return WrittenStamp("", None, year if form.kind == "dated" else None, month, day, second, micro, form.resolution_us, form.zone)
+    return WrittenStamp(
+        "", None, year if form.kind == "dated" else None, month, day, second, micro, form.resolution_us, form.zone
+    )
 
 
 def _year_turns(book: StampYears) -> Indexes:
@@ -129,7 +145,9 @@ def _year_turns(book: StampYears) -> Indexes:
 class LineCalendar:
     """What dates lines: each file's clock, the nodes of hosts, and how far their clocks run from the common one."""
 
-    def __init__(self, clocks: Mapping[str, FileClock], naming: NodeNames, shifts: Shifts, events: Sequence[Event]) -> None:
+    def __init__(
+        self, clocks: Mapping[str, FileClock], naming: NodeNames, shifts: Shifts, events: Sequence[Event]
+    ) -> None:
         """`events` are dated and not yet aligned: they tell in which line of a file a clock was set."""
         self._clocks = clocks
         self._naming = naming
@@ -197,7 +215,9 @@ def _all_at(key: int, sizes: Sequence[int]) -> Iterator[LineMoments]:
         yield LineMoments(np.full(size, key), np.full(size, -1), np.zeros(size, np.int64))
 
 
-def _offset_of_each(offsets: Sequence[ClockError], turns: tuple[Indexes, Indexes] | None, line: Indexes, us: Indexes) -> Indexes:
+def _offset_of_each(
+    offsets: Sequence[ClockError], turns: tuple[Indexes, Indexes] | None, line: Indexes, us: Indexes
+) -> Indexes:
     """Which offset holds: that of the event above in the file, before the first one that of the time shown."""
     which = np.zeros_like(line)
     for index, each in enumerate(offsets):
@@ -218,4 +238,7 @@ def _offset_changes(events: Sequence[Event], shifts: Shifts) -> dict[tuple[str, 
             index = max(0, bisect_right(begins[event.node], event.seq) - 1)
             for proof in event.evidence:
                 found.setdefault((proof.path, event.node), []).append((proof.line, index))
-    return {key: (np.array(sorted(marks), np.int64)[:, 0], np.array(sorted(marks), np.int64)[:, 1]) for key, marks in found.items()}
+    return {
+        key: (np.array(sorted(marks), np.int64)[:, 0], np.array(sorted(marks), np.int64)[:, 1])
+        for key, marks in found.items()
+    }

@@ -43,7 +43,12 @@ class LineMerger:
     """All lines that a collector took, as the rows that were asked for."""
 
     def __init__(
-        self, collector: LineCollector, keys: BatchSpool, calendar: LineCalendar, events: Sequence[Event], chosen: RowSelection
+        self,
+        collector: LineCollector,
+        keys: BatchSpool,
+        calendar: LineCalendar,
+        events: Sequence[Event],
+        chosen: RowSelection,
     ) -> None:
         """`events` give lines their kind; `keys` is an empty spool."""
         self._lines, self._keys, self._chosen = collector.spool, keys, chosen
@@ -54,15 +59,20 @@ class LineMerger:
         dated.sort(key=lambda blocks: (min(block.marks[0] for block in blocks), files[blocks[0].file].path))
         self._blocks = list(itertools.chain.from_iterable(dated))
         nodes: dict[str, int] = {}
-        self._nodes = [np.array([nodes.setdefault(node, len(nodes)) for node in calendar.nodes(file)], np.int32) for file in files]
+        self._nodes = [
+            np.array([nodes.setdefault(node, len(nodes)) for node in calendar.nodes(file)], np.int32) for file in files
+        ]
         kinds = list(dict.fromkeys(event.kind for event in events))
         self._events = _lines_of_events(events, kinds, [file.path for file in files])
         self._has_node = np.array([chosen.has_node(node) for node in nodes], np.bool_)
         self._has_kind = np.array([*(chosen.has_kind(kind) for kind in kinds), not chosen.kinds], np.bool_)
         self._names = {
-            "basis": text_array(basis.value for basis in BASES), "node": text_array(nodes), "kind": text_array(kinds),
-            "program": text_array(collector.programs), "path": text_array(file.path for file in files),
-        }  # fmt: skip
+            "basis": text_array(basis.value for basis in BASES),
+            "node": text_array(nodes),
+            "kind": text_array(kinds),
+            "program": text_array(collector.programs),
+            "path": text_array(file.path for file in files),
+        }
 
     def _sort_file(self, calendar: LineCalendar, number: int, file: FileLines) -> list[SortedBlock]:
         blocks = []
@@ -115,12 +125,17 @@ class LineMerger:
         key, basis, kind, program, pid = (rows[name].to_numpy() for name in ("key", "basis", "kind", "program", "pid"))
         undated = basis < 0
         columns = {
-            "time": pa.array(key, mask=undated).cast(TIME), "basis": self._named("basis", basis, undated),
-            "error_s": pa.array(rows["error_us"].to_numpy() / SECOND, mask=undated), "node": self._named("node", rows["node"].to_numpy()),
-            "kind": self._named("kind", kind, kind == len(self._names["kind"])), "program": self._named("program", program, program == 0),
-            "pid": pa.array(pid, mask=pid == 0), "message": mask_messages(rows["message"].combine_chunks()),
-            "path": self._named("path", rows["path"].to_numpy()), "line": rows["line"].combine_chunks(),
-        }  # fmt: skip
+            "time": pa.array(key, mask=undated).cast(TIME),
+            "basis": self._named("basis", basis, undated),
+            "error_s": pa.array(rows["error_us"].to_numpy() / SECOND, mask=undated),
+            "node": self._named("node", rows["node"].to_numpy()),
+            "kind": self._named("kind", kind, kind == len(self._names["kind"])),
+            "program": self._named("program", program, program == 0),
+            "pid": pa.array(pid, mask=pid == 0),
+            "message": mask_messages(rows["message"].combine_chunks()),
+            "path": self._named("path", rows["path"].to_numpy()),
+            "line": rows["line"].combine_chunks(),
+        }
         return pa.RecordBatch.from_arrays([columns[name] for name in LINES.names], schema=LINES)
 
     def _named(self, column: str, numbers: Array, missing: Array | None = None) -> pa.DictionaryArray:
@@ -132,14 +147,20 @@ class LineMerger:
         numbers, kinds = self._events[block.file]
         kind = kinds.take(pc.index_in(lines["line"], numbers)).fill_null(len(self._names["kind"]))
         columns = {
-            "key": keys["key"], "basis": keys["basis"], "error_us": keys["error_us"], "kind": kind,
-            "node": pa.array(self._nodes[block.file][lines["host"].to_numpy()]), "path": pa.array(np.full(len(lines), block.file)),
+            "key": keys["key"],
+            "basis": keys["basis"],
+            "error_us": keys["error_us"],
+            "kind": kind,
+            "node": pa.array(self._nodes[block.file][lines["host"].to_numpy()]),
+            "path": pa.array(np.full(len(lines), block.file)),
             **{name: lines[name] for name in ("program", "pid", "message", "line")},
-        }  # fmt: skip
+        }
         return pa.RecordBatch.from_pydict(columns)
 
 
-def _lines_of_events(events: Sequence[Event], kinds: Sequence[str], paths: Sequence[str]) -> list[tuple[pa.Array, pa.Array]]:
+def _lines_of_events(
+    events: Sequence[Event], kinds: Sequence[str], paths: Sequence[str]
+) -> list[tuple[pa.Array, pa.Array]]:
     """For each file the lines that are evidence of an event, and the numbers of their kinds; of a storm its first line."""
     numbers = {kind: number for number, kind in enumerate(kinds)}
     found: dict[str, dict[int, int]] = {path: {} for path in paths}

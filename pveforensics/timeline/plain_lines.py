@@ -17,10 +17,17 @@ from pveforensics.sources.logs.formats.line_reader import LineReader
 
 Array = npt.NDArray[Any]
 
-WRITTEN_LINES = pa.schema([
-    ("line", pa.int64()), ("at", pa.int64()), ("pid", pa.uint32()), ("form", pa.uint16()), ("host", pa.uint16()), ("program", pa.uint16()),
-    ("message", pa.string()),
-])  # fmt: skip
+WRITTEN_LINES = pa.schema(
+    [
+        ("line", pa.int64()),
+        ("at", pa.int64()),
+        ("pid", pa.uint32()),
+        ("form", pa.uint16()),
+        ("host", pa.uint16()),
+        ("program", pa.uint16()),
+        ("message", pa.string()),
+    ]
+)
 """Lines as they are written: `at` is the moment as `comparable_time` counts it, 0 where `form` is; names are numbers, 0 for none."""
 
 _PLAIN = (
@@ -65,7 +72,9 @@ class PlainLineReader:
         lines, (date, clock, head, pid) = lines.filter(fits), parts.drop_null().flatten()
         fraction, bracket = pc.utf8_slice_codeunits(clock, 8, 9), pc.if_else(pc.equal(pid, ""), "", "[")
         begins = pc.binary_join_element_wise(date, fraction, head, bracket, "").dictionary_encode()
-        of_day = pc.binary_join_element_wise("1970-01-01T", clock, "").cast(pa.timestamp("us")).view(pa.int64()).to_numpy()
+        of_day = (
+            pc.binary_join_element_wise("1970-01-01T", clock, "").cast(pa.timestamp("us")).view(pa.int64()).to_numpy()
+        )
         numbers = begins.indices.to_numpy()
         form, host, program, midnight = self._heads(begins.dictionary.to_pylist(), numbers, lines, of_day)[:, numbers]
         columns = [

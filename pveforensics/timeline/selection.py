@@ -56,7 +56,9 @@ class RowSelection(Struct, frozen=True):
 
     def may_hold(self, first: int, last: int) -> bool:
         """True if a block with keys from `first` to `last` may hold rows that were asked for."""
-        return (self.since is None or last >= self.since) and (self.until is None or first <= self.until or last == NEVER)
+        return (self.since is None or last >= self.since) and (
+            self.until is None or first <= self.until or last == NEVER
+        )
 
     def inside(self, keys: npt.NDArray[np.int64]) -> npt.NDArray[np.bool_]:
         """The same for keys of lines."""
@@ -70,7 +72,9 @@ class RowSelection(Struct, frozen=True):
         return batch.filter(pc.match_substring_regex(batch.column("message"), self.grep))
 
 
-def make_selection(request: TimelineRequest, last: Instant | None, known: Sequence[str], zone: dt.tzinfo = dt.UTC) -> RowSelection:
+def make_selection(
+    request: TimelineRequest, last: Instant | None, known: Sequence[str], zone: dt.tzinfo = dt.UTC
+) -> RowSelection:
     """The selection that a call asks for; `last` is the moment of the last log line, `known` are the case's nodes, `zone` is the cluster's.
 
     Raises UsageError for a text that is no time, a node that is none of the case's, or a bad expression.
@@ -79,7 +83,9 @@ def make_selection(request: TimelineRequest, last: Instant | None, known: Sequen
     names = {name.lower() for name in known}
     for node in request.nodes:
         if node.lower() not in names:
-            raise UsageError(f"--node {node}: no such node here; expected one of {', '.join(known) or 'none: no node is known'}")
+            raise UsageError(
+                f"--node {node}: no such node here; expected one of {', '.join(known) or 'none: no node is known'}"
+            )
     try:
         pc.match_substring_regex(pa.array([""]), request.grep)
     except (pa.ArrowInvalid, UnicodeEncodeError) as error:

@@ -89,7 +89,11 @@ class FileLines:
         odd[plain["line"].to_numpy() - first] = False
         texts = [(first + index, lines[index].as_py()) for index in np.flatnonzero(odd).tolist()]
         others = _as_batch(self._row(number, text) for number, text in texts if text and not text.isspace())
-        self._add(pa.Table.from_batches([plain, others]).sort_by("line").combine_chunks().to_batches()[0] if len(others) else plain)
+        self._add(
+            pa.Table.from_batches([plain, others]).sort_by("line").combine_chunks().to_batches()[0]
+            if len(others)
+            else plain
+        )
 
     def dated_from(self, stamp: WrittenStamp) -> None:
         """The moment of lines that state none."""
@@ -111,7 +115,11 @@ class FileLines:
         """The numbers of a line's form of stamp, host and program; -1 for a program that is one too many."""
         stamp = line.stamp
         form = StampForm(comparable_time(stamp)[0], stamp.zone, stamp.resolution_us) if stamp is not None else NO_FORM
-        return _number(self.forms, form, 0), _number(self.hosts, line.host, 0), _number(self._programs, line.program, -1)
+        return (
+            _number(self.forms, form, 0),
+            _number(self.hosts, line.host, 0),
+            _number(self._programs, line.program, -1),
+        )
 
     def _add(self, batch: pa.RecordBatch) -> None:
         if len(batch):
@@ -134,7 +142,11 @@ def _split_lines(data: bytes) -> pa.StringArray:
     lines = pc.split_pattern(pa.array([text], pa.string()), "\n").flatten()
     if b"\r" in text:
         lines = pc.ascii_rtrim(lines, "\r")
-    return pc.utf8_slice_codeunits(lines, 0, LONGEST_LINE) if pc.max(pc.binary_length(lines)).as_py() > LONGEST_LINE else lines
+    return (
+        pc.utf8_slice_codeunits(lines, 0, LONGEST_LINE)
+        if pc.max(pc.binary_length(lines)).as_py() > LONGEST_LINE
+        else lines
+    )
 
 
 def _as_batch(rows: Iterable[_Row]) -> pa.RecordBatch:

@@ -60,7 +60,10 @@ def open_timeline(
         collector.finish()
         names = name_nodes(intake.logs, intake.documents)
         known = date_events(intake, names, options)
-        moments = (*(span.end for span in known.common.coverage), *(event.at for event in known.common.events if event.at is not None))
+        moments = (
+            *(span.end for span in known.common.coverage),
+            *(event.at for event in known.common.events if event.at is not None),
+        )
         chosen = make_selection(request, max(moments, default=None), names.nodes, zone_of_cluster(known.common.clocks))
         if request.every_line:
             calendar = LineCalendar(known.clocks, names, known.shifts, known.own.events)

@@ -16,15 +16,38 @@ from pveforensics.timeline.plain_lines import message_of
 TIME = pa.timestamp("us", "UTC")
 WORD = pa.dictionary(pa.int32(), pa.string())
 
-EVENTS = pa.schema([
-    ("time", TIME), ("basis", WORD), ("error_s", pa.float64()), ("node", WORD), ("kind", WORD), ("program", WORD), ("message", pa.string()),
-    ("count", pa.int64()), ("last", TIME), ("fields", pa.string()), ("path", WORD), ("line", pa.int64()), ("event", pa.string()),
-])  # fmt: skip
+EVENTS = pa.schema(
+    [
+        ("time", TIME),
+        ("basis", WORD),
+        ("error_s", pa.float64()),
+        ("node", WORD),
+        ("kind", WORD),
+        ("program", WORD),
+        ("message", pa.string()),
+        ("count", pa.int64()),
+        ("last", TIME),
+        ("fields", pa.string()),
+        ("path", WORD),
+        ("line", pa.int64()),
+        ("event", pa.string()),
+    ]
+)
 
-LINES = pa.schema([
-    ("time", TIME), ("basis", WORD), ("error_s", pa.float64()), ("node", WORD), ("kind", WORD), ("program", WORD), ("pid", pa.uint32()),
-    ("message", pa.string()), ("path", WORD), ("line", pa.int64()),
-])  # fmt: skip
+LINES = pa.schema(
+    [
+        ("time", TIME),
+        ("basis", WORD),
+        ("error_s", pa.float64()),
+        ("node", WORD),
+        ("kind", WORD),
+        ("program", WORD),
+        ("pid", pa.uint32()),
+        ("message", pa.string()),
+        ("path", WORD),
+        ("line", pa.int64()),
+    ]
+)
 
 _AT_ONCE = 1 << 16
 _KEY_LINES = 80
@@ -36,7 +59,9 @@ Part: TypeAlias = "pa.Array | str"
 
 def text_array(values: Iterable[str | None]) -> pa.StringArray:
     """Texts, null where there is None; halves of surrogates, which no UTF-8 can hold, are written out."""
-    return pa.array([value.encode("utf-8", "backslashreplace") if value is not None else None for value in values], pa.string())
+    return pa.array(
+        [value.encode("utf-8", "backslashreplace") if value is not None else None for value in values], pa.string()
+    )
 
 
 def join_columns(*parts: Part) -> pa.StringArray:
@@ -94,7 +119,10 @@ def _events(events: Sequence[Event]) -> pa.RecordBatch:
         "message": mask_messages(text_array(message_of(proof.text) if proof else "" for proof in proofs)),
         "count": pa.array([event.count for event in events], pa.int64()),
         "last": pa.array([event.last.us if event.last else None for event in events], TIME),
-        "fields": text_array(msgspec.json.encode(_plain(mask_fields(event.fields))).decode() if event.fields else None for event in events),
+        "fields": text_array(
+            msgspec.json.encode(_plain(mask_fields(event.fields))).decode() if event.fields else None
+            for event in events
+        ),
         "path": _coded_texts(proof.path if proof else None for proof in proofs),
         "line": pa.array([proof.line if proof else None for proof in proofs], pa.int64()),
         "event": text_array(event.id for event in events),
@@ -115,7 +143,9 @@ def mask_messages(messages: pa.Array) -> pa.Array:
     for row in np.flatnonzero(chosen).tolist():
         if KEY_EDGE.search(messages[row].as_py()):  # of the lines of a key the last one alone looks like no secret
             chosen[max(0, row - _KEY_LINES) : row + _KEY_LINES] = True
-    return pc.replace_with_mask(messages, pa.array(chosen), text_array(mask_lines(messages.filter(pa.array(chosen)).to_pylist())))
+    return pc.replace_with_mask(
+        messages, pa.array(chosen), text_array(mask_lines(messages.filter(pa.array(chosen)).to_pylist()))
+    )
 
 
 def _plain(fields: Mapping[str, str]) -> dict[str, str]:

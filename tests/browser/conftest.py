@@ -12,7 +12,13 @@ CHROMIUM = os.environ.get("CHROMIUM") or shutil.which("chromium") or shutil.whic
 ARGS = ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-first-run"]
 PLAYWRIGHT = importlib.util.find_spec("playwright") is not None
 MISSING = "needs " + " and ".join(
-    filter(None, ("" if CHROMIUM else "chromium (apt install chromium)", "" if PLAYWRIGHT else "playwright (pip install playwright)"))
+    filter(
+        None,
+        (
+            "" if CHROMIUM else "chromium (apt install chromium)",
+            "" if PLAYWRIGHT else "playwright (pip install playwright)",
+        ),
+    )
 )
 
 

@@ -45,7 +45,10 @@ def test_it_reads_under_the_harshest_policy(browser):
     page = context.new_page()
     policy = {"Content-Security-Policy": "sandbox; default-src 'none'"}
     page.route(
-        "**/*", lambda route: route.fulfill(status=200, content_type="text/html; charset=utf-8", headers=policy, body=report_html(whole))
+        "**/*",
+        lambda route: route.fulfill(
+            status=200, content_type="text/html; charset=utf-8", headers=policy, body=report_html(whole)
+        ),
     )
     page.goto("http://report.test/report.html")
     text = page.locator("body").text_content()
@@ -111,7 +114,10 @@ def pdf_text(data: bytes) -> list[str]:
     except ImportError:
         assert os.environ.get("CI") != "true"
         pytest.skip("needs pypdf (pip install pypdf)")
-    return [re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.extract_text())) for page in pypdf.PdfReader(io.BytesIO(data)).pages]
+    return [
+        re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.extract_text()))
+        for page in pypdf.PdfReader(io.BytesIO(data)).pages
+    ]
 
 
 @pytest.mark.parametrize("name", golden_cases.GOLDEN)

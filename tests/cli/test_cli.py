@@ -33,7 +33,9 @@ def run(*arguments, cwd, **more):
 
 
 def test_analyze_writes_one_report_beside_us_and_says_where(tmp_path, scenarios):
-    done = run("analyze", scenarios / "planned-reboot" / "bundle", "--json", "case.json", "--markdown", "case.md", cwd=tmp_path)
+    done = run(
+        "analyze", scenarios / "planned-reboot" / "bundle", "--json", "case.json", "--markdown", "case.md", cwd=tmp_path
+    )
     assert done.returncode == 0, done.stderr
     assert sorted(file.name for file in tmp_path.iterdir()) == ["bundle-postmortem.html", "case.json", "case.md"]
     assert "bundle-postmortem.html" in done.stdout
@@ -58,12 +60,23 @@ def test_verbose_tells_the_hash_of_the_report_as_it_was_written(tmp_path, scenar
 def test_a_terminal_obeys_no_name_of_a_file(tmp_path, scenarios):
     name = "\x1b]0;title\x07\x1b[31mred\nreport: fake.html\u202e"
     (tmp_path / "logs").mkdir()
-    log = next(file for file in (scenarios / "planned-reboot" / "bundle").rglob("*") if file.is_file() and "syslog" in file.name)
+    log = next(
+        file
+        for file in (scenarios / "planned-reboot" / "bundle").rglob("*")
+        if file.is_file() and "syslog" in file.name
+    )
     (tmp_path / "logs" / name).write_bytes(log.read_bytes())
     (tmp_path / "logs" / f"{name}.bin").write_bytes(bytes(range(256)))
-    for call in (["analyze", f"logs/{name}"], ["analyze", "logs", "-o", f"{name}.html"], ["inventory", "logs"], ["timeline", "logs"]):
+    for call in (
+        ["analyze", f"logs/{name}"],
+        ["analyze", "logs", "-o", f"{name}.html"],
+        ["inventory", "logs"],
+        ["timeline", "logs"],
+    ):
         done = run(*call, "-v", cwd=tmp_path)
-        assert not re.search("[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]|^report: fake", done.stdout + done.stderr, re.MULTILINE), call
+        assert not re.search(
+            "[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]|^report: fake", done.stdout + done.stderr, re.MULTILINE
+        ), call
         assert r"\x1b]0;title\x07" in done.stdout + done.stderr or call[1] != "logs"
     assert (tmp_path / "]0;title[31mredreport: fake.html-postmortem.html").is_file()
 
@@ -143,7 +156,9 @@ def test_a_wrong_call_gives_one_line_and_its_code(tmp_path, arguments, code, say
 
 def test_fail_on_turns_a_finding_into_exit_1(tmp_path, scenarios):
     assert run("analyze", scenarios / "power-loss" / "bundle", "--fail-on", "high", "-q", cwd=tmp_path).returncode == 1
-    assert run("analyze", scenarios / "planned-reboot" / "bundle", "--fail-on", "high", "-q", cwd=tmp_path).returncode == 0
+    assert (
+        run("analyze", scenarios / "planned-reboot" / "bundle", "--fail-on", "high", "-q", cwd=tmp_path).returncode == 0
+    )
 
 
 def test_stdin_is_an_archive(tmp_path, scenarios):
@@ -162,7 +177,15 @@ def test_version_names_the_rule_pack(tmp_path):
 
 @pytest.mark.parametrize(
     ("bundle", "name"),
-    [("b.tar.gz", "b"), ("b.tgz", "b"), ("dir/b.tar.zst", "b"), ("b", "b"), ("b.log", "b.log"), ("-", "stdin"), (".gz", ".gz")],
+    [
+        ("b.tar.gz", "b"),
+        ("b.tgz", "b"),
+        ("dir/b.tar.zst", "b"),
+        ("b", "b"),
+        ("b.log", "b.log"),
+        ("-", "stdin"),
+        (".gz", ".gz"),
+    ],
 )
 def test_default_name_drops_archive_suffixes(bundle, name):
     assert default_output(bundle) == f"{name}-postmortem.html"
@@ -220,14 +243,18 @@ def test_an_output_that_cannot_be_written_is_told_before_anything_is(tmp_path, o
         ("older.tgz", gzip.compress(b"a bundle", mtime=0)),
         ("older.zip", b"PK cut short"),
         ("older", gzip.compress(b"a bundle without a suffix", mtime=0)),
-        ("syslog.txt", b"Nov 22 09:01:02 pve1 corosync[812]: [QUORUM] This node is within the non-primary component.\n"),
+        (
+            "syslog.txt",
+            b"Nov 22 09:01:02 pve1 corosync[812]: [QUORUM] This node is within the non-primary component.\n",
+        ),
         (
             "status.json",
             b"Quorum information\n------------------\nDate: Sun Nov 22 09:00:00 2026\nQuorum provider: corosync_votequorum\nNodes: 2\n",
         ),
         (
             "journal.json",
-            b'{"__REALTIME_TIMESTAMP":"1773450787000000","_HOSTNAME":"pve1","SYSLOG_IDENTIFIER":"corosync","MESSAGE":"x"}\n' * 3,
+            b'{"__REALTIME_TIMESTAMP":"1773450787000000","_HOSTNAME":"pve1","SYSLOG_IDENTIFIER":"corosync","MESSAGE":"x"}\n'
+            * 3,
         ),
         ("bundle/notes", b"what the bundle's folder holds is evidence, whatever it is\n"),
     ],
@@ -246,7 +273,19 @@ def test_evidence_is_never_written_over(tmp_path, name, content):
 def test_earlier_outputs_are_replaced(tmp_path, scenarios):
     bundle = scenarios / "planned-reboot" / "bundle"
     for suffix in ("csv", "jsonl", "parquet"):
-        call = ["analyze", bundle, "-q", "-o", "r.html", "--json", "r.json", "--markdown", "r.md", "--timeline", f"r.{suffix}"]
+        call = [
+            "analyze",
+            bundle,
+            "-q",
+            "-o",
+            "r.html",
+            "--json",
+            "r.json",
+            "--markdown",
+            "r.md",
+            "--timeline",
+            f"r.{suffix}",
+        ]
         for _ in range(2):
             assert (done := run(*call, cwd=tmp_path)).returncode == 0, done.stderr
 
@@ -265,7 +304,10 @@ def test_outputs_follow_links_and_never_replace_what_is_no_file(tmp_path, scenar
     (tmp_path / "link.html").symlink_to("kept.html")
     os.mkfifo(tmp_path / "pipe")
     call = ["analyze", scenarios / "planned-reboot" / "bundle", "-q", "-o", "link.html", "--json", "pipe"]
-    with (tmp_path / "read").open("wb") as read, subprocess.Popen(["/bin/cat", "pipe"], cwd=tmp_path, stdout=read) as reader:
+    with (
+        (tmp_path / "read").open("wb") as read,
+        subprocess.Popen(["/bin/cat", "pipe"], cwd=tmp_path, stdout=read) as reader,
+    ):
         done = run(*call, cwd=tmp_path)
         reader.wait(timeout=60)
     assert done.returncode == 0, done.stderr
@@ -297,7 +339,9 @@ def test_a_reader_who_leaves_changes_no_exit_code(tmp_path, scenarios):
 def test_exit_codes_are_the_same_without_standard_streams(tmp_path, scenarios, streams):
     call = f'"$0" -P -m pveforensics analyze "$1" -o r.html {streams}'
     for path, code in ((tmp_path / "missing", 3), (scenarios / "planned-reboot" / "bundle", 0)):
-        done = subprocess.run(["/bin/sh", "-c", call, sys.executable, path], cwd=tmp_path, capture_output=True, check=False, timeout=120)
+        done = subprocess.run(
+            ["/bin/sh", "-c", call, sys.executable, path], cwd=tmp_path, capture_output=True, check=False, timeout=120
+        )
         assert done.returncode == code, done.stderr
     assert "<html" in (tmp_path / "r.html").read_text()
 
@@ -364,9 +408,14 @@ def test_inventory_prints_what_is_there_and_writes_only_its_document(tmp_path, s
     assert "\x1b" not in done.stdout
     assert max(map(len, done.stdout.splitlines())) <= 80
     document = json.loads((tmp_path / "held.json").read_text())
-    assert (document["schema"], document["generator"]["now"]) == ("pveforensics.inventory/1", "2026-03-15T12:00:00.000Z")
+    assert (document["schema"], document["generator"]["now"]) == (
+        "pveforensics.inventory/1",
+        "2026-03-15T12:00:00.000Z",
+    )
     first = (tmp_path / "held.json").read_bytes()
-    again = run("inventory", scenarios / "missing-node" / "bundle", "--json", "held.json", "--now", NOW, "-q", cwd=tmp_path)
+    again = run(
+        "inventory", scenarios / "missing-node" / "bundle", "--json", "held.json", "--now", NOW, "-q", cwd=tmp_path
+    )
     assert (again.returncode, again.stdout, (tmp_path / "held.json").read_bytes()) == (0, "", first)
 
 

@@ -91,7 +91,10 @@ def test_nothing_is_overwritten(mine, run):
         (("lint", "no-folder"), "no-folder: is no folder"),
         (("lint", "."), "holds no rules"),
         (("test", "--why", "no-rule"), "no rule, question or benign line is called 'no-rule'"),
-        (("test", "--why", "self-fence", "--example", "none such"), "self-fence has no example called 'none such'; it has: "),
+        (
+            ("test", "--why", "self-fence", "--example", "none such"),
+            "self-fence has no example called 'none such'; it has: ",
+        ),
         (("test", "--example", "x"), "go with --why"),
         (("show", "no-rule"), "no rule, question or signature is called 'no-rule'"),
     ],
@@ -111,7 +114,9 @@ def test_another_packs_mistakes_are_told_with_their_place(run, tmp_path):
     )
     done = run("lint", "mine")
     assert done.returncode == 1
-    assert done.stdout.startswith("mine/events/a.yaml:1: a: nothing uses 'my_event'; `timeline: true` says that it is only shown")
+    assert done.stdout.startswith(
+        "mine/events/a.yaml:1: a: nothing uses 'my_event'; `timeline: true` says that it is only shown"
+    )
     assert "a: there is no look-alike under `not` (warning)" in done.stdout
     (folder / "a.yaml").write_text("- id: a\n  kind: [\n")
     done = run("lint", "mine")

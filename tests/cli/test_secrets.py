@@ -32,7 +32,20 @@ def bundle(tmp_path):
 
 
 def test_no_output_holds_a_secret(bundle):
-    done = run("analyze", "pve1", "-v", "-o", "r.html", "--json", "r.json", "--markdown", "r.md", "--timeline", "r.jsonl", cwd=bundle)
+    done = run(
+        "analyze",
+        "pve1",
+        "-v",
+        "-o",
+        "r.html",
+        "--json",
+        "r.json",
+        "--markdown",
+        "r.md",
+        "--timeline",
+        "r.jsonl",
+        cwd=bundle,
+    )
     lines = run("timeline", "--all", "pve1", cwd=bundle)
     run("timeline", "--all", "pve1", "-o", "all.csv", cwd=bundle)
     texts = [

@@ -32,8 +32,13 @@ def loaded(tmp_path):
         environment = {**os.environ, "XDG_CACHE_HOME": str(tmp_path / "cache")}
         done = subprocess.run(
             [sys.executable, "-P", "-c", LOADED, *map(str, arguments)],
-            cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120, check=True,
-        )  # fmt: skip
+            cwd=tmp_path,
+            env=environment,
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=True,
+        )
         assert "code 0" in done.stderr.splitlines()
         return set(done.stderr.split()), done.stdout
 
@@ -44,7 +49,17 @@ def test_help_loads_no_stage_and_no_heavy_library(loaded):
     for arguments in (["--help"], ["analyze", "--help"], ["rules", "--help"]):
         modules, text = loaded(*arguments)
         assert "Usage" in text
-        assert not modules & {"numpy", "jinja2", "yaml", "msgspec", "pandas", "pyarrow", "hyperscan", "pveforensics.model", "rich"}
+        assert not modules & {
+            "numpy",
+            "jinja2",
+            "yaml",
+            "msgspec",
+            "pandas",
+            "pyarrow",
+            "hyperscan",
+            "pveforensics.model",
+            "rich",
+        }
 
 
 def test_a_list_of_rules_needs_neither_arrays_nor_once_kept_yaml(loaded):
@@ -58,7 +73,10 @@ def test_a_list_of_rules_needs_neither_arrays_nor_once_kept_yaml(loaded):
 
 def test_analyze_loads_no_tables_and_once_kept_neither_yaml_nor_the_checks_of_rules(loaded, tmp_path):
     (tmp_path / "pve1.log").write_text(LINE * 3)
-    runs = [loaded("analyze", "pve1.log", "-o", "r.html", "--json", "c.json", "--now", "2026-03-15T12:00:00Z") for _ in range(2)]
+    runs = [
+        loaded("analyze", "pve1.log", "-o", "r.html", "--json", "c.json", "--now", "2026-03-15T12:00:00Z")
+        for _ in range(2)
+    ]
     assert not (runs[0][0] | runs[1][0]) & {
         "pandas",
         "pyarrow",
@@ -74,7 +92,18 @@ def test_a_short_log_needs_no_arrays_and_nothing_that_reads_other_things(loaded,
     loaded("rules", "list")  # keeps the rules
     modules, _ = loaded("analyze", "pve1.log", "-o", "r.html", "--json", "c.json", "--markdown", "m.md")
     assert {"jinja2", "hyperscan", "pveforensics.sources.logs.scan"} <= modules
-    libraries = {"numpy", "yaml", "pandas", "pyarrow", "rich", "multiprocessing", "concurrent.futures", "logging", "statistics", "ctypes"}
+    libraries = {
+        "numpy",
+        "yaml",
+        "pandas",
+        "pyarrow",
+        "rich",
+        "multiprocessing",
+        "concurrent.futures",
+        "logging",
+        "statistics",
+        "ctypes",
+    }
     readers = {
         "pveforensics.sources.logs.journal",
         "pveforensics.sources.logs.everyday.select_lines",

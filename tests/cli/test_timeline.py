@@ -23,7 +23,9 @@ def command(*arguments):
 
 def run(*arguments, cwd, **more):
     environment = {**os.environ, "COLUMNS": "100", "TERM": "dumb"}
-    return subprocess.run(command(*arguments), cwd=cwd, check=False, capture_output=True, text=True, env=environment, timeout=120, **more)
+    return subprocess.run(
+        command(*arguments), cwd=cwd, check=False, capture_output=True, text=True, env=environment, timeout=120, **more
+    )
 
 
 def test_events_of_all_nodes_come_in_order_with_their_node(tmp_path, bundle):
@@ -57,7 +59,9 @@ def test_analyze_writes_its_events_as_a_table(tmp_path, bundle):
     done = run("analyze", bundle, "--timeline", "t.parquet", "--json", "c.json", "-q", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     events = json.loads((tmp_path / "c.json").read_text())["events"]
-    assert sorted(pq.read_table(tmp_path / "t.parquet").column("event").to_pylist()) == sorted(each["id"] for each in events)
+    assert sorted(pq.read_table(tmp_path / "t.parquet").column("event").to_pylist()) == sorted(
+        each["id"] for each in events
+    )
 
 
 @pytest.mark.parametrize(
@@ -83,7 +87,10 @@ def test_nothing_to_read_is_three_and_damage_four(tmp_path):
     (tmp_path / "x.bin").write_bytes(bytes(range(256)) * 50)
     done = run("timeline", "x.bin", "-o", "x.csv", cwd=tmp_path)
     assert (done.returncode, done.stderr.count("\n"), (tmp_path / "x.csv").exists()) == (3, 1, False)
-    text = "".join(f"2026-03-14T01:{at // 60 % 60:02}:{at % 60:02}.000000+00:00 alpha x[{at}]: y{at * 7919}\n" for at in range(3_000))
+    text = "".join(
+        f"2026-03-14T01:{at // 60 % 60:02}:{at % 60:02}.000000+00:00 alpha x[{at}]: y{at * 7919}\n"
+        for at in range(3_000)
+    )
     (tmp_path / "syslog.gz").write_bytes(gzip.compress(text.encode())[:-4_000])
     done = run("timeline", "--all", "syslog.gz", "-v", cwd=tmp_path)
     assert done.returncode == 4
@@ -106,7 +113,11 @@ def test_a_terminal_gets_colours_unless_it_is_told_not_to(tmp_path, bundle):
     def seen(**environment):
         ours, theirs = pty.openpty()
         with os.fdopen(ours, "rb", buffering=0) as screen:
-            variables = {name: value for name, value in os.environ.items() if name != "NO_COLOR"} | {"TERM": "xterm"} | environment
+            variables = (
+                {name: value for name, value in os.environ.items() if name != "NO_COLOR"}
+                | {"TERM": "xterm"}
+                | environment
+            )
             arguments = command("timeline", bundle, "--kind", "boot_started", "-q")
             process = subprocess.Popen(arguments, cwd=tmp_path, stdout=theirs, stderr=subprocess.DEVNULL, env=variables)
             os.close(theirs)
@@ -125,7 +136,11 @@ def test_a_terminal_gets_colours_unless_it_is_told_not_to(tmp_path, bundle):
 
 
 def test_an_archive_from_stdin_is_read_once(tmp_path, bundle):
-    archive = subprocess.run(["tar", "-C", bundle.parent, "-czf", "-", "bundle"], check=True, capture_output=True).stdout
-    done = subprocess.run(command("timeline", "--all", "-"), cwd=tmp_path, input=archive, check=False, capture_output=True, timeout=120)
+    archive = subprocess.run(
+        ["tar", "-C", bundle.parent, "-czf", "-", "bundle"], check=True, capture_output=True
+    ).stdout
+    done = subprocess.run(
+        command("timeline", "--all", "-"), cwd=tmp_path, input=archive, check=False, capture_output=True, timeout=120
+    )
     assert done.returncode == 0
     assert len(done.stdout.splitlines()) == len(run("timeline", "--all", bundle, cwd=tmp_path).stdout.splitlines())

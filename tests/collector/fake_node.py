@@ -111,7 +111,11 @@ SYSLOG = "".join(
     f"Mar 15 09:{minute:02}:{second:02} {{node}} {text}\n"
     for minute, second, text in (
         (0, 1, "systemd[1]: Started Proxmox VE replication runner."),
-        (10, 2, "corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."),
+        (
+            10,
+            2,
+            "corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.",
+        ),
         (10, 3, "pmxcfs[1411]: [status] notice: node lost quorum"),
         (20, 1, "CRON[2201]: (root) CMD (true)"),
     )
@@ -199,14 +203,24 @@ class Node(NamedTuple):
 
     def environment(self):
         (self.home / "tmp").mkdir(exist_ok=True)
-        return {"PATH": str(self.path), "PVEFORENSICS_ROOT": str(self.root), "TMPDIR": str(self.home / "tmp"), "TZ": "Europe/Berlin"}
+        return {
+            "PATH": str(self.path),
+            "PVEFORENSICS_ROOT": str(self.root),
+            "TMPDIR": str(self.home / "tmp"),
+            "TZ": "Europe/Berlin",
+        }
 
     def collect(self, *arguments):
         """Run the script as ssh would that gets it through a pipe."""
         return subprocess.run(
             [SHELL, "-s", "--", "--since", "2026-03-01", "--command-limit", "2", *arguments],
-            input=collect_script(), cwd=self.home, env=self.environment(), capture_output=True, check=False, timeout=120,
-        )  # fmt: skip
+            input=collect_script(),
+            cwd=self.home,
+            env=self.environment(),
+            capture_output=True,
+            check=False,
+            timeout=120,
+        )
 
     def bundle(self, name, *arguments):
         """The archive that the script makes."""

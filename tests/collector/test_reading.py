@@ -51,7 +51,9 @@ def test_node_zone_kinds_and_the_time_of_each_dump(sick, pack):
     for kind in ("link_status", "ha_status", "zfs_list", "qm_list", "failed_command"):
         assert began.us <= dumps[kind].at.us <= ended.us, kind
         assert dumps[kind].node == "alpha"
-    assert dumps["quorum_status"].at.iso() == "2026-03-15T09:00:00.000Z", "a dump's own date is better than the heading's"
+    assert dumps["quorum_status"].at.iso() == "2026-03-15T09:00:00.000Z", (
+        "a dump's own date is better than the heading's"
+    )
     assert [each.class_ for each in case.findings if each.class_ == "quorum_loss"]
     assert case.complete
 
@@ -82,7 +84,9 @@ HEADED = "### [alpha] {} ###\n# began 2026-03-15T10:00:00+0100, limit 10 s\n{}# 
 
 def test_a_heading_dates_a_dump_and_proves_the_zone():
     data = HEADED.format(
-        "qm list", "      VMID NAME   STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web    stopped    2048   8.00 0\n", "ok, exit 0"
+        "qm list",
+        "      VMID NAME   STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web    stopped    2048   8.00 0\n",
+        "ok, exit 0",
     )
     document = read_document("x/commands/a.txt", data.encode(), None)
     assert document.kind == "qm_list"
@@ -106,13 +110,27 @@ def test_an_output_for_people_is_known_as_that():
     assert dict(read_document("x/commands/a.txt", cut.encode(), None).snapshots[0].fields)["outcome"] == "cut"
 
 
-OUTPUTS = (QUORUM, CFGTOOL, SNAPSHOTS, "lrm alpha (idle, Sun Mar 15 09:00:00 2026)\nquorum OK\n", "x\n", "\n", "### [a] b ###\n")
+OUTPUTS = (
+    QUORUM,
+    CFGTOOL,
+    SNAPSHOTS,
+    "lrm alpha (idle, Sun Mar 15 09:00:00 2026)\nquorum OK\n",
+    "x\n",
+    "\n",
+    "### [a] b ###\n",
+)
 
 
-@given(st.lists(st.one_of(st.sampled_from(OUTPUTS), st.text(max_size=40).map(lambda text: text + "\n")), max_size=3).map("".join))
+@given(
+    st.lists(st.one_of(st.sampled_from(OUTPUTS), st.text(max_size=40).map(lambda text: text + "\n")), max_size=3).map(
+        "".join
+    )
+)
 def test_around_any_output_the_heading_changes_no_more_than_time_and_place(output):
     bare = read_document("x/a.txt", output.encode("utf-8", "surrogatepass"), None)
-    headed = read_document("x/a.txt", HEADED.format("tool", output, "ok, exit 0").encode("utf-8", "surrogatepass"), None)
+    headed = read_document(
+        "x/a.txt", HEADED.format("tool", output, "ok, exit 0").encode("utf-8", "surrogatepass"), None
+    )
     if bare is None:
         assert headed is None or headed.kind == "command_output"
         return
@@ -127,9 +145,15 @@ def test_around_any_output_the_heading_changes_no_more_than_time_and_place(outpu
 @pytest.mark.parametrize(
     "text",
     [
-        HEADED.format("dmesg", "[    0.000000] Linux version 6.8.12-4-pve\n[    1.000000] nvme nvme0: pci function\n" * 3, "ok, exit 0"),
+        HEADED.format(
+            "dmesg",
+            "[    0.000000] Linux version 6.8.12-4-pve\n[    1.000000] nvme nvme0: pci function\n" * 3,
+            "ok, exit 0",
+        ),
         HEADED.format("pvesm status", "", "limit, exit 124").replace("# began", "# begin"),
-        HEADED.format("pvesm status", "", "limit, exit 124").replace("2026-03-15T10:00:00+0100", "2026-02-30T10:00:00+0100"),
+        HEADED.format("pvesm status", "", "limit, exit 124").replace(
+            "2026-03-15T10:00:00+0100", "2026-02-30T10:00:00+0100"
+        ),
         "### [alpha] pvesm status ###\n",
     ],
 )

@@ -23,7 +23,11 @@ def members(bundle):
 
 
 def manifest(files, node="alpha"):
-    rows = [line.split("\t") for line in files[f"{node}/collect/manifest.tsv"].decode().splitlines() if line.count("\t") == 2]
+    rows = [
+        line.split("\t")
+        for line in files[f"{node}/collect/manifest.tsv"].decode().splitlines()
+        if line.count("\t") == 2
+    ]
     return {what: (outcome, why) for outcome, what, why in rows}
 
 
@@ -59,7 +63,9 @@ def test_a_sick_node_gives_a_bundle_that_tells_what_failed(sick):
 def test_no_secret_leaves_the_node(sick):
     _, bundle = sick
     with tarfile.open(bundle) as archive:
-        everything = b"".join(archive.extractfile(each).read() + repr(each.get_info()).encode() for each in archive if each.isfile())
+        everything = b"".join(
+            archive.extractfile(each).read() + repr(each.get_info()).encode() for each in archive if each.isfile()
+        )
     assert SECRET.encode() not in everything
     files = members(bundle)
     assert b"cipassword: (masked)" in files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"]
@@ -68,7 +74,10 @@ def test_no_secret_leaves_the_node(sick):
     assert b"token: 10000" in files["alpha/etc/pve/corosync.conf"], "corosync's token is a time"
     status = files["alpha/commands/systemctl-status.txt"].decode()
     assert '{"user": "backup", "password": "(masked)", "tries": 2}' in status
-    assert "The token was lost in the OPERATIONAL state, token: 3000\nsshd[6]: Failed password for root from 192.0.2.7\n" in status
+    assert (
+        "The token was lost in the OPERATIONAL state, token: 3000\nsshd[6]: Failed password for root from 192.0.2.7\n"
+        in status
+    )
     told = manifest(files)
     assert told["etc/pve/a-plugin-of-tomorrow.cfg"][0] == "left out"
     assert told["etc/pve/nodes/alpha/qemu-server/100.conf"][0] == "masked"
@@ -109,7 +118,9 @@ def test_where_pmxcfs_does_not_answer_a_copy_of_its_database_does(make_node, fau
     path = node.root / "var/lib/pve-cluster/config.db"
     path.unlink()
     with sqlite3.connect(path) as base:
-        base.execute("CREATE TABLE tree(inode INTEGER PRIMARY KEY NOT NULL, parent INTEGER NOT NULL, version INTEGER NOT NULL, writer INTEGER NOT NULL, mtime INTEGER NOT NULL, type INTEGER NOT NULL, name TEXT NOT NULL, data BLOB)")  # fmt: skip
+        base.execute(
+            "CREATE TABLE tree(inode INTEGER PRIMARY KEY NOT NULL, parent INTEGER NOT NULL, version INTEGER NOT NULL, writer INTEGER NOT NULL, mtime INTEGER NOT NULL, type INTEGER NOT NULL, name TEXT NOT NULL, data BLOB)"
+        )
         for row in (
             (0, 0, 9, 1, 1773565000, 8, "__version__", None),
             (2, 0, 2, 1, 1773565000, 4, "nodes", None),
@@ -150,7 +161,13 @@ def test_a_command_that_not_even_a_kill_ends_is_left_behind(make_node, tmp_path)
 def test_a_signal_ends_it_and_what_it_started_without_a_trace(make_node, tmp_path):
     node = make_node(stubs={"pvecm": f'echo $$ >"{tmp_path}/started"; exec sleep 60'})
     os.mkfifo(tmp_path / "started")
-    running = subprocess.Popen([SHELL, "-s", "--", "--command-limit", "50", "-o", "x.tgz"], stdin=subprocess.PIPE, cwd=node.home, env=node.environment(), stderr=subprocess.DEVNULL)  # fmt: skip
+    running = subprocess.Popen(
+        [SHELL, "-s", "--", "--command-limit", "50", "-o", "x.tgz"],
+        stdin=subprocess.PIPE,
+        cwd=node.home,
+        env=node.environment(),
+        stderr=subprocess.DEVNULL,
+    )
     running.stdin.write(collect_script())
     running.stdin.close()
     command = os.pidfd_open(int((tmp_path / "started").read_text()))
@@ -170,12 +187,17 @@ def test_beyond_the_limit_for_all_commands_the_rest_is_skipped_and_named(make_no
 
 def test_journals_are_taken_that_were_written_in_the_window(make_node):
     node = make_node(
-        files={f"var/log/journal/0123/{name}": "x" for name in ("system.journal", "system@1.journal", "user@2.journal~")},
+        files={
+            f"var/log/journal/0123/{name}": "x" for name in ("system.journal", "system@1.journal", "user@2.journal~")
+        },
         stubs={"pvesr": None, "pvecm": None},
     )
     os.utime(node.root / "var/log/journal/0123/system@1.journal", (1770000000, 1770000000))
     files = members(node.bundle("alpha.tgz"))
-    assert [name.rpartition("/")[2] for name in sorted(files) if "/journal/" in name] == ["system.journal", "user@2.journal~"]
+    assert [name.rpartition("/")[2] for name in sorted(files) if "/journal/" in name] == [
+        "system.journal",
+        "user@2.journal~",
+    ]
 
 
 def test_logs_beyond_the_size_limit_stay_and_are_named(make_node):
@@ -195,7 +217,9 @@ def test_an_earlier_archive_is_evidence_and_stays(make_node):
     assert (node.home / "alpha.tgz").read_bytes() == b"an earlier bundle"
 
 
-@pytest.mark.parametrize("arguments", [["--frobnicate"], ["--since", "gestern abend"], ["-o"], ["--limit", "soon"], ["-o", "."]])
+@pytest.mark.parametrize(
+    "arguments", [["--frobnicate"], ["--since", "gestern abend"], ["-o"], ["--limit", "soon"], ["-o", "."]]
+)
 def test_a_wrong_call_is_one_line_and_2(make_node, arguments):
     node = make_node()
     done = node.collect(*arguments)

@@ -39,9 +39,15 @@ def feed(target: str, seconds: int, memory: int) -> None:
     for number, seed in enumerate(targets.seeds(target)):
         (corpus / f"seed-{number:03}").write_bytes(seed)
     options = [
-        f"-max_total_time={seconds}", f"-rss_limit_mb={memory}", f"-timeout={HANGS_AFTER}", f"-max_len={LONGEST[target]}", "-print_final_stats=1",
-        f"-artifact_prefix={findings}/", "-verbosity=1", str(corpus),
-    ]  # fmt: skip
+        f"-max_total_time={seconds}",
+        f"-rss_limit_mb={memory}",
+        f"-timeout={HANGS_AFTER}",
+        f"-max_len={LONGEST[target]}",
+        "-print_final_stats=1",
+        f"-artifact_prefix={findings}/",
+        "-verbosity=1",
+        str(corpus),
+    ]
     atheris.Setup([sys.argv[0], *options], targets.TARGETS[target])
     atheris.Fuzz()
 

@@ -32,10 +32,23 @@ MATCHER = make_matcher(INDEX)
 LIMITS = Limits(members=2_000, total=64 << 20, member=16 << 20, ratio_from=1 << 20, xz_memory=32 << 20)
 BLOCK = 512
 NAMES = (
-    "pve1/var/log/syslog", "pve1/var/log/corosync/corosync.log", "pve1/journal.json", "pve1/journal.export", "pve1/pvecm-status.txt", "pve1/etc/pve/corosync.conf",
-    "pve1/var/log/wtmp", "pve1/var/lib/pve-cluster/config.db", "pve1/var/log/pve/tasks/index", "pve1/pvereport.txt", "pve1/etc/network/interfaces",
-    "pve1/ha-manager-status.txt", "pve1/var/log/journal/0123456789abcdef0123456789abcdef/system.journal", "pve1/zpool-status.txt", "pve1/ipmi-sel.txt", "unnamed",
-)  # fmt: skip
+    "pve1/var/log/syslog",
+    "pve1/var/log/corosync/corosync.log",
+    "pve1/journal.json",
+    "pve1/journal.export",
+    "pve1/pvecm-status.txt",
+    "pve1/etc/pve/corosync.conf",
+    "pve1/var/log/wtmp",
+    "pve1/var/lib/pve-cluster/config.db",
+    "pve1/var/log/pve/tasks/index",
+    "pve1/pvereport.txt",
+    "pve1/etc/network/interfaces",
+    "pve1/ha-manager-status.txt",
+    "pve1/var/log/journal/0123456789abcdef0123456789abcdef/system.journal",
+    "pve1/zpool-status.txt",
+    "pve1/ipmi-sel.txt",
+    "unnamed",
+)
 
 
 def journal(data: bytes) -> None:
@@ -98,7 +111,13 @@ def file(data: bytes) -> None:
         _sound(scan, data[1:])
 
 
-TARGETS: dict[str, Callable[[bytes], None]] = {"journal": journal, "lines": lines, "archive": archive, "tar": tar, "file": file}
+TARGETS: dict[str, Callable[[bytes], None]] = {
+    "journal": journal,
+    "lines": lines,
+    "archive": archive,
+    "tar": tar,
+    "file": file,
+}
 
 
 def seeds(target: str) -> Iterator[bytes]:
@@ -113,9 +132,16 @@ def seeds(target: str) -> Iterator[bytes]:
         for start in range(0, len(samples), 7):
             yield ("\n".join(samples[start : start + 7]) + "\n").encode("utf-8", "replace")
         yield journal_files.export(journal_files.story(6, odd=0.6))
-        yield b'{"MESSAGE":"[TOTEM ] x","__REALTIME_TIMESTAMP":"1773450000000000","_HOSTNAME":"a","SYSLOG_IDENTIFIER":"corosync"}\n' * 2
+        yield (
+            b'{"MESSAGE":"[TOTEM ] x","__REALTIME_TIMESTAMP":"1773450000000000","_HOSTNAME":"a","SYSLOG_IDENTIFIER":"corosync"}\n'
+            * 2
+        )
     elif target in ("archive", "tar"):
-        tree = {"alpha/etc/hostname": b"alpha\n", "b/" + "long" * 40: b"x" * 700, "alpha/l.gz": gzip.compress(b"x\n" * 9, mtime=0)}
+        tree = {
+            "alpha/etc/hostname": b"alpha\n",
+            "b/" + "long" * 40: b"x" * 700,
+            "alpha/l.gz": gzip.compress(b"x\n" * 9, mtime=0),
+        }
         for form in (composed.tarfile.GNU_FORMAT, composed.tarfile.PAX_FORMAT, composed.tarfile.USTAR_FORMAT):
             whole = composed.tar_of(tree if form != composed.tarfile.USTAR_FORMAT else {"a": b"1"}, format=form)
             yield whole[:8192]
@@ -148,7 +174,9 @@ class _One:
     def __init__(self, path: str, data: bytes) -> None:
         self.infos = (BundleInfo("b", len(data), ""),)
         ledger = ReadingRecord(LIMITS)
-        self._members = unpack(ledger, StreamPlace(path, "", "b"), StreamReader(iter([data]), [], ExpansionMeter(ledger.budget)))
+        self._members = unpack(
+            ledger, StreamPlace(path, "", "b"), StreamReader(iter([data]), [], ExpansionMeter(ledger.budget))
+        )
 
     def members(self) -> Iterator[object]:
         return self._members

@@ -46,7 +46,10 @@ def test_every_target_takes_damage(begin, seed, hits):
     ("name", "data"),
     [
         # a torn line with a whole one behind it was counted as two recognized lines of one
-        ("lines", b"Mar  4 02:14:31 alpha pvescheduler[1501]: dele\tMar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Retransmit List: 1\n"),
+        (
+            "lines",
+            b"Mar  4 02:14:31 alpha pvescheduler[1501]: dele\tMar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Retransmit List: 1\n",
+        ),
         ("lines", b"Mar 14 02:14:20 alpha a[1]: b\0\0Mar 14 02:14:21 alpha c[2]: d\n"),
     ],
 )

@@ -10,7 +10,9 @@ from pveforensics.rulepack.single_files import load_known_faults
 HERE = Path(__file__).resolve()
 CHECKOUT = HERE.parents[2]
 CATALOGUE = (HERE.parents[1] / "fixtures" / "catalogue-ids.txt").read_text(encoding="utf-8").split()
-LEFT_OUT = {entry["id"]: entry for entry in yamlfile.load_yaml(HERE.parents[1] / "fixtures" / "catalogue-left-out.yaml")}
+LEFT_OUT = {
+    entry["id"]: entry for entry in yamlfile.load_yaml(HERE.parents[1] / "fixtures" / "catalogue-left-out.yaml")
+}
 PACK = load_pack()
 
 

@@ -40,7 +40,9 @@ node_exporter: ts=2026-03-14T02:13:07Z caller=node_exporter.go:117 level=info ms
 
 @pytest.fixture(scope="module")
 def searched():
-    return SignatureIndex([each for each in load_pack((), examples=False).signatures if each.guard or not each.timeline])
+    return SignatureIndex(
+        [each for each in load_pack((), examples=False).signatures if each.guard or not each.timeline]
+    )
 
 
 @pytest.mark.parametrize("line", LINES)

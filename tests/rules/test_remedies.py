@@ -24,7 +24,9 @@ REMEDIES = [
 
 def calls(command):
     """The words of each program that a command line calls, in turn; a placeholder is one word, an optional part is there."""
-    words = shlex.shlex(re.sub(r"\{[^{}]*\}", "VALUE", command.replace("[[", "").replace("]]", "")), posix=True, punctuation_chars=True)
+    words = shlex.shlex(
+        re.sub(r"\{[^{}]*\}", "VALUE", command.replace("[[", "").replace("]]", "")), posix=True, punctuation_chars=True
+    )
     words.whitespace_split, words.commenters = True, ""
     call = []
     for word in words:
@@ -87,7 +89,8 @@ def test_what_no_program_knows_is_found():
 
 
 @pytest.mark.parametrize(
-    "program", [name for name in ("journalctl", "systemctl", "lsblk", "findmnt", "du", "ls", "dmesg") if shutil.which(name)]
+    "program",
+    [name for name in ("journalctl", "systemctl", "lsblk", "findmnt", "du", "ls", "dmesg") if shutil.which(name)],
 )
 def test_a_program_that_is_here_knows_the_long_options_itself(program):
     told = subprocess.run([program, "--help"], capture_output=True, text=True, check=False, timeout=20).stdout

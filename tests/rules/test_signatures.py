@@ -15,7 +15,10 @@ from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_li
 ROOT = Path(__file__).resolve().parents[2] / "rules"
 SIGNATURES = load_signatures([ROOT])
 INDEX = SignatureIndex(SIGNATURES)
-HEAD = re.compile(r"(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S+ )?(?P<program>[^\s\[:]+)(?:\[(?P<pid>\d+)\])?: (?P<message>.*)", re.DOTALL)
+HEAD = re.compile(
+    r"(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S+ )?(?P<program>[^\s\[:]+)(?:\[(?P<pid>\d+)\])?: (?P<message>.*)",
+    re.DOTALL,
+)
 UPTIME = re.compile(r"^\[ *\d+\.\d+\] ?")
 
 

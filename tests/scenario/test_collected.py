@@ -17,11 +17,22 @@ from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
 
 TOLD_BY_EVERY_REPORT = {
-    "pveversion --verbose": "pveversion", "etc/hosts": "hosts", "etc/pve/storage.cfg": "section config", "pvesm status": "pvesm_status",
-    "qm list": "qm_list", "etc/pve/qemu-server/100.conf": "guest_config", "pct list": "pct_list", "etc/pve/lxc/150.conf": "guest_config",
-    "etc/network/interfaces": "interfaces", "pvecm nodes": "quorum_status", "pvecm status": "quorum_status", "etc/pve/corosync.conf": "corosync.conf",
-    "zpool status": "zpool_status", "zfs list": "zfs_list", "etc/pve/local/host.fw": "pvereport section",
-}  # fmt: skip
+    "pveversion --verbose": "pveversion",
+    "etc/hosts": "hosts",
+    "etc/pve/storage.cfg": "section config",
+    "pvesm status": "pvesm_status",
+    "qm list": "qm_list",
+    "etc/pve/qemu-server/100.conf": "guest_config",
+    "pct list": "pct_list",
+    "etc/pve/lxc/150.conf": "guest_config",
+    "etc/network/interfaces": "interfaces",
+    "pvecm nodes": "quorum_status",
+    "pvecm status": "quorum_status",
+    "etc/pve/corosync.conf": "corosync.conf",
+    "zpool status": "zpool_status",
+    "zfs list": "zfs_list",
+    "etc/pve/local/host.fw": "pvereport section",
+}
 
 
 @pytest.fixture(scope="module")
@@ -54,7 +65,9 @@ def test_output_of_getpvelogs_is_read_without_a_flag(tmp_path, pack):
     )
     told = {finding.rule for finding in case.findings}
     assert {"daemon-crashed", "certificate-expired"} <= told
-    assert sum(finding.rule == "daemon-crashed" for finding in case.findings) == 1  # the list of failed units tells it no second time
+    assert (
+        sum(finding.rule == "daemon-crashed" for finding in case.findings) == 1
+    )  # the list of failed units tells it no second time
     assert next(node.timezone for node in case.nodes if node.name == "alpha") == "Etc/UTC"
 
 
@@ -102,7 +115,9 @@ def database(folder):
     connection.execute(insert, (2, 0, 2, 1, 1_773_450_000, 4, "ha", None))
     connection.execute(insert, (3, 0, 3, 1, 1_773_440_000, 8, "storage.cfg", b"dir: local\n\tpath /var/lib/vz\n"))
     connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-    connection.execute(insert, (4, 2, 9, 1, 1_773_450_000, 8, "resources.cfg", b"vm: 100\n\tstate started\n\tbrand-new 1\n"))
+    connection.execute(
+        insert, (4, 2, 9, 1, 1_773_450_000, 8, "resources.cfg", b"vm: 100\n\tstate started\n\tbrand-new 1\n")
+    )
     data, wal = path.read_bytes(), path.with_name("config.db-wal").read_bytes()
     connection.close()
     return {"alpha/var/lib/pve-cluster/config.db": data, "alpha/var/lib/pve-cluster/config.db-wal": wal}

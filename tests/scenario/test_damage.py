@@ -60,9 +60,14 @@ def test_a_cut_archive_gives_a_report_that_says_so(tmp_path, packed, pack, share
 def test_what_a_cut_list_does_not_show_is_unknown(tmp_path, pack):
     """The snapshot that both nodes have stands behind the cut: without it the replica would seem to be dead."""
     shared = "rpool/data/vm-100-disk-0@__replicate_100-0_1773450000__\t1111111111111111111\t1773450001\n"
-    others = "".join(f"rpool/data/vm-{number}-disk-0@x\t{number}4444444444444444\t1773540000\n" for number in range(200, 400))
+    others = "".join(
+        f"rpool/data/vm-{number}-disk-0@x\t{number}4444444444444444\t1773540000\n" for number in range(200, 400)
+    )
     early = "rpool/data/vm-100-disk-0@__replicate_100-0_1773363600__\t{}222222222222222222\t1773363601\n"
-    lists = {"alpha/zfs-snapshots.txt": shared + early.format(1) + others, "beta/zfs-snapshots.txt": early.format(2) + others + shared}
+    lists = {
+        "alpha/zfs-snapshots.txt": shared + early.format(1) + others,
+        "beta/zfs-snapshots.txt": early.format(2) + others + shared,
+    }
     files = {**pack.bases["replicated-ha-guest"], **lists}
     bundle = tmp_path / "cut.tar"
     with tarfile.open(bundle, "w") as tar:
@@ -106,7 +111,8 @@ def test_damaged_members_never_raise(tmp_path, scenarios, pack, seed):
 
 
 @pytest.mark.parametrize(
-    "content", [b"", b"\0" * 5000, b"\xff\xfe" * 3000, b"\n" * 1000, b"a" * 3_000_000, b"<script>alert(1)</script>\n" * 50]
+    "content",
+    [b"", b"\0" * 5000, b"\xff\xfe" * 3000, b"\n" * 1000, b"a" * 3_000_000, b"<script>alert(1)</script>\n" * 50],
 )
 def test_foreign_files_are_listed_not_guessed_at(tmp_path, pack, content):
     (tmp_path / "alpha").mkdir()

@@ -55,7 +55,12 @@ class Story:
         """So many consoles and snapshots, evenly spread."""
         for number in range(count):
             for node in self.lines:
-                self.task(node, 90 + number * (self.length - 200) // count, ("vncproxy", "qmsnapshot")[number % 2], 900 + number % 7)
+                self.task(
+                    node,
+                    90 + number * (self.length - 200) // count,
+                    ("vncproxy", "qmsnapshot")[number % 2],
+                    900 + number % 7,
+                )
 
     def save(self, folder):
         for node, lines in self.lines.items():
@@ -67,7 +72,10 @@ class Story:
 def told(folder, pack, few):
     with mock.patch.multiple(select_lines, FEW=few, LIVED=few):
         case = analyze([str(folder)], pack)
-    findings = {(f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence) for f in case.findings}
+    findings = {
+        (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
+        for f in case.findings
+    }
     return findings, {(each.subject, each.state, each.start, each.end) for each in case.history.intervals}
 
 
@@ -173,14 +181,29 @@ def test_single_retransmits_are_no_storm_however_many(tmp_path, pack):
 def test_a_failed_task_is_found_among_thousands_of_good_ones(tmp_path, pack):
     story = Story(2 * DAY)
     story.ordinary(2_600)
-    story.task("alpha", DAY, "qmstart", 101, lasts=4_000, status="start failed: command '/usr/bin/kvm' failed: exit code 1")
+    story.task(
+        "alpha", DAY, "qmstart", 101, lasts=4_000, status="start failed: command '/usr/bin/kvm' failed: exit code 1"
+    )
     findings, _ = both(story, tmp_path, pack, few=select_lines.FEW)
     assert "guest-start-failed" in rules_of(findings)
 
 
 DEEDS = st.tuples(
     st.sampled_from(
-        ["qmstart", "qmstop", "qmigrate", "qmreboot", "vzstart", "vzmigrate", "vzdump", "lock", "end", "boot", "storm", "quorum"]
+        [
+            "qmstart",
+            "qmstop",
+            "qmigrate",
+            "qmreboot",
+            "vzstart",
+            "vzmigrate",
+            "vzdump",
+            "lock",
+            "end",
+            "boot",
+            "storm",
+            "quorum",
+        ]
     ),
     st.sampled_from(["alpha", "beta"]),
     st.integers(200, 2 * DAY - 6_000),
@@ -209,7 +232,10 @@ def test_any_story_is_told_the_same(tmp_path, pack, deeds):
                 lost = "  [QUORUM] This node is within the non-primary component and will NOT provide any services."
                 story.say(node, second, "corosync[800]", lost)
                 story.say(
-                    node, second + 90, "corosync[800]", "  [QUORUM] This node is within the primary component and will provide service."
+                    node,
+                    second + 90,
+                    "corosync[800]",
+                    "  [QUORUM] This node is within the primary component and will provide service.",
                 )
             case _:
                 story.task(node, second, what, guest, lasts)
@@ -228,7 +254,11 @@ def complain(story, seconds):
 
 def spans_of(case, rule):
     since = BEGIN.timestamp()
-    return [(each.start.us / 1e6 - since, each.end and each.end.us / 1e6 - since) for each in case.findings if each.rule == rule]
+    return [
+        (each.start.us / 1e6 - since, each.end and each.end.us / 1e6 - since)
+        for each in case.findings
+        if each.rule == rule
+    ]
 
 
 def test_a_complaint_of_days_is_few_events_and_hides_no_pause(tmp_path, pack):
@@ -255,7 +285,9 @@ def test_a_habit_is_told_by_the_minute_where_something_else_happens_and_brings_n
     story.say("alpha", DAY + 1_800, "pmxcfs[7]", "[status] notice: node lost quorum")
     case = analyzed(story, tmp_path, pack)
     lost = next(event.at for event in case.events if event.kind == "pmxcfs_quorum_lost")
-    before = [event.count for event in case.events if event.program == "pvestatd" and 0 < lost.seconds_since(event.at) <= 600]
+    before = [
+        event.count for event in case.events if event.program == "pvestatd" and 0 < lost.seconds_since(event.at) <= 600
+    ]
     assert before == [6] * 10
     assert sum(event.kind == "task.start" for event in case.events) < 30
 
@@ -263,7 +295,9 @@ def test_a_habit_is_told_by_the_minute_where_something_else_happens_and_brings_n
 def test_a_window_within_an_hour_of_a_habit_shows_it(tmp_path, pack):
     story = Story(2 * DAY)
     complain(story, range(1_000, 2 * DAY, 10))
-    assert spans_of(analyzed(story, tmp_path, pack, since="2026-03-03 00:20", until="2026-03-03 00:40"), "storage-offline")
+    assert spans_of(
+        analyzed(story, tmp_path, pack, since="2026-03-03 00:20", until="2026-03-03 00:40"), "storage-offline"
+    )
 
 
 @pytest.mark.parametrize(("every", "told"), [(20, [(1_000, DAY - 20)]), (240, [])])
@@ -271,7 +305,10 @@ def test_a_rule_that_asks_how_dense_lines_are_sees_through_their_hours(tmp_path,
     story = Story(2 * DAY)
     for second in range(1_000, DAY, every):
         story.say(
-            "alpha", second, "kernel", f"mce: CPU1: Package temperature above threshold, cpu clock throttled (total events = 1{second:05})"
+            "alpha",
+            second,
+            "kernel",
+            f"mce: CPU1: Package temperature above threshold, cpu clock throttled (total events = 1{second:05})",
         )
     for second in range(0, 2 * DAY, 200):
         story.say("alpha", second, "CRON[9]", "(root) CMD (true)")
@@ -281,7 +318,9 @@ def test_a_rule_that_asks_how_dense_lines_are_sees_through_their_hours(tmp_path,
 def test_a_habit_goes_through_the_hour_that_autumn_repeats(tmp_path, pack):
     zone, begin = zoneinfo.ZoneInfo("Europe/Berlin"), datetime.datetime(2026, 10, 24, 20, tzinfo=datetime.UTC)
     moments = [(begin + datetime.timedelta(seconds=second)).astimezone(zone) for second in range(0, 8 * HOUR, 10)]
-    (tmp_path / "syslog").write_text("".join(f"{at:%b %d %H:%M:%S} alpha pvestatd[1620]: storage 'nas' is not online\n" for at in moments))
+    (tmp_path / "syslog").write_text(
+        "".join(f"{at:%b %d %H:%M:%S} alpha pvestatd[1620]: storage 'nas' is not online\n" for at in moments)
+    )
     events = analyze([str(tmp_path)], pack, Options(year=2026, timezone="Europe/Berlin")).events
     ((first, last),) = merge_spans(((event.at, event.last or event.at) for event in events), 10 * SECOND)
     assert (last.seconds_since(first), sum(event.count for event in events)) == (8 * HOUR - 10, len(moments))
@@ -290,6 +329,10 @@ def test_a_habit_goes_through_the_hour_that_autumn_repeats(tmp_path, pack):
 def test_guests_with_long_numbers_are_no_habit_of_each_other(tmp_path, pack):
     story = Story(DAY)
     for number in range(1_500):
-        story.say("alpha", 100 + 20 * number, "qmeventd[870]", f"Starting cleanup for {20_002 if number == 700 else 10_001}")
-    guests = Counter(event.fields["vmid"] for event in analyzed(story, tmp_path, pack).events if event.kind == "guest.cleanup")
+        story.say(
+            "alpha", 100 + 20 * number, "qmeventd[870]", f"Starting cleanup for {20_002 if number == 700 else 10_001}"
+        )
+    guests = Counter(
+        event.fields["vmid"] for event in analyzed(story, tmp_path, pack).events if event.kind == "guest.cleanup"
+    )
     assert guests["20002"] == 1

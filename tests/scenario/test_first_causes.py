@@ -41,7 +41,9 @@ def told(folder, pack, files):
 
 def test_the_record_of_kdump_dates_the_crash_by_its_name(tmp_path, pack):
     record = "[ 4870.100000] vmbr0: port 2(tap101i0) entered disabled state\n[ 4871.200000] Kernel panic - not syncing: Fatal exception\n"
-    sentence, doc = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/var/crash/202603140221/dmesg.202603140221": record})
+    sentence, doc = told(
+        tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/var/crash/202603140221/dmesg.202603140221": record}
+    )
     assert "crashed" in sentence
     assert "02:21" in sentence
     ends = [finding for finding in doc.findings if finding.class_ == "unclean_boot"]
@@ -91,13 +93,17 @@ END = 1773451140  # 2026-03-14 01:19 UTC, a minute before the log ends
 
 def test_metrics_show_that_a_node_without_a_word_ran_out_of_memory(tmp_path, pack):
     samples = [(50.0, 0.0, 1.0)] * 10 + [(50.0 + k, 2.5 * k, 1.0 + k) for k in range(40)] + [(99.0, 100.0, 60.0)] * 3
-    sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END, samples)})
+    sentence, _ = told(
+        tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END, samples)}
+    )
     assert "ran out of memory" in sentence
 
 
 @pytest.mark.parametrize("samples", [[(96.0, 0.0, 1.0)] * 50, [(50.0, 90.0, 1.0)] * 50])
 def test_memory_that_was_always_so_full_is_no_cause(tmp_path, pack, samples):
-    sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END, samples)})
+    sentence, _ = told(
+        tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END, samples)}
+    )
     assert "memory" not in sentence
 
 
@@ -137,9 +143,12 @@ def test_what_was_recorded_by_hand_shows_it_too(tmp_path, pack):
         " r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st                 CET\n"
     )
     rows = "".join(
-        f" 1  0 {600 * k} {60000 - 4600 * k} 10 100 0 9 1 2 3 4 5 6 {80 - 5 * k} {4 * k} 0 2026-03-14 {at}\n" for k, at in enumerate(times)
+        f" 1  0 {600 * k} {60000 - 4600 * k} 10 100 0 9 1 2 3 4 5 6 {80 - 5 * k} {4 * k} 0 2026-03-14 {at}\n"
+        for k, at in enumerate(times)
     )
-    sentence, _ = told(tmp_path / "vmstat", pack, {"alpha/var/log/syslog": ENDS, "alpha/root/vmstat.log": vmstat + rows})
+    sentence, _ = told(
+        tmp_path / "vmstat", pack, {"alpha/var/log/syslog": ENDS, "alpha/root/vmstat.log": vmstat + rows}
+    )
     assert "ran out of memory" in sentence
     top = "".join(
         f"top - {at} up {int(at[:2]) - 1}:{at[3:5]},  0 users,  load average: {1 + 4 * k}.00, 1.20, 1.04\n"
@@ -155,8 +164,12 @@ def test_what_was_recorded_by_hand_shows_it_too(tmp_path, pack):
 
 def test_a_node_that_wrote_nothing_in_its_last_minutes_was_measured_all_the_same(tmp_path, pack):
     samples = [(50.0, 0.0, 1.0)] * 10 + [(50.0 + k, 2.5 * k, 1.0 + k) for k in range(40)] + [(99.0, 100.0, 60.0)] * 3
-    sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END + 660, samples)})
-    assert "ran out of memory" in sentence  # its log ends eleven minutes before, its metrics a minute before the next boot
+    sentence, _ = told(
+        tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END + 660, samples)}
+    )
+    assert (
+        "ran out of memory" in sentence
+    )  # its log ends eleven minutes before, its metrics a minute before the next boot
 
 
 FENCED = """\
@@ -191,7 +204,9 @@ Mar 14 02:40:00 alpha CRON[1201]: (root) CMD (true)
     ],
 )
 def test_a_card_that_is_found_hung_after_its_peers_were_missed_came_first(tmp_path, pack, card):
-    sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": FENCED.format(card=f"Mar 14 02:13:12 alpha kernel: {card}\n")})
+    sentence, _ = told(
+        tmp_path, pack, {"alpha/var/log/syslog": FENCED.format(card=f"Mar 14 02:13:12 alpha kernel: {card}\n")}
+    )
     assert "fenced" in sentence
     assert "enx001122334455 (r8152) hung" in sentence
 
@@ -211,23 +226,35 @@ def test_metrics_as_pvesh_tells_them_decide_between_load_and_network(tmp_path, p
         used = {"memtotal": 100, "swaptotal": 100, "maxcpu": 16, "iowait": 0.01}
         return json.dumps(
             [
-                {**used, "time": END + 60 * k - 3120, "memused": memory(k), "swapused": max(0, 2 * memory(k) - 100), "loadavg": load}
+                {
+                    **used,
+                    "time": END + 60 * k - 3120,
+                    "memused": memory(k),
+                    "swapused": max(0, 2 * memory(k) - 100),
+                    "loadavg": load,
+                }
                 for k in range(50)
             ]
         )
 
     log = FENCED.format(card="")
-    sentence, doc = told(tmp_path / "calm", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda _: 30, 0.6)})
+    sentence, doc = told(
+        tmp_path / "calm", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda _: 30, 0.6)}
+    )
     assert "because its network failed" in sentence
     assert any("was not overloaded" in finding.summary for finding in doc.findings)
-    sentence, _ = told(tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)})
+    sentence, _ = told(
+        tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)}
+    )
     assert "because it ran out of memory" in sentence
 
 
 def test_a_node_that_somebody_reset_because_its_card_had_hung_for_long(tmp_path, pack):
     card = "Mar 14 02:13:12 alpha kernel: NETDEV WATCHDOG: eno1 (tg3): transmit queue 0 timed out\n"
     log = "".join(
-        line for line in FENCED.format(card=card).splitlines(keepends=True) if "pve-ha-lrm" not in line and "watchdog-mux" not in line
+        line
+        for line in FENCED.format(card=card).splitlines(keepends=True)
+        if "pve-ha-lrm" not in line and "watchdog-mux" not in line
     )
     went_on = "".join(f"Mar 14 02:{minute}:00 alpha CRON[2201]: (root) CMD (true)\n" for minute in range(15, 36, 5))
     boot = log.index("Mar 14 02:16:40")

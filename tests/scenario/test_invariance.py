@@ -73,7 +73,10 @@ def moved(data, seconds):
         return (datetime.datetime.fromisoformat(found[0].decode()) + ahead).isoformat(timespec="microseconds").encode()
 
     def plain(found):
-        at = datetime.datetime.strptime("2026 " + found[0].decode(), "%Y %b %d %H:%M:%S").replace(tzinfo=datetime.UTC) + ahead
+        at = (
+            datetime.datetime.strptime("2026 " + found[0].decode(), "%Y %b %d %H:%M:%S").replace(tzinfo=datetime.UTC)
+            + ahead
+        )
         return at.strftime("%b %e %H:%M:%S").encode()
 
     return PLAIN.sub(plain, STAMP.sub(iso, data))
@@ -81,7 +84,10 @@ def moved(data, seconds):
 
 def shifted(files, seconds, node=""):
     """The bundle with the clock of one node, or of all, set ahead."""
-    return {path: moved(data, seconds) if "/log/" in path and path.startswith(node) else data for path, data in files.items()}
+    return {
+        path: moved(data, seconds) if "/log/" in path and path.startswith(node) else data
+        for path, data in files.items()
+    }
 
 
 def nodes_of(files):
@@ -111,7 +117,9 @@ def test_the_time_of_the_year_changes_no_verdict(name, seconds):
 def test_generated_changes_change_no_verdict(data):
     name = data.draw(st.sampled_from(ALL))
     files = dict(story(name))
-    for change in data.draw(st.lists(st.sampled_from([one_clock, noise, renamed, rotated]), min_size=1, max_size=3, unique=True)):
+    for change in data.draw(
+        st.lists(st.sampled_from([one_clock, noise, renamed, rotated]), min_size=1, max_size=3, unique=True)
+    ):
         files = change(files, data.draw)
     assert told(files)[:2] == untouched(name)
 
@@ -136,7 +144,10 @@ def test_how_a_log_was_saved_changes_no_verdict(name, form, ways, encoding):
 @pytest.mark.parametrize("nodes", ["alpha beta gamma", "alpha"])
 def test_lines_cut_at_a_width_make_no_fault_of_a_planned_stop(name, nodes, width):
     files = {path: data for path, data in story(name).items() if path.partition("/")[0] in nodes}
-    cut = {path: b"\n".join(line[:width] for line in data.split(b"\n")) if "/log/" in path else data for path, data in files.items()}
+    cut = {
+        path: b"\n".join(line[:width] for line in data.split(b"\n")) if "/log/" in path else data
+        for path, data in files.items()
+    }
     found, ends, _ = told(cut)
     assert not {class_ for class_, _ in found} & {
         "fencing",
@@ -150,7 +161,9 @@ def test_lines_cut_at_a_width_make_no_fault_of_a_planned_stop(name, nodes, width
     assert {end for _, boots in ends for end in boots} <= {"clean_shutdown", "end_of_log"}
 
 
-@pytest.mark.parametrize("first", ["Unloading all", "Journal stopped", "Linux version", "Members[1]: 3", "node has quorum"])
+@pytest.mark.parametrize(
+    "first", ["Unloading all", "Journal stopped", "Linux version", "Members[1]: 3", "node has quorum"]
+)
 def test_a_log_that_begins_within_a_planned_reboot_tells_no_fault(first):
     log = story("planned-reboot")["gamma/var/log/syslog"]
     found, ends, _ = told({"syslog": log[log.rindex(b"\n", 0, log.rindex(first.encode())) + 1 :]})
@@ -160,7 +173,9 @@ def test_a_log_that_begins_within_a_planned_reboot_tells_no_fault(first):
 
 def without_zone(data):
     """The log as rsyslog's traditional format has it: local time, no year."""
-    return STAMP.sub(lambda found: datetime.datetime.fromisoformat(found[0].decode()).strftime("%b %e %H:%M:%S").encode(), data)
+    return STAMP.sub(
+        lambda found: datetime.datetime.fromisoformat(found[0].decode()).strftime("%b %e %H:%M:%S").encode(), data
+    )
 
 
 def central_log(files, host):
@@ -221,7 +236,10 @@ def noise(files, draw):
             for number in range(draw(st.integers(0, 12))):
                 place = draw(st.integers(0, len(lines) - 1))
                 head = re.match(rb"\S+ \S+ |\S+ +\d+ \S+ \S+ ", lines[place])
-                lines.insert(place + 1, head[0] + f"backup-agent[{9000 + number}]: pass {number} of the nightly report is done\n".encode())
+                lines.insert(
+                    place + 1,
+                    head[0] + f"backup-agent[{9000 + number}]: pass {number} of the nightly report is done\n".encode(),
+                )
         changed[path] = b"".join(lines)
     return changed
 
@@ -293,10 +311,15 @@ def test_a_missing_side_never_makes_a_fence_of_what_was_none(name, kept):
 @pytest.mark.parametrize(
     ("nodes", "first"),
     [(("alpha",), first) for first in ("Node 3 was shut", "Sync left[1]: 3", "host: 3 has no", "Sync joined[1]")]
-    + [(("alpha", "beta", "gamma"), first) for first in ("Node 3 was shut", "host: 3 has no", "Journal stopped", "host: 1 has no")],
+    + [
+        (("alpha", "beta", "gamma"), first)
+        for first in ("Node 3 was shut", "host: 3 has no", "Journal stopped", "host: 1 has no")
+    ],
 )
 def test_a_log_of_several_nodes_that_begins_within_a_planned_reboot_tells_no_fault(nodes, first):
-    lines = sorted(line for node in nodes for line in story("planned-reboot")[f"{node}/var/log/syslog"].decode().splitlines())
+    lines = sorted(
+        line for node in nodes for line in story("planned-reboot")[f"{node}/var/log/syslog"].decode().splitlines()
+    )
     begin = next(place for place, line in enumerate(lines) if line > "2026-03-14T02:15" and first in line)
     found, ends, _ = told({"syslog": "\n".join([lines[begin][60:], *lines[begin + 1 :], ""]).encode()})
     assert {class_ for class_, _ in found} <= {"planned_shutdown", "misconfiguration", "evidence_gap"}

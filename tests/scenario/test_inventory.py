@@ -33,4 +33,6 @@ def test_the_quick_pass_tells_what_the_whole_one_tells(scenario, scenarios, pack
     for node in found.nodes:
         covered = {moment for span in timeline.coverage if span.node == node.name for moment in (span.start, span.end)}
         assert {moment for span in node.coverage for moment in span} <= covered
-        assert {boot.us for boot in node.boots} <= {boot.start.us for boot in boots if boot.node == node.name and boot.start is not None}
+        assert {boot.us for boot in node.boots} <= {
+            boot.start.us for boot in boots if boot.node == node.name and boot.start is not None
+        }

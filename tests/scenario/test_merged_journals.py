@@ -45,17 +45,22 @@ def test_a_merged_journal_tells_the_same_resets_at_the_same_time(name, tell):
     files = compose.SCENARIOS[name]().files
     resets, ends, times = tell(files)
     for form, short in zip(FORMS, (False, True, False), strict=True):
-        merged = tell({"journal.txt": merge_journals(files, form, short=short).encode(), "timezone": b"Europe/Berlin\n"})
+        merged = tell(
+            {"journal.txt": merge_journals(files, form, short=short).encode(), "timezone": b"Europe/Berlin\n"}
+        )
         assert merged[:2] == (resets, ends), form
         assert merged[2] == pytest.approx(times, abs=1), form
 
 
 @pytest.mark.parametrize("name", ["planned-reboot", "isolated-node-fenced"])
 def test_a_node_that_writes_nearly_all_lines_takes_no_boots_from_the_others(name, tell):
-    files = {path: re.sub(rb".*resolved node name.*\n", b"", data) for path, data in compose.SCENARIOS[name]().files.items()}
+    files = {
+        path: re.sub(rb".*resolved node name.*\n", b"", data) for path, data in compose.SCENARIOS[name]().files.items()
+    }
     log = "alpha/var/log/syslog"
     noise = b"".join(
-        b"2026-03-14T02:%02d:%02d.%03d+01:00 alpha sshd[7]: Connection closed\n" % (at // 600 + 5, at // 10 % 60, at % 10)
+        b"2026-03-14T02:%02d:%02d.%03d+01:00 alpha sshd[7]: Connection closed\n"
+        % (at // 600 + 5, at // 10 % 60, at % 10)
         for at in range(5_000)
     )
     assert tell({"journal.txt": merge_journals(files | {log: files[log] + noise}).encode()})[:2] == tell(files)[:2]

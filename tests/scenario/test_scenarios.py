@@ -31,7 +31,11 @@ def test_scenario_tells_what_happened_and_nothing_else(name, scenarios, pack):
     case = analyze([str(packed if packed.exists() else packed.parent)], pack)
     found = [(f.class_, f.nodes, f.causes[0].cause if f.causes else "", f.guests) for f in case.findings]
     for wanted in expected.must:
-        assert any(matches(ExpectedFinding(*wanted), finding) for finding in case.findings), (scenario.sentence, wanted, found)
+        assert any(matches(ExpectedFinding(*wanted), finding) for finding in case.findings), (
+            scenario.sentence,
+            wanted,
+            found,
+        )
     classes = {word for f in case.findings for word in (f.class_, *(f"{f.class_}@{node}" for node in f.nodes))}
     assert not classes & set(expected.never), (scenario.sentence, found)
     assert set(expected.benign) <= {each.rule for each in case.benign}, case.benign

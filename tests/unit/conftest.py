@@ -14,7 +14,9 @@ def rule():
     def build(text, **head):
         base = HEAD
         for key, value in head.items():
-            base = base.replace(next(row for row in base.splitlines() if row.startswith(f"{key}:")), f'{key}: "{value}"')
+            base = base.replace(
+                next(row for row in base.splitlines() if row.startswith(f"{key}:")), f'{key}: "{value}"'
+            )
         own = "" if "verdict:" in text.split("\n  - ")[1] or "confidence:" in text else "confidence: 0.8\n"
         return parsed(base + own + text, parse_rule)
 

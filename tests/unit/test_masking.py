@@ -157,7 +157,24 @@ def test_what_is_no_secret_stays(text, before):
 
 
 @given(
-    st.lists(st.sampled_from(["token", "lost", "password", "for", "root", "key", "pve1", "3000", "changed", "10.0.0.1", "user", "failed,"]))
+    st.lists(
+        st.sampled_from(
+            [
+                "token",
+                "lost",
+                "password",
+                "for",
+                "root",
+                "key",
+                "pve1",
+                "3000",
+                "changed",
+                "10.0.0.1",
+                "user",
+                "failed,",
+            ]
+        )
+    )
 )
 def test_a_sentence_about_secrets_has_none(words):
     text = "Note " + " ".join(words) + "."
@@ -171,7 +188,13 @@ def test_masking_twice_is_masking_once(noise):
 
 
 def test_the_short_last_line_of_a_key_is_masked_with_it():
-    lines = ["-----BEGIN OPENSSH PRIVATE KEY-----", "b3BlbnNzaC1rZXk", "AAEC", "-----END OPENSSH PRIVATE KEY-----", "done."]
+    lines = [
+        "-----BEGIN OPENSSH PRIVATE KEY-----",
+        "b3BlbnNzaC1rZXk",
+        "AAEC",
+        "-----END OPENSSH PRIVATE KEY-----",
+        "done.",
+    ]
     assert mask_lines(lines) == (lines[0], MASK, MASK, lines[3], lines[4])
     assert mask_lines(["started", "AAEC"]) == ("started", "AAEC")
 

@@ -42,7 +42,9 @@ def test_a_moment_is_one_however_sure_it_is_and_in_order_the_surer_comes_first()
 
 
 def test_two_events_are_the_same_only_if_their_lines_are():
-    assert Event("kind", "alpha", Instant(1), evidence=(LINE,)) != Event("kind", "alpha", Instant(1), evidence=(replace(LINE, line=8),))
+    assert Event("kind", "alpha", Instant(1), evidence=(LINE,)) != Event(
+        "kind", "alpha", Instant(1), evidence=(replace(LINE, line=8),)
+    )
 
 
 def test_how_critical_is_a_rank_also_where_it_was_pickled():

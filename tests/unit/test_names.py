@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pveforensics
 
-MODULES = {path: ast.parse(path.read_text(encoding="utf-8")) for path in Path(pveforensics.__file__).parent.rglob("*.py")}
+MODULES = {
+    path: ast.parse(path.read_text(encoding="utf-8")) for path in Path(pveforensics.__file__).parent.rglob("*.py")
+}
 VAGUE = {"told", "said", "kept", "held", "left", "made", "of", "some", "ground", "scene", "room", "place", "words"}
 
 
@@ -21,7 +23,9 @@ def name_given_by(node):
 
 def test_no_vague_word_is_a_name():
     nodes = ((path, node) for path, module in MODULES.items() for node in ast.walk(module))
-    assert [f"{path.name}:{node.lineno}" for path, node in nodes if name_given_by(node).strip("_").lower() in VAGUE] == []
+    assert [
+        f"{path.name}:{node.lineno}" for path, node in nodes if name_given_by(node).strip("_").lower() in VAGUE
+    ] == []
 
 
 def test_no_two_classes_have_one_name_but_the_twins_of_the_schema():

@@ -31,7 +31,18 @@ BERLIN = zoneinfo.ZoneInfo("Europe/Berlin")
 
 @pytest.mark.parametrize(
     ("text", "hours"),
-    [("+0100", 1), ("+01:00", 1), ("-06:00", -6), ("Z", 0), ("UTC", 0), ("CEST", 2), ("(CET)", 1), ("JST", 9), ("+05:30", 5.5), ("+02", 2)],
+    [
+        ("+0100", 1),
+        ("+01:00", 1),
+        ("-06:00", -6),
+        ("Z", 0),
+        ("UTC", 0),
+        ("CEST", 2),
+        ("(CET)", 1),
+        ("JST", 9),
+        ("+05:30", 5.5),
+        ("+02", 2),
+    ],
 )
 def test_offsets_and_unambiguous_abbreviations(text, hours):
     assert parse_offset(text) == hours * HOUR
@@ -78,7 +89,9 @@ def test_zone_from_a_copied_localtime_file():
     assert zone_of_bytes(b"Europe/Berlin\n") is None
 
 
-@pytest.mark.parametrize("name", ["", "../etc/passwd", "/etc/localtime", "No/Such", "Europe/Berlin\0", "a" * 5000, "Europe"])
+@pytest.mark.parametrize(
+    "name", ["", "../etc/passwd", "/etc/localtime", "No/Such", "Europe/Berlin\0", "a" * 5000, "Europe"]
+)
 def test_a_name_that_is_no_zone(name):
     assert load_zone(name) is None
 

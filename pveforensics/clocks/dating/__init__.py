@@ -9,10 +9,21 @@ from pveforensics.clocks.dating.believed_hints import drop_wrong_hints
 from pveforensics.clocks.dating.boot_clocks import find_wrong_boot_clocks, right_boot_clocks
 from pveforensics.clocks.dating.event_drafts import draft_events
 from pveforensics.clocks.dating.file_clock import FileClock, file_clock
-from pveforensics.clocks.dating.file_stamps import collect_newest_dates, file_time_us, has_no_year, real_time, stamps_of_scan
+from pveforensics.clocks.dating.file_stamps import (
+    collect_newest_dates,
+    file_time_us,
+    has_no_year,
+    real_time,
+    stamps_of_scan,
+)
 from pveforensics.clocks.dating.kernel_starts import kernel_starts_by_log, recorded_starts
 from pveforensics.clocks.dating.merge_copies import merge_copies
-from pveforensics.clocks.dating.rotated_logs import RotatedPlace, find_rotated_places, judge_rotation_sets, rotation_sets
+from pveforensics.clocks.dating.rotated_logs import (
+    RotatedPlace,
+    find_rotated_places,
+    judge_rotation_sets,
+    rotation_sets,
+)
 from pveforensics.clocks.dating.window import clip_coverage, is_in_window, parse_window, window_note, zone_of_cluster
 from pveforensics.clocks.dating.years import STATED, StampYears, infer_years
 from pveforensics.clocks.dating.zones import NodeZone, ZonesByNode, find_zones
@@ -27,7 +38,11 @@ Recall = Callable[[Sequence[ScannedLog], Mapping[str, FileClock]], Sequence[Scan
 
 
 def date_stamps(
-    scans: Sequence[ScannedLog], documents: Sequence[Document], naming: NodeNames, options: Options, recall: Recall = lambda scans, _: scans
+    scans: Sequence[ScannedLog],
+    documents: Sequence[Document],
+    naming: NodeNames,
+    options: Options,
+    recall: Recall = lambda scans, _: scans,
 ) -> tuple[Timeline, dict[str, FileClock]]:
     """Date all that was read, and say by which clock each log was dated; `recall` adds records once the clocks are known."""
     judged = drop_wrong_hints(judge_rotation_sets(scans, naming.node_of_path))
@@ -44,23 +59,34 @@ def date_stamps(
         # lines in an hour that a clock change repeats are told apart by the lines around them, so each file is walked through again
         clocks = {scan.path: file_clock(scan, books[scan.path], zones[scan.path]) for scan in scans}
     recorded = recorded_starts(documents, naming, zoned)
-    dating = {path: replace(clocks[path], start=start) for path, start in kernel_starts_by_log(scans, clocks, naming, recorded).items()}
+    dating = {
+        path: replace(clocks[path], start=start)
+        for path, start in kernel_starts_by_log(scans, clocks, naming, recorded).items()
+    }
     places = find_rotated_places(scans, clocks, naming.node_of_path)
     drafts = merge_copies(draft_events(scans, places, dating, naming), rotation_sets(scans))
     coverage = tuple(each for scan in scans for each in _coverage(scan, clocks[scan.path], naming, places[scan.path]))
     node_clocks = _node_clocks(scans, naming, books, zoned)
     zone = zone_of_cluster(node_clocks)
-    last = max((*(each.end for each in coverage), *(draft.at for draft in drafts if draft.at is not None)), default=None)
+    last = max(
+        (*(each.end for each in coverage), *(draft.at for draft in drafts if draft.at is not None)), default=None
+    )
     since, until = parse_window(options, last, zone)
     if since is not None or until is not None:
-        drafts = [draft for draft in drafts if is_in_window(draft.at.us if draft.at else draft.key, since, until, draft.last)]
+        drafts = [
+            draft for draft in drafts if is_in_window(draft.at.us if draft.at else draft.key, since, until, draft.last)
+        ]
     clusters = [cluster for document in documents for cluster in document.clusters]
     timeline = Timeline(
         events=tuple(draft.event() for draft in drafts),
-        coverage=tuple(sorted(clip_coverage(coverage, since, until), key=lambda each: (each.start, each.node, each.path))),
+        coverage=tuple(
+            sorted(clip_coverage(coverage, since, until), key=lambda each: (each.start, each.node, each.path))
+        ),
         snapshots=tuple(_snapshots(documents, naming, zoned)),
         settings=tuple(_settings(documents, naming)),
-        clusters=tuple(sorted(clusters, key=lambda cluster: (-(cluster.config_version or 0), -len(cluster.members)))),  # the newest first
+        clusters=tuple(
+            sorted(clusters, key=lambda cluster: (-(cluster.config_version or 0), -len(cluster.members)))
+        ),  # the newest first
         clocks=node_clocks,
         sources=tuple(_sources(scans, documents, naming, clocks)),
         window=(since, until),
@@ -79,12 +105,20 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, at: Rotated
     runs = [(naming.node_of_path.get(scan.path, "unknown"), run) for run in scan.runs]
     if len(several) > 1:
         runs = [(naming.aliases.get(host, ""), run) for host, own in scan.runs_of_hosts.items() for run in own]
-    joint = [at.joint] if at.joint is not None and len(several) < 2 else []  # the silence between two files is covered as within one
+    joint = (
+        [at.joint] if at.joint is not None and len(several) < 2 else []
+    )  # the silence between two files is covered as within one
     for node, run in runs:
-        edges = [edge for edge in (clock.instant(run.first_line, run.first), clock.instant(run.last_line, run.last)) if edge is not None]
+        edges = [
+            edge
+            for edge in (clock.instant(run.first_line, run.first), clock.instant(run.last_line, run.last))
+            if edge is not None
+        ]
         if len(edges) == 2 and (len(several) < 2 or node in several):
             first, last, joint = min(*edges, *joint), max(edges), []
-            yield Coverage(node, first, last, scan.path, scan.programs, scan.whole and len(several) < 2, at.log, scan.is_cut)
+            yield Coverage(
+                node, first, last, scan.path, scan.programs, scan.whole and len(several) < 2, at.log, scan.is_cut
+            )
 
 
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:
@@ -132,7 +166,9 @@ def _node_clocks(
     for node in dict.fromkeys((*naming.nodes, *bases)):
         zone = zoned.of_node.get(node, NodeZone())
         inferred = Counter({basis: lines for basis, lines in bases[node].items() if basis != STATED})
-        year_basis = min(inferred, key=lambda basis: (-inferred[basis], basis)) if inferred else STATED if bases[node] else ""
+        year_basis = (
+            min(inferred, key=lambda basis: (-inferred[basis], basis)) if inferred else STATED if bases[node] else ""
+        )
         clocks[node] = NodeClock(None if zone.assumed else zone.name, zone.basis, year_basis)
     return clocks
 
@@ -142,17 +178,33 @@ def _sources(
 ) -> Iterable[SourceInfo]:
     for scan in scans:
         clock = clocks[scan.path]
-        edges = ((line, stamp) for run in scan.runs for line, stamp in ((run.first_line, run.first), (run.last_line, run.last)))
+        edges = (
+            (line, stamp)
+            for run in scan.runs
+            for line, stamp in ((run.first_line, run.first), (run.last_line, run.last))
+        )
         ends = [at for line, stamp in edges if (at := clock.instant(line, stamp)) is not None]
         node = naming.node_of_path.get(scan.path, "unknown")
         first, last = min(ends, default=None), max(ends, default=None)
-        yield SourceInfo(scan.path, node, scan.kind, scan.size, scan.sha256, scan.lines, first, last, scan.format, scan.recognized)
+        yield SourceInfo(
+            scan.path, node, scan.kind, scan.size, scan.sha256, scan.lines, first, last, scan.format, scan.recognized
+        )
     for document in documents:
         node = naming.node_of_path.get(document.path, "unknown")
-        yield SourceInfo(document.path, node, document.kind, document.size, document.sha256, document.lines, recognized=document.lines)
+        yield SourceInfo(
+            document.path,
+            node,
+            document.kind,
+            document.size,
+            document.sha256,
+            document.lines,
+            recognized=document.lines,
+        )
 
 
-def _notes(scans: Sequence[ScannedLog], naming: NodeNames, books: Mapping[str, StampYears], zoned: ZonesByNode) -> Iterable[str]:
+def _notes(
+    scans: Sequence[ScannedLog], naming: NodeNames, books: Mapping[str, StampYears], zoned: ZonesByNode
+) -> Iterable[str]:
     """What was inferred on weak grounds, and what could not be told."""
     yield from zoned.notes
     assumed: set[str] = set()
@@ -168,7 +220,9 @@ def _notes(scans: Sequence[ScannedLog], naming: NodeNames, books: Mapping[str, S
             assumed |= {node} if zone.assumed else set()
             if "weak" in zone.basis:
                 yield f"{scan.path}: the zone of its stamps is not told; read as {zone.name} like the other nodes"
-        elif stamps and all(stamp.uptime_us is not None and stamp.month is None and stamp.epoch_us is None for stamp in stamps):
+        elif stamps and all(
+            stamp.uptime_us is not None and stamp.month is None and stamp.epoch_us is None for stamp in stamps
+        ):
             yield f"{scan.path}: its stamps count seconds since boot; they are dated only where a boot of {node} is"
         elif scan.format.startswith("time-only"):
             yield f"{scan.path}: its lines have the time of day alone, so no date: give the log with dates"

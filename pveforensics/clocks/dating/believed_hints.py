@@ -44,8 +44,12 @@ def _add_hints_of_clock(scan: ScannedLog) -> ScannedLog:
             continue
         if record.kind == RTC_READ:
             found.append(TimeHint(record.line, "rtc", record.stamp, int(record.fields["epoch"]) * SECOND, exact=True))
-        elif "Initial clock" in record.fields.get("what", "") and (stated := _SYNCHRONIZED.match(record.fields.get("rest", ""))):
-            found.append(TimeHint(record.line, "timesyncd", record.stamp, local=f"{stated[1]} {stated[2]}", zone=stated[3]))
+        elif "Initial clock" in record.fields.get("what", "") and (
+            stated := _SYNCHRONIZED.match(record.fields.get("rest", ""))
+        ):
+            found.append(
+                TimeHint(record.line, "timesyncd", record.stamp, local=f"{stated[1]} {stated[2]}", zone=stated[3])
+            )
     return replace(scan, hints=(*scan.hints, *found)) if found else scan
 
 
@@ -59,5 +63,8 @@ def _drop_contradicted(scan: ScannedLog) -> ScannedLog:
         verdict is False or (verdict and votes[hint.what, False] > votes[hint.what, True])
         for hint, verdict in zip(scan.hints, verdicts, strict=True)
     ]
-    hints = (replace(hint, epoch_us=None, local="") if is_wrong else hint for hint, is_wrong in zip(scan.hints, wrong, strict=True))
+    hints = (
+        replace(hint, epoch_us=None, local="") if is_wrong else hint
+        for hint, is_wrong in zip(scan.hints, wrong, strict=True)
+    )
     return replace(scan, hints=tuple(hints))

@@ -12,7 +12,9 @@ from pveforensics.sources.readings import CoveredStretch, ScannedLog, WrittenSta
 from pveforensics.timebase import DAY, HOUR, SECOND
 
 _BOOTS = frozenset({"boot_started", "boot_separator"})
-_SETTERS = frozenset({"clock_stepped", "clock_synchronized", "time.stepped", "time.jump_detected", "journal_clock_step"})
+_SETTERS = frozenset(
+    {"clock_stepped", "clock_synchronized", "time.stepped", "time.jump_detected", "journal_clock_step"}
+)
 """Lines that are written when the clock has been set right."""
 
 _LONGEST_US = HOUR  # how long a boot may run on a wrong clock; what is set later was no clock that lost its battery
@@ -47,7 +49,9 @@ class WrongBootClock(Struct, frozen=True):
         moment = dt.datetime(1970, 1, 1) + dt.timedelta(microseconds=right)  # noqa: DTZ001 - local time, as written
         second = moment.hour * 3600 + moment.minute * 60 + moment.second
         year = moment.year if self.right.year is not None else None
-        return replace(stamp, year=year, month=moment.month, day=moment.day, second_of_day=second, micro=moment.microsecond)
+        return replace(
+            stamp, year=year, month=moment.month, day=moment.day, second_of_day=second, micro=moment.microsecond
+        )
 
 
 def find_wrong_boot_clocks(scan: ScannedLog) -> tuple[WrongBootClock, ...]:
@@ -95,7 +99,9 @@ def _between_us(one: WrittenStamp, other: WrittenStamp) -> int | None:
     start, end = _clock_us(one), _clock_us(other)
     if start is None or end is None or (one.epoch_us is None) != (other.epoch_us is None):
         return None
-    return (end - start + 183 * DAY) % (366 * DAY) - 183 * DAY if has_no_year(one) or has_no_year(other) else end - start
+    return (
+        (end - start + 183 * DAY) % (366 * DAY) - 183 * DAY if has_no_year(one) or has_no_year(other) else end - start
+    )
 
 
 def right_boot_clocks(scan: ScannedLog, clocks: Sequence[WrongBootClock]) -> ScannedLog:
@@ -107,7 +113,9 @@ def right_boot_clocks(scan: ScannedLog, clocks: Sequence[WrongBootClock]) -> Sca
         clock = next((clock for clock in clocks if clock.first <= line < clock.end), None)
         return clock.corrected(stamp) if clock is not None else stamp
 
-    records = tuple(replace(each, stamp=right(each.line, each.stamp), last=right(each.line, each.last)) for each in scan.records)
+    records = tuple(
+        replace(each, stamp=right(each.line, each.stamp), last=right(each.line, each.last)) for each in scan.records
+    )
     edges = ((run, right(run.first_line, run.first), right(run.last_line, run.last)) for run in scan.runs)
     runs = tuple(replace(run, first=first or run.first, last=last or run.last) for run, first, last in edges)
     hints = tuple(hint for hint in scan.hints if not any(clock.first <= hint.line < clock.end for clock in clocks))

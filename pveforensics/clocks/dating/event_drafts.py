@@ -22,7 +22,9 @@ class EventDraft(Struct, eq=False):
     count: int
     log: str = ""  # alike for the files of a log that goes on from one to the next
     block: int = 0  # tells a text that was pasted twice into one file from its first copy
-    counts: dict[tuple[str, int], int] = field(default_factory=dict)  # how often each source has the message, once copies may be
+    counts: dict[tuple[str, int], int] = field(
+        default_factory=dict
+    )  # how often each source has the message, once copies may be
     moments: frozenset[int] = frozenset()  # all stamps under which it is known, of the journal and of its sender
     seq: int = 0
     key: int | None = None
@@ -52,7 +54,9 @@ class EventDraft(Struct, eq=False):
         written = self.evidence[0].written
         self.counts = {self.source: self.count}
         is_epoch = len(written) == 16 and written.isascii() and written.isdigit()
-        self.moments = frozenset((*([self.at.us] if self.at is not None else ()), *([int(written)] if is_epoch else ())))
+        self.moments = frozenset(
+            (*([self.at.us] if self.at is not None else ()), *([int(written)] if is_epoch else ()))
+        )
 
     def event(self) -> Event:
         """The finished event; evidence at its own stamp first."""
@@ -126,6 +130,10 @@ def _records_of_nul_runs(scan: ScannedLog, clock: FileClock) -> Iterator[Matched
     """A NUL run happened between its neighbours; it is placed at the first line that was written after it."""
     for nul in scan.nul_runs:
         before, after = clock.instant(max(nul.line - 1, 0), nul.before), clock.instant(nul.line, nul.after)
-        fields = {"length": str(nul.length), "before": before.iso() if before else "", "after": after.iso() if after else ""}
+        fields = {
+            "length": str(nul.length),
+            "before": before.iso() if before else "",
+            "after": after.iso() if after else "",
+        }
         text = nul.text or f"({nul.length} NUL bytes)"
         yield MatchedLine("syslog_nul_bytes", "", nul.line, nul.after, "", "", "", text, fields)

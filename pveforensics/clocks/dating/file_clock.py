@@ -10,7 +10,9 @@ from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.sources.readings import ScannedLog, WrittenStamp
 from pveforensics.timebase import SECOND, Instant, TimeBasis, parse_offset, zone_of_abbreviation
 
-_LATE = 120 * SECOND  # a line this much older than the one before it is only late, not in the second pass of a repeated hour
+_LATE = (
+    120 * SECOND
+)  # a line this much older than the one before it is only late, not in the second pass of a repeated hour
 _NEAR = 30 * 60 * SECOND  # a line this near to its neighbour in time is the next thing that happened
 
 
@@ -45,7 +47,13 @@ class FileClock(Struct, frozen=True):
         if self.resolved and (known := self.resolved.get((line, stamp.text))) is not None:
             return known
         first, second = both_passes(self.book, self.zone, line, stamp)
-        if first is None and self.start is not None and stamp.uptime_us is not None and stamp.month is None and stamp.epoch_us is None:
+        if (
+            first is None
+            and self.start is not None
+            and stamp.uptime_us is not None
+            and stamp.month is None
+            and stamp.epoch_us is None
+        ):
             return self.start.instant(stamp.uptime_us, stamp.resolution_us)
         if first is None or second is None or after is None:
             return first
@@ -99,7 +107,9 @@ def decide_by_next_line(chosen: list[Instant | None], doubtful: Mapping[int, Ins
         following = at.us if at is not None else following
 
 
-def both_passes(book: StampYears, zone: NodeZone, line: int, stamp: WrittenStamp) -> tuple[Instant | None, Instant | None]:
+def both_passes(
+    book: StampYears, zone: NodeZone, line: int, stamp: WrittenStamp
+) -> tuple[Instant | None, Instant | None]:
     """The instant of a stamp, and in the hours of a clock change the one of its other pass."""
     resolution = stamp.resolution_us
     if stamp.epoch_us is not None:
@@ -110,7 +120,9 @@ def both_passes(book: StampYears, zone: NodeZone, line: int, stamp: WrittenStamp
     own = parse_offset(stamp.zone) if stamp.zone else None
     if own is not None:
         plain = zone_of_abbreviation(stamp.zone) in (None, "UTC")
-        basis = TimeBasis.YEAR_INFERRED if stamp.year is None else TimeBasis.STATED if plain else TimeBasis.ZONE_INFERRED
+        basis = (
+            TimeBasis.YEAR_INFERRED if stamp.year is None else TimeBasis.STATED if plain else TimeBasis.ZONE_INFERRED
+        )
         return _in_real_years(local - own, resolution, basis), None
     basis = TimeBasis.YEAR_INFERRED if stamp.year is None else TimeBasis.ZONE_INFERRED
     first, second = zone.offsets(local)

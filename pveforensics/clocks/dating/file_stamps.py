@@ -59,7 +59,9 @@ def local_us_in_year(stamp: WrittenStamp, year: int) -> int | None:
 
 def local_us_with_year(stamp: WrittenStamp) -> int | None:
     """Local or absolute microseconds of a stamp that states its year: good to 14 hours, which is all that years need."""
-    return real_time(stamp.epoch_us if stamp.epoch_us is not None or stamp.year is None else local_us_in_year(stamp, stamp.year))
+    return real_time(
+        stamp.epoch_us if stamp.epoch_us is not None or stamp.year is None else local_us_in_year(stamp, stamp.year)
+    )
 
 
 def has_no_year(stamp: WrittenStamp) -> bool:
@@ -121,7 +123,9 @@ class NewestDates(Struct, frozen=True):
     of_all: NewestDate = field(default_factory=NewestDate)
 
 
-def collect_newest_dates(scans: Sequence[ScannedLog], documents: Sequence[Document], node_of_path: Mapping[str, str]) -> NewestDates:
+def collect_newest_dates(
+    scans: Sequence[ScannedLog], documents: Sequence[Document], node_of_path: Mapping[str, str]
+) -> NewestDates:
     """Collect the dated things of all files."""
     dates: dict[str, NewestDate] = defaultdict(NewestDate)
     everything = NewestDate()
@@ -139,5 +143,7 @@ def collect_newest_dates(scans: Sequence[ScannedLog], documents: Sequence[Docume
     return NewestDates(dates, everything)
 
 
-SLACK_US = 36 * HOUR  # lines may be late, clocks may step and zones differ by this much before an order of dates means another year
+SLACK_US = (
+    36 * HOUR
+)  # lines may be late, clocks may step and zones differ by this much before an order of dates means another year
 MONTHS_US = 60 * DAY  # a dump or dated line may be this much older than the newest line beside it

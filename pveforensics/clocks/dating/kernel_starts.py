@@ -11,16 +11,22 @@ from pveforensics.sources.identity import name_said
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog
 from pveforensics.timebase import HOUR, SECOND, Instant, TimeBasis, local_us, parse_local, parse_offset
 
-_STAMP = re.compile(r"(?<!\d)(20\d\d)-?(\d\d)-?(\d\d)[-_T]?([01]\d|2[0-3])[:.]?([0-5]\d)(?:[:.]?([0-5]\d))?(?!\d)", re.ASCII)
+_STAMP = re.compile(
+    r"(?<!\d)(20\d\d)-?(\d\d)-?(\d\d)[-_T]?([01]\d|2[0-3])[:.]?([0-5]\d)(?:[:.]?([0-5]\d))?(?!\d)", re.ASCII
+)
 """kdump-tools names the folder by the minute, in local time; others by the second."""
-_PSTORE = re.compile(r"/pstore/(?:[^/]*/)*?(\d{10})(?:/|$)", re.ASCII)  # systemd-pstore names the folder by the second since 1970
+_PSTORE = re.compile(
+    r"/pstore/(?:[^/]*/)*?(\d{10})(?:/|$)", re.ASCII
+)  # systemd-pstore names the folder by the second since 1970
 _DUMP_US = 60 * SECOND  # the kernel that writes the dump has to start first
 _OF_EARLIER_BOOT = re.compile(r"(?:^|/)dmesg\.\d+(?:\.gz)?$", re.ASCII)
 """So Debian keeps the messages of the boots before, and nothing in them tells which."""
 _RECORDS = frozenset({"last", "last_json", "wtmp", "wtmpdb", "utmpdump", "boot_list"})
 
 
-def recorded_starts(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Mapping[str, list[KernelStart]]:
+def recorded_starts(
+    documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode
+) -> Mapping[str, list[KernelStart]]:
     """The boots of each node by `last`, wtmp, `journalctl --list-boots`, `who -b` and `uptime -s`."""
     found: dict[str, list[KernelStart]] = defaultdict(list)
     for document in documents:
@@ -38,22 +44,37 @@ def recorded_starts(documents: Sequence[Document], naming: NodeNames, zoned: Zon
 
 
 def kernel_starts_by_log(
-    scans: Sequence[ScannedLog], clocks: Mapping[str, FileClock], naming: NodeNames, recorded: Mapping[str, list[KernelStart]]
+    scans: Sequence[ScannedLog],
+    clocks: Mapping[str, FileClock],
+    naming: NodeNames,
+    recorded: Mapping[str, list[KernelStart]],
 ) -> dict[str, KernelStart | None]:
     """When kernel second zero was, for each log: by its own lines that state both clocks, else by those of its node, else as `recorded`."""
     found: dict[str, list[KernelStart]] = {}
     of_node: dict[str, list[KernelStart]] = defaultdict(list)
     for scan in scans:
-        both = ((clocks[scan.path].instant(each.line, each.stamp), each.uptime_us) for each in scan.records if each.uptime_us is not None)
-        found[scan.path] = _starts_of_boots((at, uptime) for at, uptime in both if at is not None and uptime is not None)
+        both = (
+            (clocks[scan.path].instant(each.line, each.stamp), each.uptime_us)
+            for each in scan.records
+            if each.uptime_us is not None
+        )
+        found[scan.path] = _starts_of_boots(
+            (at, uptime) for at, uptime in both if at is not None and uptime is not None
+        )
         of_node[naming.node_of_path.get(scan.path, "")].extend(found[scan.path])
     starts: dict[str, KernelStart | None] = {}
     for scan in scans:
         own, others = found[scan.path], of_node[naming.node_of_path.get(scan.path, "")]
-        if not own and any(record.kind == "kernel_panic" for record in scan.records):  # a boot that panicked runs no more
+        if not own and any(
+            record.kind == "kernel_panic" for record in scan.records
+        ):  # a boot that panicked runs no more
             starts[scan.path] = _start_of_crashed_boot(scan, clocks[scan.path], others)
         else:  # a file of kernel seconds alone (dmesg) holds the running boot only
-            near = own or ([] if _OF_EARLIER_BOOT.search(scan.path) else others or recorded.get(naming.node_of_path.get(scan.path, ""), []))
+            near = own or (
+                []
+                if _OF_EARLIER_BOOT.search(scan.path)
+                else others or recorded.get(naming.node_of_path.get(scan.path, ""), [])
+            )
             starts[scan.path] = max(near, key=lambda start: start.us, default=None)
     return starts
 
@@ -68,7 +89,9 @@ def _starts_of_boots(pairs: Iterable[tuple[Instant, int]]) -> list[KernelStart]:
     starts = []
     for boot in boots:
         zeros = sorted(zero for zero, _, _ in boot)
-        first = min(boot, key=lambda entry: entry[0])[1]  # a line is never logged before it happened, so the least difference is the best
+        first = min(boot, key=lambda entry: entry[0])[
+            1
+        ]  # a line is never logged before it happened, so the least difference is the best
         late = 0 if any(uptime > 60 * SECOND for _, _, uptime in boot) else 30 * SECOND
         error = max(zeros[len(boot) // 2] - zeros[0], first.error_us, late)
         starts.append(KernelStart(zeros[0], min(error, HOUR), first.basis))
@@ -77,14 +100,23 @@ def _starts_of_boots(pairs: Iterable[tuple[Instant, int]]) -> list[KernelStart]:
 
 def _start_of_crashed_boot(scan: ScannedLog, clock: FileClock, of_node: Sequence[KernelStart]) -> KernelStart | None:
     """Kernel second zero of the boot that crashed: by the name of the record, else by the one boot that was as long."""
-    uptimes = [record.stamp.uptime_us for record in scan.records if record.stamp is not None and record.stamp.uptime_us is not None]
+    uptimes = [
+        record.stamp.uptime_us
+        for record in scan.records
+        if record.stamp is not None and record.stamp.uptime_us is not None
+    ]
     if not uptimes:
         return None
     if start := _start_by_name(scan.path, clock, max(uptimes)):
         return start
     # the record's last second comes nearest to the end of its boot, and the next one began within an hour
-    near = [(later.us - start.us - max(uptimes), start) for start, later in pairwise(sorted(of_node, key=lambda start: start.us))]
-    return min((pair for pair in near if -5 * SECOND <= pair[0] <= HOUR), key=lambda pair: pair[0], default=(0, None))[1]
+    near = [
+        (later.us - start.us - max(uptimes), start)
+        for start, later in pairwise(sorted(of_node, key=lambda start: start.us))
+    ]
+    return min((pair for pair in near if -5 * SECOND <= pair[0] <= HOUR), key=lambda pair: pair[0], default=(0, None))[
+        1
+    ]
 
 
 def _start_by_name(path: str, clock: FileClock, uptime: int) -> KernelStart | None:

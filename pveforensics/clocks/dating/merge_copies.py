@@ -12,24 +12,35 @@ from pveforensics.grouping import group_by_key
 from pveforensics.sources.readings import ScannedLog
 from pveforensics.timebase import HOUR, SECOND
 
-_SAME = 3 * SECOND // 2  # two daemons stamp one message up to a second apart (the writer and the log), and whole seconds cut the rest off
-_LATE_KERNEL = 180 * SECOND  # kernel lines of a boot carry rsyslog's start in text logs: up to minutes after the true time in the journal
+_SAME = (
+    3 * SECOND // 2
+)  # two daemons stamp one message up to a second apart (the writer and the log), and whole seconds cut the rest off
+_LATE_KERNEL = (
+    180 * SECOND
+)  # kernel lines of a boot carry rsyslog's start in text logs: up to minutes after the true time in the journal
 
 
-def merge_copies(drafts: Mapping[str, Sequence[EventDraft]], rotated: Sequence[Sequence[ScannedLog]]) -> list[EventDraft]:
+def merge_copies(
+    drafts: Mapping[str, Sequence[EventDraft]], rotated: Sequence[Sequence[ScannedLog]]
+) -> list[EventDraft]:
     """All drafts by moment, each with its `seq`; one stands for all copies of a message."""
     sources: dict[str, set[tuple[str, int]]] = defaultdict(set)
     for draft in (draft for found in drafts.values() for draft in found):
         sources[draft.node].add(draft.source)
     ordered = (draft for path in sorted(drafts) for draft in drafts[path])
-    groups = group_by_key((_key(draft), draft) for draft in ordered if len(sources[draft.node]) > 1)  # else all are events of their own
+    groups = group_by_key(
+        (_key(draft), draft) for draft in ordered if len(sources[draft.node]) > 1
+    )  # else all are events of their own
     gone: set[int] = set()
     for group in groups.values():
         if len({draft.source for draft in group}) > 1:
             gone |= _merge_boot_separators(group) if group[0].record.kind == "boot_separator" else _merge_group(group)
     distinct = {path: [draft for draft in found if id(draft) not in gone] for path, found in drafts.items()}
     _order(distinct, rotated)
-    return sorted((draft for found in distinct.values() for draft in found), key=lambda draft: (draft.at is None, draft.us, draft.seq))
+    return sorted(
+        (draft for found in distinct.values() for draft in found),
+        key=lambda draft: (draft.at is None, draft.us, draft.seq),
+    )
 
 
 def _key(draft: EventDraft) -> tuple[object, ...]:
@@ -51,7 +62,9 @@ def _merge_boot_separators(group: Sequence[EventDraft]) -> set[int]:
     """A boot id is one boot, however many exports of the journal name it and whether or not they date the change."""
     if not _boot_id(group[0]):
         return set()
-    original, *copies = sorted(group, key=lambda one: (one.at is None, one.resolution_us, one.us, one.evidence[0].path, one.record.line))
+    original, *copies = sorted(
+        group, key=lambda one: (one.at is None, one.resolution_us, one.us, one.evidence[0].path, one.record.line)
+    )
     original.evidence.extend(line for copy in copies for line in copy.evidence)
     return {id(copy) for copy in copies}
 
@@ -62,9 +75,13 @@ def _merge_group(group: list[EventDraft]) -> set[int]:
     for draft in sorted(group, key=lambda draft: draft.us):
         draft.count_copies()
         sources[draft.source].append(draft)
-    ranked = sorted(sources.items(), key=lambda item: (min(draft.resolution_us for draft in item[1]), -len(item[1]), item[0]))
+    ranked = sorted(
+        sources.items(), key=lambda item: (min(draft.resolution_us for draft in item[1]), -len(item[1]), item[0])
+    )
     originals = ranked[0][1]
-    reach = _SAME + (_LATE_KERNEL if any(draft.record.uptime_us is not None or len(draft.moments) > 1 for draft in group) else 0)
+    reach = _SAME + (
+        _LATE_KERNEL if any(draft.record.uptime_us is not None or len(draft.moments) > 1 for draft in group) else 0
+    )
     may_be_early = any(draft.record.uptime_us is not None for draft in group)
     are_points = all(draft.last is None for draft in group)
     gone: set[int] = set()
@@ -77,7 +94,9 @@ def _merge_group(group: list[EventDraft]) -> set[int]:
                 _end(originals[start]) < copy.us - reach or _has_a_copy_in_its_file(originals[start], copy, source)
             ):
                 start += 1
-            original = _original(copy, originals[start : start + 200], reach, source)  # a flood beyond is matched in order
+            original = _original(
+                copy, originals[start : start + 200], reach, source
+            )  # a flood beyond is matched in order
             if original is None:
                 fresh.append(copy)
             else:
@@ -89,7 +108,9 @@ def _merge_group(group: list[EventDraft]) -> set[int]:
             _merge_into(early, late)
             gone.add(id(late))
         if pairs:
-            originals = sorted((draft for draft in (*originals, *fresh) if id(draft) not in gone), key=lambda draft: draft.us)
+            originals = sorted(
+                (draft for draft in (*originals, *fresh) if id(draft) not in gone), key=lambda draft: draft.us
+            )
         else:
             for draft in fresh:
                 insort(originals, draft, key=lambda draft: draft.us)
@@ -100,7 +121,9 @@ def _pairs_of_early_boot_lines(
     originals: Sequence[EventDraft], fresh: Sequence[EventDraft], source: tuple[str, int]
 ) -> list[tuple[EventDraft, EventDraft]]:
     """Pairs by order of lines that the kernel buffered in early boot, if both sides hold as many: a wrong pair would join two boots."""
-    pairs = list(zip([draft for draft in originals if source not in draft.counts and draft.count == 1], fresh, strict=False))
+    pairs = list(
+        zip([draft for draft in originals if source not in draft.counts and draft.count == 1], fresh, strict=False)
+    )
     return pairs if len(pairs) == len(fresh) and all(_same_boot_line(one, other) for one, other in pairs) else []
 
 
@@ -119,7 +142,9 @@ def _has_a_copy_in_its_file(original: EventDraft, copy: EventDraft, source: tupl
     return source in original.counts and original.count == 1 == copy.count
 
 
-def _original(copy: EventDraft, originals: Sequence[EventDraft], reach: int, source: tuple[str, int]) -> EventDraft | None:
+def _original(
+    copy: EventDraft, originals: Sequence[EventDraft], reach: int, source: tuple[str, int]
+) -> EventDraft | None:
     """The draft of which this one is a copy: of the same words, not yet matched by another line of its file, nearest in time."""
     best: EventDraft | None = None
     best_rank = (2, 0, 0, 0)
@@ -128,7 +153,12 @@ def _original(copy: EventDraft, originals: Sequence[EventDraft], reach: int, sou
             break
         distance = _distance(original, copy)
         if distance is not None and distance <= _SAME and not _has_a_copy_in_its_file(original, copy, source):
-            rank = (original.matched != copy.matched, source in original.counts, distance, abs(original.count - copy.count))
+            rank = (
+                original.matched != copy.matched,
+                source in original.counts,
+                distance,
+                abs(original.count - copy.count),
+            )
             if rank < best_rank:
                 best, best_rank = original, rank
     return best
@@ -138,7 +168,9 @@ def _distance(original: EventDraft, copy: EventDraft) -> int | None:
     """Microseconds between two drafts that can be the same message; None if they cannot."""
     if not _same_sender(original, copy) or (original.at is None) != (copy.at is None):
         return None
-    if original.log == copy.log and (original.evidence[0].written != copy.evidence[0].written or original.record.text != copy.record.text):
+    if original.log == copy.log and (
+        original.evidence[0].written != copy.evidence[0].written or original.record.text != copy.record.text
+    ):
         return None
     if original.count > 1 or copy.count > 1:
         return max(original.us - _end(copy), copy.us - _end(original), 0)
@@ -172,7 +204,9 @@ def _order(drafts: Mapping[str, list[EventDraft]], rotated: Sequence[Sequence[Sc
     """Number the drafts of each node: lines of one file keep their order, files are merged by time."""
     streams: dict[str, list[list[EventDraft]]] = defaultdict(list)
     for series in rotated:
-        for node, stream in group_by_key((draft.node, draft) for scan in reversed(series) for draft in drafts[scan.path]).items():
+        for node, stream in group_by_key(
+            (draft.node, draft) for scan in reversed(series) for draft in drafts[scan.path]
+        ).items():
             _set_sort_keys(stream)
             streams[node].append(stream)
     for of_node in streams.values():

@@ -63,7 +63,12 @@ def _end_where_next_goes_on(older: ScannedLog, newer: ScannedLog, clocks: Mappin
     """The end of a file where the next one goes on; None if another lies between, if that cannot be told, or if they overlap."""
     before, number = (rotation_of(scan.path)[1][1] for scan in (older, newer))
     # the newest file of a set has no number; nobody knows whether one is missing between dated names
-    if max(len(before), len(number)) > 4 or int(before or 0) != int(number or 0) + 1 or not older.runs or not newer.runs:
+    if (
+        max(len(before), len(number)) > 4
+        or int(before or 0) != int(number or 0) + 1
+        or not older.runs
+        or not newer.runs
+    ):
         return None
     end = clocks[older.path].instant(older.runs[-1].last_line, older.runs[-1].last)
     start = clocks[newer.path].instant(newer.runs[0].first_line, newer.runs[0].first)

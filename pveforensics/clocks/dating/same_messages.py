@@ -50,7 +50,9 @@ def collect_messages(scan: ScannedLog, book: StampYears) -> MessagesOfLog:
         elif record.stamp.month is not None and (at := book.at(record.line, record.stamp)) is not None:
             local[content].append(ToldMessage(at, record.pid))
     # what a log says very often tells no moments apart
-    return MessagesOfLog(*({content: times for content, times in each.items() if len(times) <= 8} for each in (absolute, local)))
+    return MessagesOfLog(
+        *({content: times for content, times in each.items() if len(times) <= 8} for each in (absolute, local))
+    )
 
 
 def join_messages(parts: Iterable[MessagesByWords]) -> dict[tuple[str, ...], list[ToldMessage]]:
@@ -64,7 +66,12 @@ def compare_messages(
     """For each message in local time that is `known` in UTC too the offsets that this may prove."""
     found = []
     for content in sorted(local.keys() & known.keys()):
-        pairs = ((one, other) for one in local[content] for other in known[content] if not (one.pid and other.pid) or one.pid == other.pid)
+        pairs = (
+            (one, other)
+            for one in local[content]
+            for other in known[content]
+            if not (one.pid and other.pid) or one.pid == other.pid
+        )
         # two daemons stamp one message up to a second apart, and whole seconds cut the rest off
         offsets = ((one.at, round_offset(one.at - other.at, 2 * SECOND)) for one, other in pairs)
         found.append([ObservedOffset(at, offset) for at, offset in offsets if offset is not None])
@@ -85,4 +92,6 @@ def agreed_offsets(compared: Sequence[Sequence[ObservedOffset]]) -> list[Observe
 
 def rank_by_trust(scans: Iterable[ScannedLog]) -> Sequence[ScannedLog]:
     """The logs, those first that the node itself wrote: `journalctl` prints in the zone of whoever asks."""
-    return sorted(scans, key=lambda scan: ("journal" in scan.kind or "journal" in scan.path.lower(), -scan.lines, scan.path))
+    return sorted(
+        scans, key=lambda scan: ("journal" in scan.kind or "journal" in scan.path.lower(), -scan.lines, scan.path)
+    )

@@ -14,14 +14,19 @@ from pveforensics.timebase import Instant, load_zone
 
 _BACK = re.compile(r"-?\s*(?P<count>\d+(?:\.\d+)?|an?|one)\s*(?P<unit>[a-z]+?)s?(?:\s+ago)?", re.IGNORECASE)
 _SECONDS = {
-    **dict.fromkeys(("s", "sec", "second"), 1), **dict.fromkeys(("m", "min", "minute"), 60), **dict.fromkeys(("h", "hour"), 3600),
-    **dict.fromkeys(("d", "day"), 86400), **dict.fromkeys(("w", "week"), 604800),
-}  # fmt: skip
+    **dict.fromkeys(("s", "sec", "second"), 1),
+    **dict.fromkeys(("m", "min", "minute"), 60),
+    **dict.fromkeys(("h", "hour"), 3600),
+    **dict.fromkeys(("d", "day"), 86400),
+    **dict.fromkeys(("w", "week"), 604800),
+}
 _DAY_WORDS = re.compile(r"(?P<day>today|yesterday)\s*(?:at\s+)?(?P<rest>.*)", re.IGNORECASE)
 _FORMS = "-2h, '2 hours ago', 'yesterday 22:00', 09:00, 'Nov 22 09:00' or 2026-11-22T09:00:00Z"
 
 
-def parse_window(options: Options, last: Instant | None, zone: dt.tzinfo = dt.UTC) -> tuple[Instant | None, Instant | None]:
+def parse_window(
+    options: Options, last: Instant | None, zone: dt.tzinfo = dt.UTC
+) -> tuple[Instant | None, Instant | None]:
     """Both edges, None where open; what a text leaves out is of the `last` line, in the cluster's `zone`. Raises UsageError on what is no time."""
     since = _edge("--since", options.since, last, zone)
     until = _edge("--until", options.until, last, zone)
@@ -92,10 +97,15 @@ def _parse(text: str, default: dt.datetime) -> dt.datetime:
 
 def is_in_window(us: int | None, since: Instant | None, until: Instant | None, last: Instant | None = None) -> bool:
     """True for a moment within the window, and for lines that go on into it up to the `last`; what has no moment at all is kept."""
-    return us is None or ((since is None or max(us, last.us if last else us) >= since.us) and (until is None or us <= until.us))
+    return us is None or (
+        (since is None or max(us, last.us if last else us) >= since.us) and (until is None or us <= until.us)
+    )
 
 
 def clip_coverage(coverage: Iterable[Coverage], since: Instant | None, until: Instant | None) -> tuple[Coverage, ...]:
     """The coverage within the window."""
-    clipped = (replace(each, start=max(each.start, since or each.start), end=min(each.end, until or each.end)) for each in coverage)
+    clipped = (
+        replace(each, start=max(each.start, since or each.start), end=min(each.end, until or each.end))
+        for each in coverage
+    )
     return tuple(each for each in clipped if each.start <= each.end)

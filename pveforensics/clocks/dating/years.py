@@ -56,19 +56,27 @@ def nearest_year(stamp: WrittenStamp, near: int) -> int | None:
     if best is not None and abs(best - near) < 150 * DAY:  # nearest in this year, whatever the year's length
         return best
     years = range(year - 8, year + 9) if stamp.month == 2 else range(year - 2, year + 2)  # 29 February may be far away
-    return min((at for each in years if (at := local_us_in_year(stamp, each)) is not None), key=lambda at: abs(at - near), default=None)
+    return min(
+        (at for each in years if (at := local_us_in_year(stamp, each)) is not None),
+        key=lambda at: abs(at - near),
+        default=None,
+    )
 
 
 def latest_before(stamp: WrittenStamp, bound: int) -> int | None:
     """Local microseconds of the stamp in the latest year in which it does not lie after the bound."""
     year = _EPOCH_YEAR + bound // _YEAR_US + 1
-    return next((at for y in range(year, year - 10, -1) if (at := local_us_in_year(stamp, y)) is not None and at <= bound), None)
+    return next(
+        (at for y in range(year, year - 10, -1) if (at := local_us_in_year(stamp, y)) is not None and at <= bound), None
+    )
 
 
 def earliest_after(stamp: WrittenStamp, bound: int) -> int | None:
     """Local microseconds of the stamp in the first year in which it does not lie before the bound."""
     year = _EPOCH_YEAR + bound // _YEAR_US - 1
-    return next((at for y in range(year, year + 11) if (at := local_us_in_year(stamp, y)) is not None and at >= bound), None)
+    return next(
+        (at for y in range(year, year + 11) if (at := local_us_in_year(stamp, y)) is not None and at >= bound), None
+    )
 
 
 class _YearWalk(Struct):
@@ -82,14 +90,21 @@ class _YearWalk(Struct):
 
 
 def infer_years(
-    rotated: Sequence[Sequence[ScannedLog]], dates: NewestDates, node_of_path: Mapping[str, str], stated_year: int | None
+    rotated: Sequence[Sequence[ScannedLog]],
+    dates: NewestDates,
+    node_of_path: Mapping[str, str],
+    stated_year: int | None,
 ) -> dict[str, StampYears]:
     """A year book for every log; of the files of one log the newest comes first. Where nothing at all tells the year, its places are None and its basis is empty."""
     books: dict[str, StampYears] = {}
     for series in rotated:
         newer: _YearWalk | None = None
         for scan in series:
-            marks = [mark for mark in stamps_in_order(scan) if has_no_year(mark.stamp) or local_us_with_year(mark.stamp) is not None]
+            marks = [
+                mark
+                for mark in stamps_in_order(scan)
+                if has_no_year(mark.stamp) or local_us_with_year(mark.stamp) is not None
+            ]
             walk = _YearWalk(scan, marks, _known_places(scan, marks), [None] * len(marks))
             node = dates.of_node.get(node_of_path.get(scan.path, ""), NewestDate())
             _walk_file(walk, *_place_of_last_stamp(walk, newer, node, dates.of_all, stated_year))
@@ -169,7 +184,11 @@ def _place_of_last_stamp(
     built = max(node.built or 0, bundle.built or 0)
     if mtime is not None and mtime > built:
         return latest_before(last, mtime + SLACK_US), WEAK
-    return (earliest_after(last, built - SLACK_US), "first year after the kernel was built (weak)") if built else (None, "")
+    return (
+        (earliest_after(last, built - SLACK_US), "first year after the kernel was built (weak)")
+        if built
+        else (None, "")
+    )
 
 
 def _walk_file(walk: _YearWalk, head: int | None, basis: str) -> None:
@@ -177,7 +196,9 @@ def _walk_file(walk: _YearWalk, head: int | None, basis: str) -> None:
     last, bound = len(walk.marks) - 1, head
     walk.basis = basis
     if walk.known:
-        inferred = [source for _, source in walk.known.values() if source != STATED] or ["neighbouring stamps with a year"]
+        inferred = [source for _, source in walk.known.values() if source != STATED] or [
+            "neighbouring stamps with a year"
+        ]
         walk.basis = inferred[-1] if any(has_no_year(mark.stamp) for mark in walk.marks) else STATED
         last = max(walk.known)
         bound = walk.known[last][0]

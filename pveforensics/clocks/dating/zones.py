@@ -77,7 +77,11 @@ class ZonesByNode(Struct, frozen=True):
 
 
 def find_zones(
-    scans: Sequence[ScannedLog], documents: Sequence[Document], naming: NodeNames, books: Mapping[str, StampYears], timezone: str | None
+    scans: Sequence[ScannedLog],
+    documents: Sequence[Document],
+    naming: NodeNames,
+    books: Mapping[str, StampYears],
+    timezone: str | None,
 ) -> ZonesByNode:
     """The zone of every node, best evidence first. Raises UsageError if `--timezone` names no zone."""
     given = load_zone(timezone) if timezone else None
@@ -95,7 +99,9 @@ def find_zones(
     central = _lines_in_central_logs(scans, naming)
     known = {node: _of_node(by_node[node], documents_of[node], proofs, messages, central[node]) for node in everyone}
     of_node = {node: zone for node, zone in known.items() if zone is not None}
-    named = {zone.name: zone for zone in of_node.values() if zone.rule is not None} or {zone.name: zone for zone in of_node.values()}
+    named = {zone.name: zone for zone in of_node.values() if zone.rule is not None} or {
+        zone.name: zone for zone in of_node.values()
+    }
     other = NodeZone()
     if given is not None:
         other = NodeZone(timezone, "--timezone", given)
@@ -148,12 +154,16 @@ def _configured(documents: Sequence[Document]) -> NodeZone | None:
     ranked: list[tuple[int, NodeZone]] = []
     for document in documents:
         if rule := load_zone(document.timezone):
-            basis = next((name for name in ("etc/timezone", "etc/localtime") if document.path.endswith(name)), document.kind)
+            basis = next(
+                (name for name in ("etc/timezone", "etc/localtime") if document.path.endswith(name)), document.kind
+            )
             ranked.append((1 if basis == "etc/timezone" else 0, NodeZone(document.timezone, basis, rule)))
         elif not document.timezone and (rule := zone_of_bytes(document.zone_file)):
             # the POSIX rule in the last line of a TZif file (`CET-1CEST,M3.5.0,M10.5.0/3`) is its only name
             name = document.zone_file.rstrip(b"\n").rpartition(b"\n")[2].decode("ascii", "replace")
-            ranked.append((2, NodeZone(name if 0 < len(name) < 60 and name.isprintable() else None, "etc/localtime", rule)))
+            ranked.append(
+                (2, NodeZone(name if 0 < len(name) < 60 and name.isprintable() else None, "etc/localtime", rule))
+            )
     return min(ranked, key=lambda pair: pair[0], default=(0, None))[1]
 
 
@@ -183,7 +193,10 @@ def _offset_by_day(offsets: Sequence[ObservedOffset]) -> list[tuple[int, int]]:
     days: dict[int, Counter[int]] = defaultdict(Counter)
     for seen in offsets:
         days[seen.local // DAY][seen.offset] += 1
-    majority = [(day * DAY + DAY // 2, min(votes.items(), key=lambda pair: (-pair[1], pair[0]))[0]) for day, votes in sorted(days.items())]
+    majority = [
+        (day * DAY + DAY // 2, min(votes.items(), key=lambda pair: (-pair[1], pair[0]))[0])
+        for day, votes in sorted(days.items())
+    ]
     runs = [list(run) for _, run in itertools.groupby(majority, key=lambda pair: pair[1])]
     return [pair for run in runs for pair in (run[0], run[-1])]
 
@@ -210,7 +223,11 @@ def _of_hints(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> Nod
     if rules:
         name = min(rules, key=lambda rule: (-rules[rule], rule))
         return NodeZone(name, "abbreviation", load_zone(name))
-    numeric = [ObservedOffset(at, offset) for at, word in zones if at is not None and (offset := parse_offset(word)) is not None]
+    numeric = [
+        ObservedOffset(at, offset)
+        for at, word in zones
+        if at is not None and (offset := parse_offset(word)) is not None
+    ]
     return _zone_of_offsets(numeric, "offset beside a date")
 
 
@@ -254,7 +271,9 @@ def _copies_in_other_zone(
 
 
 def _files_in_other_zone(
-    by_node: Mapping[str, Sequence[ScannedLog]], of_node: Mapping[str, NodeZone], proofs: Mapping[str, list[ObservedOffset]]
+    by_node: Mapping[str, Sequence[ScannedLog]],
+    of_node: Mapping[str, NodeZone],
+    proofs: Mapping[str, list[ObservedOffset]],
 ) -> tuple[dict[str, NodeZone], list[str]]:
     """Files whose own epochs contradict their node's zone: a TZ set for one unit, or a file of another machine."""
     odd: dict[str, NodeZone] = {}
@@ -264,5 +283,7 @@ def _files_in_other_zone(
         against = [seen for seen in proofs[scan.path] if seen.offset not in zone.offsets(seen.local)]
         if own is not None and 2 * len(against) > len(proofs[scan.path]):
             odd[scan.path] = own
-            notes.append(f"{scan.path}: {against[0].what} shows that its stamps are {own.name}, not {zone.name or 'UTC'}")
+            notes.append(
+                f"{scan.path}: {against[0].what} shows that its stamps are {own.name}, not {zone.name or 'UTC'}"
+            )
     return odd, notes

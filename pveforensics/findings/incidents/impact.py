@@ -17,7 +17,10 @@ def guests_hit(
 ) -> dict[str, tuple[GuestImpact, ...]]:
     """The guests that went down in or after each incident, by the incident's id: on its nodes, or named by its findings."""
     hit: dict[str, list[GuestImpact]] = defaultdict(list)
-    areas = sorted((_HarmArea(one, one.start, by_id) for one in incidents if one.start), key=lambda area: (area.start, area.incident.id))
+    areas = sorted(
+        (_HarmArea(one, one.start, by_id) for one in incidents if one.start),
+        key=lambda area: (area.start, area.incident.id),
+    )
     longest = max((area.until - area.since for area in areas), default=0) + RECOVERY_S * SECOND
     earliest = max((area.start - area.since for area in areas), default=0)
     for down in intervals:
@@ -47,7 +50,9 @@ class _HarmArea:
 
 
 def _was_hit_by(down: Interval, area: _HarmArea) -> bool:
-    planned = down.fields.get("planned") == "yes"  # what was asked for is no consequence; within the incident it is worth telling
+    planned = (
+        down.fields.get("planned") == "yes"
+    )  # what was asked for is no consequence; within the incident it is worth telling
     until = area.until + (EARLY_S if planned else RECOVERY_S) * SECOND
     moment, error = (down.start, down.start.error_us) if down.start else (down.end, 0)
     if moment is None or not area.since - error <= moment.us <= until:
@@ -93,7 +98,9 @@ def backups_by_guest(backups: Iterable[GoodBackup]) -> Mapping[str, Sequence[Goo
     return by_guest
 
 
-def last_backups(incident: Incident, by_id: Mapping[str, Finding], backups: Mapping[str, Sequence[GoodBackup]]) -> tuple[LastBackup, ...]:
+def last_backups(
+    incident: Incident, by_id: Mapping[str, Finding], backups: Mapping[str, Sequence[GoodBackup]]
+) -> tuple[LastBackup, ...]:
     """The last good backup from before it began, for each guest that was down unasked or that a finding of the incident names."""
     down = [hit.guest for hit in incident.guests if hit.planned is not True]
     named = [guest for name in incident.findings for guest in by_id[name].guests]
@@ -102,7 +109,9 @@ def last_backups(incident: Incident, by_id: Mapping[str, Finding], backups: Mapp
 
 def _last_backup(guest: str, incident: Incident, backups: Mapping[str, Sequence[GoodBackup]]) -> LastBackup:
     # What began days before the guest went down left its backups of those days whole.
-    since = next((hit.down_from for hit in incident.guests if hit.guest == guest and hit.down_from is not None), incident.start)
+    since = next(
+        (hit.down_from for hit in incident.guests if hit.guest == guest and hit.down_from is not None), incident.start
+    )
     every = backups.get(guest.partition(":")[2], ())
     before = bisect_right(every, since.us, key=lambda each: each.at.us) if since else len(every)
     if not before:

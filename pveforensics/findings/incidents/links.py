@@ -53,7 +53,11 @@ def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding
     """Of findings in order of start the latest that doubt of clocks, or a late first line, puts before an effect; of standing ones the first."""
     if leads.standing or effect.start is None:
         return findings[:LOOKED_BACK]
-    latest = _failed_us(effect) + min(effect.start.error_us, MOST_DOUBT_S * SECOND) + (MOST_DOUBT_S + leads.logged_late) * SECOND
+    latest = (
+        _failed_us(effect)
+        + min(effect.start.error_us, MOST_DOUBT_S * SECOND)
+        + (MOST_DOUBT_S + leads.logged_late) * SECOND
+    )
     last = bisect_right(findings, latest, key=lambda each: math.inf if each.start is None else each.start.us)
     earliest = effect.start.us - (MOST_DOUBT_S + OPEN_S + leads.within) * SECOND  # what ended before is long over
     near = findings[max(0, last - LOOKED_BACK) : last]
@@ -131,7 +135,9 @@ def _link_reason(leads: CausalPath, cause: Finding, effect: Finding) -> str:
     ahead, doubt = _ahead_us(cause.start.us, effect), _doubt_us(cause, effect)
     if ahead > doubt or (ahead >= 0 and _read_on_one_clock(cause, effect)) or -leads.logged_late * SECOND <= ahead < 0:
         return leads.because
-    doubts = f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are known to {max(doubt / SECOND, 0.1):.1f} s"
+    doubts = (
+        f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are known to {max(doubt / SECOND, 0.1):.1f} s"
+    )
     return f"{leads.because} (the two cannot be ordered: {doubts} only)"
 
 
@@ -150,7 +156,10 @@ def _drop_implied_links(links: Sequence[Link]) -> list[Link]:
     causes_of: dict[str, set[str]] = defaultdict(set)
     for link in links:
         causes_of[link.effect].add(link.cause)
-    farther = {effect: {far for near in causes for far in reach(near, causes_of) - {near}} for effect, causes in causes_of.items()}
+    farther = {
+        effect: {far for near in causes for far in reach(near, causes_of) - {near}}
+        for effect, causes in causes_of.items()
+    }
     direct: dict[tuple[str, str], Link] = {}
     for link in links:
         if link.cause not in farther[link.effect]:
@@ -171,7 +180,11 @@ def start_us(finding: Finding) -> int:
 def group_findings(findings: Sequence[Finding], links: Iterable[Link]) -> list[list[Finding]]:
     """Findings that are linked, or are one thing that happened to several nodes; each group by time."""
     related: dict[str, set[str]] = defaultdict(set)
-    for one, other in (*((link.cause, link.effect) for link in links), *_on_several_nodes(findings), *_same_storage(findings)):
+    for one, other in (
+        *((link.cause, link.effect) for link in links),
+        *_on_several_nodes(findings),
+        *_same_storage(findings),
+    ):
         related[one].add(other)
         related[other].add(one)
     group_of: dict[str, list[Finding]] = {}
@@ -213,7 +226,10 @@ def _end_us(finding: Finding) -> int:
 
 def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable[Finding]) -> list[list[Finding]]:
     """For each incident what else was going on: findings of criticality info on its nodes that overlap it."""
-    areas = [(*time_of_findings(group), {node for each in group for node in each.nodes}, list[Finding]()) for group in incidents]
+    areas = [
+        (*time_of_findings(group), {node for each in group for node in each.nodes}, list[Finding]())
+        for group in incidents
+    ]
     for finding in loose:
         for start, end, nodes, context in areas if finding.start is not None else ():
             if start is None or end is None or nodes.isdisjoint(finding.nodes):

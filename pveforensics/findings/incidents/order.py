@@ -27,7 +27,9 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         causes[link.effect].add(link.cause)
         effects[link.cause].add(link.effect)
     by_id = {finding.id: finding for finding in group}
-    came_of = {name: [by_id[each] for each in reach(name, effects) if each != name] for name in by_id if name not in causes}
+    came_of = {
+        name: [by_id[each] for each in reach(name, effects) if each != name] for name in by_id if name not in causes
+    }
     root = _root([by_id[name] for name in came_of], came_of)
     order = _causal_order(group, causes, root)
     places = {finding.id: index for index, finding in enumerate(order)}
@@ -65,11 +67,19 @@ def _causal_order(group: Sequence[Finding], causes: Mapping[str, set[str]], root
     return list(placed.values())
 
 
-def _trigger(root: Finding, effects: Sequence[Finding], came_of: Mapping[str, Sequence[Finding]], by_id: Mapping[str, Finding]) -> str:
+def _trigger(
+    root: Finding, effects: Sequence[Finding], came_of: Mapping[str, Sequence[Finding]], by_id: Mapping[str, Finding]
+) -> str:
     """What made it happen then: of several things that had to come together the last one, else the first event that the root rests on."""
     for effect in sorted(effects, key=lambda each: (-each.criticality.rank, *time_order(each))):
-        straws = [by_id[name] for name, came in came_of.items() if name != root.id and any(each is effect for each in came)]
-        later = [each for each in straws if each.start is not None and (root.class_ in LASTING or start_us(each) >= start_us(root))]
+        straws = [
+            by_id[name] for name, came in came_of.items() if name != root.id and any(each is effect for each in came)
+        ]
+        later = [
+            each
+            for each in straws
+            if each.start is not None and (root.class_ in LASTING or start_us(each) >= start_us(root))
+        ]
         if later:
             return max(later, key=lambda each: (start_us(each), each.id)).id
     if root.class_ in LASTING:
@@ -82,8 +92,15 @@ def _event_text(root: Finding) -> str:
     """The first line that the finding rests on at its start, with its node; empty if its lines tell only of what came after."""
     if root.start is None or root.class_ in AFTERWARDS:
         return ""
-    begins, ends = root.start.us - root.start.error_us - SECOND, root.start.us + root.start.error_us + TRIGGER_S * SECOND
-    near = [(line.at.us, line.path, line.line, line) for line in root.evidence if line.at is not None and begins <= line.at.us <= ends]
+    begins, ends = (
+        root.start.us - root.start.error_us - SECOND,
+        root.start.us + root.start.error_us + TRIGGER_S * SECOND,
+    )
+    near = [
+        (line.at.us, line.path, line.line, line)
+        for line in root.evidence
+        if line.at is not None and begins <= line.at.us <= ends
+    ]
     if not near:
         return ""
     first = min(near, key=lambda each: each[:3])[3]
@@ -91,7 +108,9 @@ def _event_text(root: Finding) -> str:
     return f"{first.node}: {text[:TRIGGER_TEXT]}{'…' if len(text) > TRIGGER_TEXT else ''}"
 
 
-def count_recurrences(incidents: Sequence[Incident], by_id: Mapping[str, Finding], members: Collection[str]) -> tuple[Incident, ...]:
+def count_recurrences(
+    incidents: Sequence[Incident], by_id: Mapping[str, Finding], members: Collection[str]
+) -> tuple[Incident, ...]:
     """The incidents, those that happened more than once with `recurrence` and the same words in their title; one without a time is not counted."""
     alike: dict[object, list[tuple[Instant, str]]] = defaultdict(list)
     for incident in incidents:
@@ -101,13 +120,17 @@ def count_recurrences(incidents: Sequence[Incident], by_id: Mapping[str, Finding
     for times in (sorted(times) for times in alike.values() if len(times) > 1):
         seconds = times[-1][0].seconds_since(times[0][0])
         size, unit = next((row for row in _SPANS if seconds >= row[0]), _SPANS[-1])
-        amount = max(1, math.ceil(seconds / size))  # the least number of whole days, hours, minutes or seconds that holds them all
+        amount = max(
+            1, math.ceil(seconds / size)
+        )  # the least number of whole days, hours, minutes or seconds that holds them all
         span = f"{amount} {unit}{'' if amount == 1 else 's'}"
         for index, (_, name) in enumerate(times, 1):
             which = "time" if index == len(times) else f"of {len(times)} times"
             phrases[name] = f"{ordinal_word(index)} {which} in {span}"
     return tuple(
-        replace(each, recurrence=phrases[each.id], title=f"{each.title} ({phrases[each.id]})") if each.id in phrases else each
+        replace(each, recurrence=phrases[each.id], title=f"{each.title} ({phrases[each.id]})")
+        if each.id in phrases
+        else each
         for each in incidents
     )
 

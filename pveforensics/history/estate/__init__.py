@@ -11,7 +11,9 @@ from pveforensics.timebase import Instant
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """Storage types that are the same on all nodes by nature (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
-RECOVERY_CLEARS = frozenset({"backup", "mounted", "migrate", "clone", "rollback", "snapshot", "snapshot-delete", "suspending", "suspended"})
+RECOVERY_CLEARS = frozenset(
+    {"backup", "mounted", "migrate", "clone", "rollback", "snapshot", "snapshot-delete", "suspending", "suspended"}
+)
 """Locks that HA's recovery removes (pve-ha-manager:src/PVE/HA/Manager.pm since 3.0-5 of PVE 6.1)."""
 
 OLD_RECOVERY_CLEARS = frozenset({"backup", "mounted"})  # those that it removed before

@@ -23,7 +23,9 @@ def read_affinity_rules(lines: Iterable[tuple[Mapping[str, str], Evidence | None
     """The rules that are not switched off."""
     rules = []
     for row, line in lines:
-        kind = "nodes" if row["_type"] == "node-affinity" else "apart" if row.get("affinity") == "negative" else "together"
+        kind = (
+            "nodes" if row["_type"] == "node-affinity" else "apart" if row.get("affinity") == "negative" else "together"
+        )
         if not is_set(row, "disable") and row["_type"] in ("node-affinity", "resource-affinity"):
             resources, nodes = frozenset(split_words(row.get("resources", ""))), priorities(row.get("nodes", ""))
             rules.append(AffinityRule(row["_id"], nodes, row.get("strict") == "1", resources, kind, line))
@@ -42,7 +44,10 @@ def ignored_rules(rules: Sequence[AffinityRule], nodes: int) -> tuple[tuple[Affi
 def _conflicts(rules: Sequence[AffinityRule], nodes: int) -> Iterator[tuple[Sequence[AffinityRule], str]]:
     """Rules that cannot hold together, and why. Every check sees all enabled rules (Rules.pm `check_feasibility`)."""
     affine, others = [rule for rule in rules if rule.kind == "nodes"], [rule for rule in rules if rule.kind != "nodes"]
-    groups = [(group, [rule for rule in others if rule.kind == "together" and rule.resources <= group]) for group in _kept_together(others)]
+    groups = [
+        (group, [rule for rule in others if rule.kind == "together" and rule.resources <= group])
+        for group in _kept_together(others)
+    ]
     uses = Counter(sid for rule in affine for sid in rule.resources)
     for rule in affine:
         if twice := [sid for sid in rule.resources if uses[sid] > 1]:
@@ -64,7 +69,10 @@ def _conflicts(rules: Sequence[AffinityRule], nodes: int) -> Iterator[tuple[Sequ
     for rule in others:
         paired = [each for each in affine if rule.resources & each.resources]
         if any(len(set(each.nodes.values())) > 1 for each in paired):
-            yield [rule, *paired], "a guest that is kept together with or apart from others is bound to nodes of several priorities"
+            yield (
+                [rule, *paired],
+                "a guest that is kept together with or apart from others is bound to nodes of several priorities",
+            )
         bound = rule.resources & {sid for each in paired for sid in each.resources}
         allowed = {node for each in paired for node in each.nodes}
         if rule.kind == "apart" and len(allowed) < len(bound):
@@ -124,7 +132,11 @@ def affinity_of(estate: Estate, resource: HaResource) -> AffinityRule | None:
 def nodes_taken_by_others(estate: Estate, resource: HaResource) -> Mapping[str, str]:
     """Nodes that are taken by a guest under HA that must not run beside this one, and by which."""
     apart = estate.apart.get(resource.sid, frozenset())
-    others = sorted(each.sid for each in estate.resources or () if each.sid in apart and each.should_run and each.sid in estate.guests)
+    others = sorted(
+        each.sid
+        for each in estate.resources or ()
+        if each.sid in apart and each.should_run and each.sid in estate.guests
+    )
     return {estate.guests[sid].node: sid for sid in others}
 
 
@@ -132,7 +144,11 @@ def ha_targets(estate: Estate, resource: HaResource, home: str) -> tuple[HaTarge
     """All nodes but the guest's own that HA may choose, those of the highest class first: a failed start never leads to a lower one."""
     bound, taken = affinity_of(estate, resource), nodes_taken_by_others(estate, resource)
     # a node that no group or rule names has the lowest priority (NodeAffinity.pm)
-    classes = {node: 0 if bound is None else bound.nodes.get(node, -1) for node in estate.nodes if node != home and node not in taken}
+    classes = {
+        node: 0 if bound is None else bound.nodes.get(node, -1)
+        for node in estate.nodes
+        if node != home and node not in taken
+    }
     if bound is not None and bound.strict:
         classes = {node: priority for node, priority in classes.items() if node in bound.nodes}
     top = max(classes.values(), default=0)

@@ -23,7 +23,13 @@ from pveforensics.history.estate import (
     replication_snapshot_time,
     split_words,
 )
-from pveforensics.history.estate.affinity import guests_bound_to_nodes, guests_kept_apart, ignored_rules, priorities, read_affinity_rules
+from pveforensics.history.estate.affinity import (
+    guests_bound_to_nodes,
+    guests_kept_apart,
+    ignored_rules,
+    priorities,
+    read_affinity_rules,
+)
 from pveforensics.history.estate.replication_runs import replication_states
 from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
@@ -44,7 +50,9 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         guests.setdefault(guest.sid, guest)  # the best copy comes first
     groups = _section_lines(copies, "ha_groups", "group")
     affinities = {
-        row["_id"]: AffinityRule(row["_id"], priorities(row.get("nodes", "")), row.get("restricted") == "1", evidence=line)
+        row["_id"]: AffinityRule(
+            row["_id"], priorities(row.get("nodes", "")), row.get("restricted") == "1", evidence=line
+        )
         for row, line in groups or ()
     }
     nodes = _nodes(view, guests, affinities)
@@ -53,7 +61,10 @@ def estate_of_view(view: TimelineIndex) -> Estate:
     ignored = ignored_rules(enabled, len(nodes))
     valid = [rule for rule in enabled if rule.id not in {each.id for each, _ in ignored}]
     storages, resources = _section_lines(copies, "storage_cfg"), _section_lines(copies, "ha_resources", "vm", "ct")
-    managed = ((f"{row['_type']}:{row['_id']}", row.get("state", "started"), row.get("group", ""), line) for row, line in resources or ())
+    managed = (
+        (f"{row['_type']}:{row['_id']}", row.get("state", "started"), row.get("group", ""), line)
+        for row, line in resources or ()
+    )
     mapped = {dump.fields.get("type", ""): dump for dump in reversed(copies.all("mapping"))}
     return Estate(
         nodes=nodes,
@@ -65,7 +76,9 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         rules=guests_bound_to_nodes(valid) if rules is not None else None,
         apart=guests_kept_apart(valid),
         ignored=ignored,
-        mappings={(kind, row["_id"], row.get("node", "")) for kind, dump in mapped.items() for row in dump.rows} if mapped else None,
+        mappings={(kind, row["_id"], row.get("node", "")) for kind, dump in mapped.items() for row in dump.rows}
+        if mapped
+        else None,
         listings={node: _listing(rows) for node, rows in _rows_of_nodes(copies, "zfs_list")},
         volumes={
             node: {(row["vg"], row["lv"]): line for dump, row in rows if (line := evidence_of_row(dump, row))}
@@ -76,8 +89,12 @@ def estate_of_view(view: TimelineIndex) -> Estate:
             for node, rows in _rows_of_nodes(copies, "pvesm_status")
         },
         # of nodes whose configuration includes no other files: only then a name that is missing is missing
-        bridges={node: frozenset(row["iface"] for _, row in rows) for node, rows in _rows_of_nodes(copies, "interfaces")},
-        devices={node: {row["address"]: row["ids"] for _, row in rows} for node, rows in _rows_of_nodes(copies, "lspci")},
+        bridges={
+            node: frozenset(row["iface"] for _, row in rows) for node, rows in _rows_of_nodes(copies, "interfaces")
+        },
+        devices={
+            node: {row["address"]: row["ids"] for _, row in rows} for node, rows in _rows_of_nodes(copies, "lspci")
+        },
         vnets=frozenset(row["_id"] for row, _ in _section_lines(copies, "sdn_vnets") or ()),
         syncs=replication_states(view, copies),
         recovery_clears=_removed_by_recovery(copies),
@@ -95,7 +112,9 @@ def _section_lines(copies: CopiesOfEtcPve, kind: str, *types: str) -> list[Line]
 
 def _removed_by_recovery(copies: CopiesOfEtcPve) -> frozenset[str]:
     """What the oldest HA stack in the cluster removes: any node may be the master."""
-    texts = [row["version"] for dump in copies.all("pveversion") for row in dump.rows if row["package"] == "pve-ha-manager"]
+    texts = [
+        row["version"] for dump in copies.all("pveversion") for row in dump.rows if row["package"] == "pve-ha-manager"
+    ]
     versions = [("-" in text, tuple(int(part) for part in re.findall(r"\d{1,6}", text)[:3])) for text in texts]
     old = any(version and version < ((3, 0, 5) if is_revised else (3, 0)) for is_revised, version in versions)
     return OLD_RECOVERY_CLEARS if old else RECOVERY_CLEARS
@@ -131,9 +150,17 @@ def _guest(dump: Snapshot) -> Guest | None:
 
 
 _ROLES = {
-    "rootfs": "rootfs", "mp": "mount", "unused": "unused", "efidisk": "efi", "tpmstate": "tpm", "vmstate": "vmstate",
-    "scsi": "disk", "virtio": "disk", "ide": "disk", "sata": "disk",
-}  # fmt: skip
+    "rootfs": "rootfs",
+    "mp": "mount",
+    "unused": "unused",
+    "efidisk": "efi",
+    "tpmstate": "tpm",
+    "vmstate": "vmstate",
+    "scsi": "disk",
+    "virtio": "disk",
+    "ide": "disk",
+    "sata": "disk",
+}
 """Kinds of disks by their keys without the number."""
 
 
@@ -199,7 +226,11 @@ def _listing(rows: Iterable[Row]) -> NodeDatasets:
         latest = max(latest, creation or 0, run[1] if run else 0)
         if at:
             old = snapshots[dataset].get(name, DatasetSnapshot(name))
-            snapshots[dataset][name] = DatasetSnapshot(name, row.get("guid") or old.guid, creation or old.creation, line)
+            snapshots[dataset][name] = DatasetSnapshot(
+                name, row.get("guid") or old.guid, creation or old.creation, line
+            )
         else:
             datasets[dataset].update(row)
-    return NodeDatasets(dict(datasets), {name: tuple(each.values()) for name, each in snapshots.items()}, evidence, latest)
+    return NodeDatasets(
+        dict(datasets), {name: tuple(each.values()) for name, each in snapshots.items()}, evidence, latest
+    )

@@ -20,10 +20,14 @@ KERNEL = re.compile(r"(?:pve|proxmox)-kernel-(?P<version>\d\S*?)-pve(?:-signed)?
 """A kernel by its package's name, before and since PVE 8."""
 
 _LOGGED = {
-    "pmxcfs_corosync_conf_written": "config", "corosync_config_reload": "config", "kernel_firmware": "kernel", "auth.success": "login",
-    "ssh_password_login": "login", "change.node_removed": "config",
+    "pmxcfs_corosync_conf_written": "config",
+    "corosync_config_reload": "config",
+    "kernel_firmware": "kernel",
+    "auth.success": "login",
+    "ssh_password_login": "login",
+    "change.node_removed": "config",
     "change.network_command": "config",
-}  # fmt: skip
+}
 """Lines of a log that tell of a change, and its kind."""
 
 
@@ -45,13 +49,17 @@ def _packages(view: TimelineIndex) -> Iterator[Change]:
                 key = (row["start"], row["package"], row["new"])
                 if key not in seen:
                     seen.add(key)
-                    runs[row["start"] if dump.kind == "apt_history" else row["start"][:10], row.get("command", "")].append(row)
+                    runs[
+                        row["start"] if dump.kind == "apt_history" else row["start"][:10], row.get("command", "")
+                    ].append(row)
             for (_, command), rows in runs.items():
                 for row, what, kind in _run(rows, command, has_ends=dump.kind == "apt_history"):
                     yield Change(row_time(view, node, row["start"]), node, what, kind, lines_of_rows(dump, row))
 
 
-def _run(rows: Sequence[Mapping[str, str]], command: str, *, has_ends: bool) -> Iterator[tuple[Mapping[str, str], str, str]]:
+def _run(
+    rows: Sequence[Mapping[str, str]], command: str, *, has_ends: bool
+) -> Iterator[tuple[Mapping[str, str], str, str]]:
     """One run of apt (or one day of dpkg): a line for each package that matters, one for all the others."""
     others: list[Mapping[str, str]] = []
     for row in rows:
@@ -66,7 +74,11 @@ def _run(rows: Sequence[Mapping[str, str]], command: str, *, has_ends: bool) -> 
     if others:
         by = f" by `{command[:100]}`" if command else ""
         example = f"{others[0]['package']}{', ...' if len(others) > 1 else ''}"
-        yield others[0], f"{len(others)} {'more ' if len(others) < len(rows) else ''}packages changed{by} ({example})", "package"
+        yield (
+            others[0],
+            f"{len(others)} {'more ' if len(others) < len(rows) else ''}packages changed{by} ({example})",
+            "package",
+        )
     if has_ends and not rows[0].get("end"):
         yield rows[0], "a package run has no end: the node went down in the middle of it, or it still ran", "package"
 
@@ -74,7 +86,11 @@ def _run(rows: Sequence[Mapping[str, str]], command: str, *, has_ends: bool) -> 
 def _kernels(intervals: Sequence[Interval]) -> Iterator[Change]:
     """Boots into another kernel than the boot before, as far as the logs reach."""
     last: dict[str, str] = {}
-    lives = [(each.start, each) for each in intervals if each.state == "running" and each.start is not None and each.fields.get("kernel")]
+    lives = [
+        (each.start, each)
+        for each in intervals
+        if each.state == "running" and each.start is not None and each.fields.get("kernel")
+    ]
     for start, life in sorted(lives, key=lambda each: each[0].us):
         kernel, before = life.fields["kernel"], last.get(life.node)
         if before is not None and before != kernel:
@@ -97,7 +113,11 @@ def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Each finished task that changed something for good."""
     for task in tasks_of_node(view, node):
         kind, about = task.type, task.tid
-        guest = name_guest(view, about, kind).replace(":", " ") if about.isdigit() and not kind.startswith("ceph") else about
+        guest = (
+            name_guest(view, about, kind).replace(":", " ")
+            if about.isdigit() and not kind.startswith("ceph")
+            else about
+        )
         what = " ".join(CHANGES.get(kind, "").format(guest or ("a service" if kind.startswith("srv") else "")).split())
         what = "network settings applied" if what and about == "networking" else what
         if what and task.status.startswith(("OK", "WARNINGS")):
@@ -121,7 +141,9 @@ def _logged(view: TimelineIndex, node: str) -> Iterator[Change]:
             case "kernel_firmware":
                 before, firmware = firmware, fields.get("version", "")
                 what = f"firmware (BIOS) {firmware} (before: {before})" if before and before != firmware else ""
-            case _ if fields.get("user") in ("root", "root@pam") and at.us // DAY not in days:  # no other node uses a password
+            case _ if (
+                fields.get("user") in ("root", "root@pam") and at.us // DAY not in days
+            ):  # no other node uses a password
                 days.add(at.us // DAY)
                 what = "root logged in"
         if what:

@@ -25,7 +25,9 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
 from pveforensics.timebase import SECOND, Instant, duration_words
 
-SLACK_S = 900  # a run of which nothing is recorded is over this long after its beginning; a longer run shows as not told
+SLACK_S = (
+    900  # a run of which nothing is recorded is over this long after its beginning; a longer run shows as not told
+)
 NEVER = 1 << 40
 
 _SIZE = re.compile(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)
@@ -86,7 +88,9 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     """`volume:<name>@<target>` diverged (`rule`, a to l, says how), and orphan for copies that no job keeps."""
     wanted = {each.sid: each for each in estate.resources or () if each.should_run}
     for guest in estate.guests.values():
-        chosen = {each.node for each in ha_targets(estate, wanted[guest.sid], guest.node)} if guest.sid in wanted else set()
+        chosen = (
+            {each.node for each in ha_targets(estate, wanted[guest.sid], guest.node)} if guest.sid in wanted else set()
+        )
         for target in estate.nodes:
             if target == guest.node:
                 continue
@@ -95,9 +99,13 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
             if job is not None:
                 pairs = list(_pairs(view, estate, guest, job))
                 yield from (_diverged(pair, fault, ha) for pair, fault in _faults(pairs))
-            for disk, volume, lines in _copies_without_job(estate, guest, target, on_zfs=job is None and estate.jobs is not None):
+            for disk, volume, lines in _copies_without_job(
+                estate, guest, target, on_zfs=job is None and estate.jobs is not None
+            ):
                 about = {"guest": guest.sid, "disk": disk.key, "volume": volume, "source": guest.node, "target": target}
-                yield Interval(f"volume:{volume}@{target}", "orphan", None, None, {**about, "rule": "h", "ha": ha}, lines)
+                yield Interval(
+                    f"volume:{volume}@{target}", "orphan", None, None, {**about, "rule": "h", "ha": ha}, lines
+                )
 
 
 def _pairs(view: TimelineIndex, estate: Estate, guest: Guest, job: ReplicationJob) -> Iterator[VolumePair]:
@@ -112,7 +120,9 @@ def _pairs(view: TimelineIndex, estate: Estate, guest: Guest, job: ReplicationJo
                 listed_at = max(listing.latest, last.us // SECOND - 120 if last is not None else 0)
                 snapshots = {each.name: each for each in listing.snapshots.get(dataset, ())}
                 copies.append(CopyAtNode(listing, snapshots, copied_runs(snapshots.values(), job.id), listed_at))
-            yield VolumePair(guest, disk, job, dataset, copies[0], copies[1], estate.sync(guest.vmid, guest.node, job.target))
+            yield VolumePair(
+                guest, disk, job, dataset, copies[0], copies[1], estate.sync(guest.vmid, guest.node, job.target)
+            )
 
 
 def _faults(pairs: Sequence[VolumePair]) -> Iterator[tuple[VolumePair, CopyFault]]:
@@ -121,7 +131,9 @@ def _faults(pairs: Sequence[VolumePair]) -> Iterator[tuple[VolumePair, CopyFault
     yield from mixed
     for pair in pairs:
         if pair.home.listing.snapshots and pair.away.listing.snapshots:
-            yield from ((pair, fault) for fault in _compare_copies(pair) if not (mixed and fault.rule == "g"))  # such a copy is not whole
+            yield from (
+                (pair, fault) for fault in _compare_copies(pair) if not (mixed and fault.rule == "g")
+            )  # such a copy is not whole
 
 
 def _compare_copies(pair: VolumePair) -> Iterator[CopyFault]:
@@ -129,11 +141,17 @@ def _compare_copies(pair: VolumePair) -> Iterator[CopyFault]:
     home, away = pair.home, pair.away
     named = [(home.snapshots[name], away.snapshots[name]) for name in home.snapshots if name in away.snapshots]
     # a copy keeps GUID and time of creation; snapshots that have but their name in common are different
-    marks = [((one.guid, two.guid) if one.guid and two.guid else (one.creation, two.creation), two) for one, two in named]
+    marks = [
+        ((one.guid, two.guid) if one.guid and two.guid else (one.creation, two.creation), two) for one, two in named
+    ]
     common = [two for (here, there), two in marks if here == there or not here or not there]
-    if away.newest > home.newest > 0 and away.newest > pair.recorded:  # the node that does not run the guest has the newer data
+    if (
+        away.newest > home.newest > 0 and away.newest > pair.recorded
+    ):  # the node that does not run the guest has the newer data
         lines = distinct_lines(away.runs[away.newest], home.runs[home.newest])
-        yield CopyFault("l", lines, {"source_last": Instant(home.newest * SECOND).utc_words()}, sure=home.listed_at > away.newest)
+        yield CopyFault(
+            "l", lines, {"source_last": Instant(home.newest * SECOND).utc_words()}, sure=home.listed_at > away.newest
+        )
     elif common:
         yield from _snapshot_of_its_own(pair, common)
         yield from _compare_with_recorded_run(pair)
@@ -154,7 +172,9 @@ def _compare_with_recorded_run(pair: VolumePair) -> Iterator[CopyFault]:
     newer = copied > last + 1 and not sync.running and (sync.cut_at is not None or read_after_run)
     if older or newer:
         yield CopyFault(
-            "f" if older else "g", distinct_lines(sync.evidence, pair.away.runs[copied]), {"recorded": Instant(last * SECOND).utc_words()}
+            "f" if older else "g",
+            distinct_lines(sync.evidence, pair.away.runs[copied]),
+            {"recorded": Instant(last * SECOND).utc_words()},
         )
 
 
@@ -165,7 +185,9 @@ def _snapshot_of_its_own(pair: VolumePair, common: Sequence[DatasetSnapshot]) ->
     for index, each in enumerate(pair.away.snapshots.values() if not pair.sync.running else ()):
         foreign = each.name not in pair.home.snapshots and each.name not in pair.guest.snapshots
         # by their times; a list without them has the oldest first
-        is_younger = each.creation > last.creation if each.creation and last.creation else index > names.index(last.name)
+        is_younger = (
+            each.creation > last.creation if each.creation and last.creation else index > names.index(last.name)
+        )
         if foreign and is_younger and replication_snapshot_time(each.name) is None:
             yield CopyFault("d", distinct_lines(each.evidence), {"snapshot": each.name})
             return
@@ -178,7 +200,9 @@ def _no_common_snapshot(pair: VolumePair) -> Iterator[CopyFault]:
         return  # the first run has not succeeded yet: there is nothing to share
     arrived = pair.has_arrived(ours) if ours else bool(pair.recorded)
     sure = pair.home.listed_at > theirs if theirs > ours else arrived
-    lines = distinct_lines(pair.home.runs.get(ours), pair.away.runs.get(theirs), pair.away.listing.evidence.get(pair.dataset))
+    lines = distinct_lines(
+        pair.home.runs.get(ours), pair.away.runs.get(theirs), pair.away.listing.evidence.get(pair.dataset)
+    )
     yield CopyFault("a", lines, sure=sure and not pair.sync.running)
 
 
@@ -205,7 +229,9 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
         yield CopyFault("k", lines, {"written": f"{written} bytes" if written.isdigit() else written})
 
 
-def _copies_without_job(estate: Estate, guest: Guest, target: str, *, on_zfs: bool) -> Iterator[tuple[Disk, str, tuple[Evidence, ...]]]:
+def _copies_without_job(
+    estate: Estate, guest: Guest, target: str, *, on_zfs: bool
+) -> Iterator[tuple[Disk, str, tuple[Evidence, ...]]]:
     """Rule h: copies that no job keeps. Those of pve-zsync are kept on purpose; what the guest's own node lacks is the only copy."""
     listing = estate.listing(target)
     for disk in guest.disks:
@@ -213,7 +239,9 @@ def _copies_without_job(estate: Estate, guest: Guest, target: str, *, on_zfs: bo
         by_zsync = any(each.name.startswith("rep_") for each in listing.snapshots.get(dataset, ()))
         if on_zfs and estate.holds(target, disk) and not by_zsync and estate.holds(guest.node, disk) is not False:
             yield disk, dataset, distinct_lines(listing.evidence.get(dataset), disk.evidence)
-        if storage is not None and not storage.shared and storage.type in ("lvm", "lvmthin"):  # which no job can replicate
+        if (
+            storage is not None and not storage.shared and storage.type in ("lvm", "lvmthin")
+        ):  # which no job can replicate
             group = storage.options.get("vgname", "")
             here, there = (estate.volumes.get(node, {}).get((group, disk.name)) for node in (guest.node, target))
             # groups that both nodes list alike may be one LUN
@@ -224,10 +252,19 @@ def _copies_without_job(estate: Estate, guest: Guest, target: str, *, on_zfs: bo
 def _diverged(pair: VolumePair, fault: CopyFault, ha: str) -> Interval:
     newest, listed_at = pair.away.newest, pair.away.listed_at
     fields = {
-        "guest": pair.guest.sid, "jobid": pair.job.id, "volume": pair.dataset, "source": pair.guest.node, "target": pair.job.target,
-        "rule": fault.rule, "present": "yes" if fault.sure else "unknown",
-        "why": "" if fault.sure else "the two lists of snapshots may have been made at different times, or during a run",
+        "guest": pair.guest.sid,
+        "jobid": pair.job.id,
+        "volume": pair.dataset,
+        "source": pair.guest.node,
+        "target": pair.job.target,
+        "rule": fault.rule,
+        "present": "yes" if fault.sure else "unknown",
+        "why": ""
+        if fault.sure
+        else "the two lists of snapshots may have been made at different times, or during a run",
         "last": Instant(newest * SECOND).utc_words() if newest else "",
-        "age": duration_words(listed_at - newest) if newest and listed_at > newest else "", "ha": ha, **fault.facts,
-    }  # fmt: skip
+        "age": duration_words(listed_at - newest) if newest and listed_at > newest else "",
+        "ha": ha,
+        **fault.facts,
+    }
     return Interval(f"volume:{pair.dataset}@{pair.job.target}", "diverged", None, None, fields, fault.lines)

@@ -30,8 +30,19 @@ def damaged_packets(view: TimelineIndex, _: Estate, __: Sequence[Interval]) -> I
 
 
 PACKAGES = frozenset(
-    {"corosync", "libknet1", "libknet1t64", "pve-cluster", "pve-ha-manager", "pve-manager", "pve-qemu-kvm", "qemu-server", "zfsutils-linux", "libpve-guest-common-perl"}
-)  # fmt: skip
+    {
+        "corosync",
+        "libknet1",
+        "libknet1t64",
+        "pve-cluster",
+        "pve-ha-manager",
+        "pve-manager",
+        "pve-qemu-kvm",
+        "qemu-server",
+        "zfsutils-linux",
+        "libpve-guest-common-perl",
+    }
+)
 """Those that rules ask for, or may."""
 
 
@@ -39,11 +50,22 @@ def installed_packages(view: TimelineIndex, _: Estate, __: Sequence[Interval]) -
     """`package:<name>@<n>` installed, with open edges, as `pveversion -v` or `dpkg -l` showed it; also the kernel that ran. Fields: `package`, `version`."""
     seen = set()
     for dump in (*view.dumps("pveversion"), *view.dumps("dpkg_list")):
-        found = [(row["package"], row["version"], lines_of_rows(dump, row)) for row in dump.rows if row["package"] in PACKAGES]
+        found = [
+            (row["package"], row["version"], lines_of_rows(dump, row))
+            for row in dump.rows
+            if row["package"] in PACKAGES
+        ]
         for package, version, lines in (("kernel", dump.fields.get("kernel", ""), dump.evidence), *found):
             if version[:1].isdigit() and (package, dump.node) not in seen:
                 seen.add((package, dump.node))
-                yield Interval(f"package:{package}@{dump.node}", "installed", None, None, {"package": package, "version": version}, lines)
+                yield Interval(
+                    f"package:{package}@{dump.node}",
+                    "installed",
+                    None,
+                    None,
+                    {"package": package, "version": version},
+                    lines,
+                )
 
 
 def expired_certificates(view: TimelineIndex, known: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
@@ -59,11 +81,22 @@ def expired_certificates(view: TimelineIndex, known: Estate, _: Sequence[Interva
         seen = max(filter(None, (dump.at, view.last_sign(dump.node))), default=None)
         until = Instant(whole_number(row.get("not_after")) * SECOND)
         # pveupdate renews a node's certificate in its last two weeks (pve-manager:bin/pveupdate): one that is older than that was not renewed
-        if seen is None or not until.us or node not in known.nodes or until.us - seen.us > 14 * 86_400 * SECOND or (name, node) in reported:
+        if (
+            seen is None
+            or not until.us
+            or node not in known.nodes
+            or until.us - seen.us > 14 * 86_400 * SECOND
+            or (name, node) in reported
+        ):
             continue
         reported.add((name, node))
         days = str(abs(until.us - seen.us) // (86_400 * SECOND))
-        fields = {"file": name, "subject": row.get("subject", ""), "until": f"{until.as_datetime():%Y-%m-%d}", "days": days}
+        fields = {
+            "file": name,
+            "subject": row.get("subject", ""),
+            "until": f"{until.as_datetime():%Y-%m-%d}",
+            "days": days,
+        }
         state = "expired" if until.us <= seen.us else "unrenewed"
         yield Interval(f"certificate:{name}@{node}", state, None, None, fields, lines_of_rows(dump, row))
 
@@ -72,7 +105,9 @@ def failed_units(view: TimelineIndex, _: Estate, intervals: Sequence[Interval]) 
     """`service:<unit>@<n>` down without an end, for units that a list shows as failed and that the logs do not tell of."""
     logged = {each.subject for each in intervals if each.state == "down" and each.subject.startswith("service:")}
     found: dict[str, Interval] = {}
-    for dump, row in ((each, row) for node in view.nodes for each in view.snapshots_of(node, "unit_status") for row in each.rows):
+    for dump, row in (
+        (each, row) for node in view.nodes for each in view.snapshots_of(node, "unit_status") for row in each.rows
+    ):
         unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
         tried_again = row["active"] == "activating" and row.get("result")
         silent = row.get("result") == "silent"
@@ -81,16 +116,24 @@ def failed_units(view: TimelineIndex, _: Estate, intervals: Sequence[Interval]) 
         if silent and unit == "corosync" and not view.cluster.members and len(view.timeline.snapshots) > 1:
             continue  # a node alone has no corosync to run
         fields = {
-            "unit": unit, "ended": "silent" if silent else RESULTS.get(row.get("result", ""), "failed"), "restarted": "no",
-            "restarts": "0", "own": "yes" if unit in OWN or unit == "corosync" else "", "reason": "", "count": "1", "closed_by": "",
-        }  # fmt: skip
+            "unit": unit,
+            "ended": "silent" if silent else RESULTS.get(row.get("result", ""), "failed"),
+            "restarted": "no",
+            "restarts": "0",
+            "own": "yes" if unit in OWN or unit == "corosync" else "",
+            "reason": "",
+            "count": "1",
+            "closed_by": "",
+        }
         start, subject = row_time(view, dump.node, row.get("since", "")), f"service:{unit}@{dump.node}"
         if subject not in logged and (subject not in found or (start is not None and found[subject].start is None)):
             found[subject] = Interval(subject, "down", start, None, fields, lines_of_rows(dump, row))
     return iter(found.values())
 
 
-NEEDED = frozenset({"proxmox-ve", "pve-manager", "pve-cluster", "corosync", "pve-ha-manager", "qemu-server", "pve-container"})
+NEEDED = frozenset(
+    {"proxmox-ve", "pve-manager", "pve-cluster", "corosync", "pve-ha-manager", "qemu-server", "pve-container"}
+)
 """Packages without which a node of Proxmox VE does not work; of the others `pveversion -v` says the same if they were never installed."""
 
 
@@ -112,7 +155,11 @@ def broken_upgrades(view: TimelineIndex, _: Estate, __: Sequence[Interval]) -> I
 
 def _went_down_after(view: TimelineIndex, node: str, at: Instant | None) -> bool:
     """True if the boot in which packages were changed is over; its last line in a log may be older than the change."""
-    unseen = (boot for boot in view.boots_of(node) if at and boot.end and boot.next_start and boot.end.us <= at.us < boot.next_start.us)
+    unseen = (
+        boot
+        for boot in view.boots_of(node)
+        if at and boot.end and boot.next_start and boot.end.us <= at.us < boot.next_start.us
+    )
     return boot_end_after(view, node, at) is not None or any(unseen)
 
 
@@ -126,11 +173,15 @@ def _broken(
 
 def _broken_off_runs(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Runs of apt without an end, if something shows that they ended all the same: a later run, or the end of the boot."""
-    runs = group_by_key((row["start"], (dump, row)) for dump in view.snapshots_of(node, "apt_history") for row in dump.rows)
+    runs = group_by_key(
+        (row["start"], (dump, row)) for dump in view.snapshots_of(node, "apt_history") for row in dump.rows
+    )
     for start, rows in runs.items():
         at = row_time(view, node, start)
         died = _went_down_after(view, node, at)
-        if not any(row.get("end") for _, row in rows) and (died or start < max(runs)):  # else it may have gone on while the bundle was made
+        if not any(row.get("end") for _, row in rows) and (
+            died or start < max(runs)
+        ):  # else it may have gone on while the bundle was made
             facts = {"died": "yes" if died else "", "command": rows[0][1].get("command", "")}
             yield _broken(node, "cut", at, [row["package"] for _, row in rows], [evidence_of_row(*rows[0])], **facts)
 
@@ -143,7 +194,9 @@ def _failures(view: TimelineIndex, node: str) -> Iterator[Interval]:
         dump, row = max(runs, key=lambda run: run[1]["start"])
         if row["packages"]:
             start = row_time(view, node, row["start"])
-            yield _broken(node, "failed", start, row["packages"].split(), [evidence_of_row(dump, row)], error=row["error"])
+            yield _broken(
+                node, "failed", start, row["packages"].split(), [evidence_of_row(dump, row)], error=row["error"]
+            )
     elif events and not view.snapshots_of(node, "apt_term"):
         lines = [event.evidence[0] for event in events[:4] if event.evidence]
         yield _broken(node, "failed", events[0].at, [event.fields["package"] for event in events], lines)

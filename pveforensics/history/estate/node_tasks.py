@@ -19,9 +19,9 @@ def why_ended(view: TimelineIndex, task: NodeTask) -> str:
     began = task.start.us / SECOND
     later = (each for each in tasks_of_node(view, task.node) if each.start is not None and each.start > task.start)
     # the boot that a UPID tells (its start less the uptime then) may be off by what the clock was set since
-    if view.starts_of_boots(task.node).after(task.start.us + 60 * SECOND) or max((each.boot or 0 for each in later), default=0) > max(
-        began, (task.boot or began) + 600
-    ):
+    if view.starts_of_boots(task.node).after(task.start.us + 60 * SECOND) or max(
+        (each.boot or 0 for each in later), default=0
+    ) > max(began, (task.boot or began) + 600):
         return "rebooted"
     if _killed_at(view, task) is not None:
         return "killed"
@@ -41,7 +41,11 @@ def find_good_backups(view: TimelineIndex) -> tuple[GoodBackup, ...]:
         if at.error_us > 60 * SECOND:  # the line of a task's log, which is read as a whole below
             continue
         hours, minutes, seconds = map(int, (event.fields.get("duration") or "0:0:0").split(":"))
-        found.append(GoodBackup(event.fields.get("vmid", ""), at.plus(-(hours * 3600 + minutes * 60 + seconds)), event.evidence[:1]))
+        found.append(
+            GoodBackup(
+                event.fields.get("vmid", ""), at.plus(-(hours * 3600 + minutes * 60 + seconds)), event.evidence[:1]
+            )
+        )
     for task in (task for node in view.nodes for task in tasks_of_node(view, node)):
         at_begin = task.start or task.end
         # of a job for several only its own log tells which of them it saved
@@ -79,7 +83,11 @@ def locked_guests(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) ->
             "task_node": task.node if task is not None else "",
             "status": task.status if task is not None else "",
             # a node's boot removes one only (pve-manager:PVE/API2/Nodes.pm `startall`)
-            "cleared_by": "boot" if guest.lock == "backup" else "recovery" if guest.lock in estate.recovery_clears else "nothing",
+            "cleared_by": "boot"
+            if guest.lock == "backup"
+            else "recovery"
+            if guest.lock in estate.recovery_clears
+            else "nothing",
             "written": written.utc_words() if written is not None else "",
             "ha": "unknown" if estate.resources is None else "yes" if estate.is_under_ha(guest.sid) else "no",
             "tool": "pct" if guest.sid.startswith("ct:") else "qm",
@@ -103,7 +111,9 @@ def _holder(view: TimelineIndex, guest: Guest) -> tuple[str, str, NodeTask | Non
         return "yes", "", alive
     if running:
         return "no", why_ended(view, running[0]), running[0]
-    last = max((task for task in tasks if task.tid == guest.vmid), key=lambda task: task.start or Instant(0), default=None)
+    last = max(
+        (task for task in tasks if task.tid == guest.vmid), key=lambda task: task.start or Instant(0), default=None
+    )
     listed = any(line.path.rpartition("/")[2].startswith("active") for task in known for line in task.evidence)
     end, sign = last.end if last is not None else None, view.last_sign(home)
     # a log that is whole from the end of the last task on would show a later one
@@ -125,7 +135,12 @@ def _is_about(view: TimelineIndex, task: NodeTask, guest: Guest) -> bool:
         return task.tid == guest.vmid
     first = task.start.us if task.start is not None else 0
     events = view.events_between(
-        task.node, first, when_overtaken(view, task.node, first), "backup.guest_start", "backup.guest_end", "backup.guest_failed"
+        task.node,
+        first,
+        when_overtaken(view, task.node, first),
+        "backup.guest_start",
+        "backup.guest_end",
+        "backup.guest_failed",
     )
     steps = [event.kind for _, event in events if event.fields.get("vmid") == guest.vmid]
     return not steps or steps[-1] == "backup.guest_start"

@@ -31,7 +31,9 @@ class RecoveredGuest(NamedTuple):
         return self.lost.seconds_since(self.last) if self.lost is not None and self.last is not None else None
 
 
-def find_data_ages(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+def find_data_ages(
+    view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
     """Of guests that were down the name and, where replicas were used, the age of the data in seconds; each with the place of its interval."""
     for index, each in enumerate(intervals):
         if _is_down(each):
@@ -55,20 +57,33 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         returned = lost is not None and view.starts_of_boots(found.before).after(lost.us) is not None
         # a run from the new node to the old one that has succeeded since: by its state, its copy or its log
         back = estate.sync(job.vmid, found.after, found.before).last
-        logged = [at for at, event in view.dated_events(found.after, "replication.run_ok") if event.fields.get("jobid") == job.id]
+        logged = [
+            at
+            for at, event in view.dated_events(found.after, "replication.run_ok")
+            if event.fields.get("jobid") == job.id
+        ]
         runs = [*_runs_copied_to(estate, found.before, job), *logged, *filter(None, [back])]
         renewed = _restored_from_backup(view, job.vmid, down.end)
         fields = {
-            "guest": sid, "vmid": job.vmid, "name": estate.guests[sid].name if sid in estate.guests else "", "node_before": found.before,
-            "node_after": found.after, "jobid": job.id, "age": age_text, "age_s": f"{age:.0f}" if age is not None else "",
+            "guest": sid,
+            "vmid": job.vmid,
+            "name": estate.guests[sid].name if sid in estate.guests else "",
+            "node_before": found.before,
+            "node_after": found.after,
+            "jobid": job.id,
+            "age": age_text,
+            "age_s": f"{age:.0f}" if age is not None else "",
             "last": found.last.utc_words() if found.last is not None else "",
             "data": f"data {age_text} old" if age_text else "data of unknown age",
             "allowed": duration_words(allowed) if allowed is not None and is_late else "",
-            "disks": ", ".join(f"{key} {duration_words(old)}" for key, old in differing.items()), "returned": "yes" if returned else "no",
+            "disks": ", ".join(f"{key} {duration_words(old)}" for key, old in differing.items()),
+            "returned": "yes" if returned else "no",
             "overwritten": "yes" if down.end is not None and any(run.us > down.end.us for run in runs) else "no",
-        }  # fmt: skip
+        }
         if found.left_over:
-            known = {name: fields[name] for name in ("guest", "vmid", "name", "node_before", "node_after", "age", "data")}
+            known = {
+                name: fields[name] for name in ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
+            }
             yield Interval(f"guest:{sid}@{found.after}", "left_over", down.end, renewed, known, down.evidence)
             continue
         sync = next((sync.evidence for sync in estate.syncs if sync.vmid == job.vmid and sync.last is not None), None)
@@ -78,7 +93,9 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
 
 def _restored_from_backup(view: TimelineIndex, vmid: str, since: Instant | None) -> Instant | None:
     """When somebody put a backup in the place of the guest's old disks."""
-    tasks = ((at, event.fields) for at, event in view.events_of_all("task.end") if since is not None and at.us > since.us)
+    tasks = (
+        (at, event.fields) for at, event in view.events_of_all("task.end") if since is not None and at.us > since.us
+    )
     good = ((at, task) for at, task in tasks if task.get("tid") == vmid and task.get("status", "").startswith("OK"))
     return min((at for at, task in good if task.get("type") in ("qmrestore", "vzrestore")), default=None)
 
@@ -95,7 +112,11 @@ def _recovered(view: TimelineIndex, estate: Estate, down: Interval) -> Recovered
     """What a guest that was down came back on; None if nothing shows it, or if all of its disks lie on shared storage."""
     sid, before, after = _sid(down), down.fields.get("node_before", ""), down.fields.get("node_after", "")
     disks = estate.guests[sid].disks if sid in estate.guests else ()
-    own = [estate.storage(disk.storage) for disk in disks if disk.storage and disk.kind not in ("cdrom", "cloudinit", "unused")]
+    own = [
+        estate.storage(disk.storage)
+        for disk in disks
+        if disk.storage and disk.kind not in ("cdrom", "cloudinit", "unused")
+    ]
     is_shared = estate.storages is not None and own and all(storage is not None and storage.shared for storage in own)
     vmid = sid.partition(":")[2]
     job = _job(estate, vmid, before, after) if not is_shared else None
@@ -114,9 +135,15 @@ def _recovered(view: TimelineIndex, estate: Estate, down: Interval) -> Recovered
         return RecoveredGuest(job, before, after, None, None, {}, is_left_over)
     # its node's own log tells when it wrote last, else the CRM, which misses a node a minute before it takes its guests
     near = range(down.start.us - 600 * SECOND, down.start.us + 1)
-    ends = [boot.end for boot in view.boots_of(before) if boot.end is not None and boot.manner != "open" and boot.end.us in near]
+    ends = [
+        boot.end
+        for boot in view.boots_of(before)
+        if boot.end is not None and boot.manner != "open" and boot.end.us in near
+    ]
     changes = view.events_of_all("crm_node_state_changed")
-    missed = (at for at, event in changes if event.fields.items() >= {("node", before), ("to", "unknown")} and at.us in near)
+    missed = (
+        at for at, event in changes if event.fields.items() >= {("node", before), ("to", "unknown")} and at.us in near
+    )
     lost = max(ends) if ends else min(missed, default=down.start)
     if is_left_over:
         copied = _moments(epoch for disk in disks for _, epoch in _copies_left(estate, after, disk))
@@ -139,7 +166,11 @@ def _runs_without_job(view: TimelineIndex, estate: Estate, sid: str, down: Inter
         if event.fields.get("sid") == sid and abs(ended_us - at.us) <= 600 * SECOND
     ]
     moves = {tuple(view.resolve(event.fields.get(key, "")) for key in ("from", "to")) for event in near}
-    return before != after and (before, after) in moves and any((e.node, e.fields.get("state")) == (after, "started") for e in near)
+    return (
+        before != after
+        and (before, after) in moves
+        and any((e.node, e.fields.get("state")) == (after, "started") for e in near)
+    )
 
 
 def _id_of_removed_job(view: TimelineIndex, estate: Estate, sid: str, down: Interval) -> str:
@@ -147,15 +178,24 @@ def _id_of_removed_job(view: TimelineIndex, estate: Estate, sid: str, down: Inte
     guest, end = estate.guests[sid], down.end
     if end is None or estate.jobs_of(guest.vmid):
         return ""
-    runs = [(epoch * SECOND, job) for disk in guest.disks for job, epoch in _copies_left(estate, down.fields["node_after"], disk)]
+    runs = [
+        (epoch * SECOND, job)
+        for disk in guest.disks
+        for job, epoch in _copies_left(estate, down.fields["node_after"], disk)
+    ]
     logged = view.events_of_all("replication.run_ok", "replication.snapshot_create")
-    runs += [(at.us, job) for at, event in logged if (job := event.fields.get("jobid", "")).startswith(f"{guest.vmid}-")]
+    runs += [
+        (at.us, job) for at, event in logged if (job := event.fields.get("jobid", "")).startswith(f"{guest.vmid}-")
+    ]
     return max((run for run in runs if 0 <= end.us - run[0] <= 2 * DAY), default=(0, ""))[1]
 
 
 def _copies_left(estate: Estate, node: str, disk: Disk) -> Iterator[tuple[str, int]]:
     """The runs of any job whose snapshots of the disk a node has: the job, and when the run began."""
-    return filter(None, (replication_snapshot_time(each.name) for each in estate.listing(node).snapshots.get(estate.dataset(disk), ())))
+    return filter(
+        None,
+        (replication_snapshot_time(each.name) for each in estate.listing(node).snapshots.get(estate.dataset(disk), ())),
+    )
 
 
 def _job(estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob | None:
@@ -164,7 +204,9 @@ def _job(estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob |
         return None
     if estate.jobs is None and any(sync.vmid == vmid and sync.target == after for sync in estate.syncs):
         return ReplicationJob("", vmid, after, before)
-    return next((job for job in estate.jobs_of(vmid) if {job.target, job.source or job.target} <= {before, after}), None)
+    return next(
+        (job for job in estate.jobs_of(vmid) if {job.target, job.source or job.target} <= {before, after}), None
+    )
 
 
 def _moments(epochs: Iterable[int]) -> list[Instant]:
@@ -179,7 +221,9 @@ def _last_run_before(runs: Iterable[Instant], lost: Instant) -> Instant | None:
 
 def _runs_copied_to(estate: Estate, node: str, job: ReplicationJob) -> list[Instant]:
     """The runs whose snapshots a node has, of whichever disk."""
-    return _moments(epoch for snapshots in estate.listing(node).snapshots.values() for epoch in copied_runs(snapshots, job.id))
+    return _moments(
+        epoch for snapshots in estate.listing(node).snapshots.values() for epoch in copied_runs(snapshots, job.id)
+    )
 
 
 def _known_runs(view: TimelineIndex, estate: Estate, job: ReplicationJob) -> Iterator[Instant]:
@@ -192,7 +236,12 @@ def _known_runs(view: TimelineIndex, estate: Estate, job: ReplicationJob) -> Ite
     base = re.compile(rf"-base __replicate_{re.escape(job.id)}_(\d{{9,11}})__")
     for node in view.nodes if job.id else ():
         begun: dict[str, int] = {}
-        kinds = ("replication.snapshot_create", "replication.run_ok", "replication.job_failed", "replication.sync_incremental")
+        kinds = (
+            "replication.snapshot_create",
+            "replication.run_ok",
+            "replication.job_failed",
+            "replication.sync_incremental",
+        )
         for event in view.events_of(node, *kinds):
             path = event.evidence[0].path if event.evidence else ""
             if found := base.search(event.fields.get("error", "") or f"-base {event.fields.get('base', '')}"):

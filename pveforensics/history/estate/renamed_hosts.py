@@ -16,14 +16,20 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     for (node, former), guests in homes.items():
         if node.lower() == former.lower() or former in members:
             continue
-        named = [(at, event) for at, event in view.dated_events(node, "host_named") if view.resolve(event.fields["name"]) == node]
+        named = [
+            (at, event)
+            for at, event in view.dated_events(node, "host_named")
+            if view.resolve(event.fields["name"]) == node
+        ]
         # until it is restarted, its daemons go by the former name
         if named and (since := view.starts_of_boots(node).after(named[0][0].us - 1)):
             fields = {
                 "former": former,
                 "guests": join_names([guest.vmid for guest in guests], 12),
                 "sids": " ".join(guest.sid for guest in guests),
-                "types": " ".join(sorted({"lxc" if guest.sid.startswith("ct:") else "qemu-server" for guest in guests})),
+                "types": " ".join(
+                    sorted({"lxc" if guest.sid.startswith("ct:") else "qemu-server" for guest in guests})
+                ),
             }
             lines = distinct_lines(*named[0][1].evidence[:1], *(guest.evidence for guest in guests[:4]))
             yield Interval(f"node:{node}", "renamed", since, None, fields, lines)

@@ -17,8 +17,15 @@ DAY_S = 86_400.0
 DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 NAMED_DAYS = {
-    "daily": 1, "weekly": 7, "monthly": 31, "quarterly": 92, "semiannually": 184, "semi-annually": 184, "yearly": 366, "annually": 366,
-}  # fmt: skip
+    "daily": 1,
+    "weekly": 7,
+    "monthly": 31,
+    "quarterly": 92,
+    "semiannually": 184,
+    "semi-annually": 184,
+    "yearly": 366,
+    "annually": 366,
+}
 """Words for a whole schedule, as the longest span that each can mean."""
 
 _PART = re.compile(r"(?P<first>\*|\d{1,2})(?:\.\.(?P<last>\d{1,2}))?(?:/(?P<step>\d{1,2}))?$", re.ASCII)
@@ -71,7 +78,9 @@ def replication_states(view: TimelineIndex, copies: CopiesOfEtcPve) -> tuple[Rep
             sync = _state(view, dump, row, seen)
             found.setdefault((sync.vmid, sync.source, sync.target), sync)
     pairs = {(vmid, target) for vmid, source, target in found if source not in NAMELESS}
-    return tuple(sync for (vmid, source, target), sync in found.items() if source not in NAMELESS or (vmid, target) not in pairs)
+    return tuple(
+        sync for (vmid, source, target), sync in found.items() if source not in NAMELESS or (vmid, target) not in pairs
+    )
 
 
 def _epoch(row: Mapping[str, str], key: str) -> Instant | None:
@@ -116,7 +125,9 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
         guest, job = estate.guest_of(sync.vmid), jobs.get((sync.vmid, sync.target))
         # a state outlives its job, and stays on a node that the guest has left; the guest's own configuration is not in every bundle
         is_over = job is None and estate.jobs is not None and bool(estate.guests)
-        if is_over or (job is not None and (job.disabled or job.removing or (guest is not None and guest.node != sync.source))):
+        if is_over or (
+            job is not None and (job.disabled or job.removing or (guest is not None and guest.node != sync.source))
+        ):
             continue
         sid = guest.sid if guest is not None else ""
         ha = "unknown" if not sid or job is None else "yes" if estate.is_under_ha(sid) else "no"
@@ -129,7 +140,10 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
 
 def _stale(view: TimelineIndex, job: ReplicationJob, sync: ReplicationState, guest: str, ha: str) -> Iterator[Interval]:
     # read at the latest that is known: its own last run, or the end of the logs that came with it
-    now, allowed = max(filter(None, (sync.seen, view.last_sign(sync.source))), default=None), longest_interval(job.schedule)
+    now, allowed = (
+        max(filter(None, (sync.seen, view.last_sign(sync.source))), default=None),
+        longest_interval(job.schedule),
+    )
     if not sync.last_known or sync.running or now is None:
         return
     if sync.last is None:
@@ -139,23 +153,47 @@ def _stale(view: TimelineIndex, job: ReplicationJob, sync: ReplicationState, gue
     age = now.seconds_since(sync.last)
     if allowed is not None and age > INTERVALS * allowed + (sync.duration_s or 0) + GRACE_S:
         level = "old" if age > DAY_S and age > INTERVALS * allowed else "late"
-        facts = {"level": level, "age_s": f"{age:.0f}", "age": duration_words(round(age)), "allowed": duration_words(allowed)}
+        facts = {
+            "level": level,
+            "age_s": f"{age:.0f}",
+            "age": duration_words(round(age)),
+            "allowed": duration_words(allowed),
+        }
         yield _interval("stale", sync.last, job, sync, guest, ha, **facts)
 
 
-def _interval(state: str, start: Instant | None, job: ReplicationJob, sync: ReplicationState, guest: str, ha: str, **age: str) -> Interval:
+def _interval(
+    state: str, start: Instant | None, job: ReplicationJob, sync: ReplicationState, guest: str, ha: str, **age: str
+) -> Interval:
     fields = {
-        "jobid": "" if job.id.endswith("?") else job.id, "guest": guest, "target": job.target, "failures": str(sync.failures),
-        "error": " ".join(sync.error.split()).rstrip("."), "cause": meaning_of("replication", sync.error, "unknown"), "ha": ha,
-        **dict.fromkeys(("level", "age_s", "age", "allowed"), ""), **age,
-    }  # fmt: skip
-    return Interval(f"job:{job.id}@{sync.source}", state, start, None, fields, distinct_lines(sync.evidence, job.evidence))
+        "jobid": "" if job.id.endswith("?") else job.id,
+        "guest": guest,
+        "target": job.target,
+        "failures": str(sync.failures),
+        "error": " ".join(sync.error.split()).rstrip("."),
+        "cause": meaning_of("replication", sync.error, "unknown"),
+        "ha": ha,
+        **dict.fromkeys(("level", "age_s", "age", "allowed"), ""),
+        **age,
+    }
+    return Interval(
+        f"job:{job.id}@{sync.source}", state, start, None, fields, distinct_lines(sync.evidence, job.evidence)
+    )
 
 
-def find_recovered_jobs(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+def find_recovered_jobs(
+    view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
     """Of jobs that failed `recovered`: yes if the job has succeeded since its last failure; each with the place of its interval."""
-    failed = [(index, each) for index, each in enumerate(intervals) if each.state == "failed" and each.subject.startswith("job:")]
-    last = {each.subject: each for _, each in sorted(failed, key=lambda item: item[1].end.us if item[1].end is not None else 1 << 62)}
+    failed = [
+        (index, each)
+        for index, each in enumerate(intervals)
+        if each.state == "failed" and each.subject.startswith("job:")
+    ]
+    last = {
+        each.subject: each
+        for _, each in sorted(failed, key=lambda item: item[1].end.us if item[1].end is not None else 1 << 62)
+    }
     good = {subject for subject, each in last.items() if _has_recovered(view, estate, intervals, each)}
     yield from ((index, {"recovered": "yes"}) for index, each in failed if each.subject in good)
 
@@ -169,10 +207,15 @@ def _has_recovered(view: TimelineIndex, estate: Estate, intervals: Sequence[Inte
         return False
     if job is not None and (sync := estate.sync(job.vmid, node, job.target)).last_known:
         return not sync.failures and sync.last is not None and sync.last.us > since.us
-    if any(at.us > since.us and event.fields.get("jobid") == jobid for at, event in view.dated_events(node, "replication.run_ok")):
+    if any(
+        at.us > since.us and event.fields.get("jobid") == jobid
+        for at, event in view.dated_events(node, "replication.run_ok")
+    ):
         return True
     if failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
         return False
     away = (each for each in intervals if each.subject == f"node:{job.target}" and each.state in AWAY)
     begun = (each for each in away if each.start is None or each.start.us <= since.us)
-    return failed.fields.get("cause") != "unreachable" or not any(each.end is None or each.end.us > since.us for each in begun)
+    return failed.fields.get("cause") != "unreachable" or not any(
+        each.end is None or each.end.us > since.us for each in begun
+    )

@@ -16,7 +16,9 @@ USED = frozenset({"disk", "efi", "tpm", "rootfs", "mount", "vmstate"})
 _WORK_US = 12 * 3600 * SECOND
 
 
-def find_uses(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+def find_uses(
+    view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
     """Of storages and broken file systems the guests and all else that lies there, of jobs the `sid` of their guest; each with the place of its interval."""
     jobs = [row for dump in view.dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
     targets = {job["_id"]: job.get("storage", "") for job in jobs if is_set({"enabled": "1", **job}, "enabled")}
@@ -25,7 +27,9 @@ def find_uses(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
         for disk in guest.disks:
             if disk.kind in USED:
                 users[disk.storage][guest.sid] = guest
-    rests = group_by_key((each.subject[6:], each) for each in intervals if each.state == "down" and each.fields.get("planned") == "yes")
+    rests = group_by_key(
+        (each.subject[6:], each) for each in intervals if each.state == "down" and each.fields.get("planned") == "yes"
+    )
     for index, each in enumerate(intervals):
         if each.subject.startswith("job:") and (copied := estate.guest_of(each.fields.get("guest", ""))):
             yield index, {"sid": copied.sid}
@@ -40,7 +44,10 @@ def find_uses(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
                 yield (
                     index,
                     _guests_on_storages(
-                        estate, there, each, {sid: since for sid in there if (since := _off_since(rests.get(sid, ()), each))}
+                        estate,
+                        there,
+                        each,
+                        {sid: since for sid in there if (since := _off_since(rests.get(sid, ()), each))},
                     ),
                 )
             if serves := _other_uses(active, targets):
@@ -51,14 +58,20 @@ def find_uses(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
             yield index, _guests_of_node({sid: guest for name in ids for sid, guest in users[name].items()}, each)
 
 
-def _server_that_was_off(view: TimelineIndex, estate: Estate, storages: Sequence[Storage], outage: Interval) -> dict[str, str]:
+def _server_that_was_off(
+    view: TimelineIndex, estate: Estate, storages: Sequence[Storage], outage: Interval
+) -> dict[str, str]:
     """The guest of this cluster that serves them by its own configuration, if its node went off when they did and came back before them."""
     servers = {storage.options.get("server", "") for storage in storages}
     dumps = (dump for dump in view.dumps("guest_config") if not servers.isdisjoint(dump.fields["addresses"].split()))
     sids = {f"{dump.fields['type']}:{dump.fields['vmid']}" for dump in dumps}
     guest = estate.guests.get(sids.pop()) if len(sids) == 1 else None
     # a guest whose disks lie there mentions the server, and is none
-    if guest is None or outage.start is None or {disk.storage for disk in guest.disks} & {storage.id for storage in storages}:
+    if (
+        guest is None
+        or outage.start is None
+        or {disk.storage for disk in guest.disks} & {storage.id for storage in storages}
+    ):
         return {}
     went = view.ends_of_boots(guest.node).any_between(outage.start.us - 600 * SECOND, outage.start.us + 300 * SECOND)
     came = outage.end is None or view.starts_of_boots(guest.node).any_between(outage.start.us, outage.end.us)
@@ -67,7 +80,9 @@ def _server_that_was_off(view: TimelineIndex, estate: Estate, storages: Sequence
 
 def _storages_on_device(view: TimelineIndex, estate: Estate, node: str, device: str) -> list[str]:
     """The storages whose directories lie on the file system of a device, as the node's mounts tell."""
-    mounts = {row["mount"].rstrip("/"): row["device"] for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows}
+    mounts = {
+        row["mount"].rstrip("/"): row["device"] for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows
+    }
     found = []
     for storage in (estate.storages or {}).values():
         path = storage.options.get("path", "").rstrip("/")
@@ -89,12 +104,16 @@ def _off_since(rests: Iterable[Interval], outage: Interval) -> int:
     return max((since for since in off if since <= begin), default=0)
 
 
-def _guests_on_storages(estate: Estate, users: Mapping[str, Guest], outage: Interval, off: Mapping[str, int]) -> dict[str, str]:
+def _guests_on_storages(
+    estate: Estate, users: Mapping[str, Guest], outage: Interval, off: Mapping[str, int]
+) -> dict[str, str]:
     fields = _guests_of_node(users, outage)
     fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off)
     if users:
         # who works on a storage shuts its guests down first
-        is_work = outage.start is not None and off.keys() >= users.keys() and outage.start.us - max(off.values()) <= _WORK_US
+        is_work = (
+            outage.start is not None and off.keys() >= users.keys() and outage.start.us - max(off.values()) <= _WORK_US
+        )
         fields["holds"] = "resting" if is_work else "guests"
     elif outage.fields.get("holds") == "guests":  # it may hold disks, and no guest that is known has one there
         fields["holds"] = "nothing" if estate.whole else "perhaps"
@@ -108,5 +127,7 @@ def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:
         names = [each.id for each in storages if content in split_words(each.options.get("content", ""))]
         jobs = [job for job, storage in targets.items() if content == "backup" and storage in names]
         if names:
-            uses.append(f"{label} (storage {join_names(names, 3)}{f', used by the backup job {join_names(jobs, 3)}' if jobs else ''})")
+            uses.append(
+                f"{label} (storage {join_names(names, 3)}{f', used by the backup job {join_names(jobs, 3)}' if jobs else ''})"
+            )
     return join_names(uses, 3)

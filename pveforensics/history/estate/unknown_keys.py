@@ -20,7 +20,10 @@ def unknown_key_notes(view: TimelineIndex) -> tuple[str, ...]:
             found.setdefault(file, {}).setdefault(key, line)
     notes = []
     for file, keys in sorted(found.items()):
-        named = [f"`{key}`{f' ({line.path}:{line.line})' if line is not None else ''}" for key, line in list(keys.items())[:8]]
+        named = [
+            f"`{key}`{f' ({line.path}:{line.line})' if line is not None else ''}"
+            for key, line in list(keys.items())[:8]
+        ]
         more = f" and {len(keys) - 8} more" if len(keys) > 8 else ""
         what = "a key that is" if len(keys) == 1 else "keys that are"
         notes.append(f"{file}: {what} not known to this version, kept and not interpreted: {', '.join(named)}{more}")

@@ -36,7 +36,11 @@ def _find_proof(view: TimelineIndex, node: str, path: str, since: Instant) -> Ev
         is_full = is_whole and "/" in rows and int(rows["/"]["percent"]) >= 99
         if is_full and not any(f"{path}/".startswith(f"{mount}/") for mount in rows if mount != "/"):
             return evidence_of_row(dump, rows["/"])
-    signs = [(at, event) for at, event in view.events_between(node, 0, since.us, "storage.mount_changed") if event.fields["path"] == path]
+    signs = [
+        (at, event)
+        for at, event in view.events_between(node, 0, since.us, "storage.mount_changed")
+        if event.fields["path"] == path
+    ]
     is_gone = signs and signs[-1][1].fields["done"] == "Unmounted" and view.covered(node, signs[-1][0], since)
     return signs[-1][1].evidence[0] if is_gone else None
 
@@ -45,7 +49,12 @@ def _backup_that_filled_up(view: TimelineIndex, node: str) -> tuple[Instant, Eve
     """When the node last ran out of space, the backup job that had begun within the day before, and the first line that tells it."""
     if not view.events_of(node, "backup.job_start"):
         return None
-    lines = ((at, line) for at, event in view.dated_events(node) for line in event.evidence[:1] if _NO_SPACE.search(line.text))
+    lines = (
+        (at, line)
+        for at, event in view.dated_events(node)
+        for line in event.evidence[:1]
+        if _NO_SPACE.search(line.text)
+    )
     groups = list(group_neighbours(lines, lambda group, line: line[0].us - group[-1][0].us <= DAY))
     if not groups:
         return None

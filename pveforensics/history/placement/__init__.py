@@ -41,7 +41,9 @@ def _of_guest(estate: Estate, resource: HaResource, guest: Guest, now: Instant |
         why = f"group {resource.group} of {guest.sid} is defined in no file of the bundle: which nodes HA may choose is not known"
         for node in estate.nodes:
             if node != guest.node:
-                yield GuestPlacement(guest, node, PlacementCheck(0, "unknown", why, distinct_lines(resource.evidence), bad=False))
+                yield GuestPlacement(
+                    guest, node, PlacementCheck(0, "unknown", why, distinct_lines(resource.evidence), bad=False)
+                )
         return
     lines = distinct_lines(resource.evidence, bound.evidence if bound is not None else None)
     chosen, taken = ha_targets(estate, resource, guest.node), nodes_taken_by_others(estate, resource)
@@ -63,7 +65,12 @@ def _why_no_node_is_left(guest: Guest, bound: AffinityRule | None, taken: Mappin
 
 
 def _judge_node(
-    estate: Estate, guest: Guest, bound: AffinityRule | None, candidate: HaTarget, lines: tuple[Evidence, ...], now: Instant | None
+    estate: Estate,
+    guest: Guest,
+    bound: AffinityRule | None,
+    candidate: HaTarget,
+    lines: tuple[Evidence, ...],
+    now: Instant | None,
 ) -> GuestPlacement:
     every = check_guest(estate, guest, candidate.node, now)
     top = decisive_check(every) or PlacementCheck(1, "ok", "nothing of the guest is tied to a node")
@@ -73,12 +80,16 @@ def _judge_node(
         top = replace(top, row=27, why=why)
     stale = [each for each in every if each.verdict == "stale"]
     if top.verdict == "stale" and len({each.age_s for each in stale}) > 1:
-        ages = (f"{each.subject} {duration_words(each.age_s) if each.age_s is not None else 'not known'}" for each in stale)
+        ages = (
+            f"{each.subject} {duration_words(each.age_s) if each.age_s is not None else 'not known'}" for each in stale
+        )
         top = replace(top, why=f"{top.why} (the disks are of different times: {', '.join(ages)})")
     if guest.landed == candidate.node:
         top = replace(top, why=f"HA moved {guest.sid} there from {guest.node}; {top.why}")
         lines = distinct_lines(guest.landing, *lines)
-    return GuestPlacement(guest, candidate.node, replace(top, evidence=distinct_lines(*top.evidence, *lines)), every, candidate.first)
+    return GuestPlacement(
+        guest, candidate.node, replace(top, evidence=distinct_lines(*top.evidence, *lines)), every, candidate.first
+    )
 
 
 def move_stranded_guests_back(view: TimelineIndex, estate: Estate) -> Estate:
@@ -99,13 +110,17 @@ def move_stranded_guests_back(view: TimelineIndex, estate: Estate) -> Estate:
         moved = replace(guest, node=move.was, landed=move.to, landing=next(iter(move.evidence), None))
         # its jobs as they ran from its old node
         runs_back = [job for job in jobs or () if (job.vmid, job.target, job.source) == (guest.vmid, move.was, move.to)]
-        turned = jobs and tuple(replace(job, target=move.to, source=move.was) if job in runs_back else job for job in jobs)
+        turned = jobs and tuple(
+            replace(job, target=move.to, source=move.was) if job in runs_back else job for job in jobs
+        )
         found = decisive_check(check_guest(replace(estate, jobs=turned), moved, move.to, move.at))
         has_failed = sid in failed and failed[sid].after(move.at.us - 1) is not None
         runs = (sid, move.to) in started and started[sid, move.to] >= move.at
         is_listed = any(estate.holds(move.to, disk) for disk in guest.disks)
         # a verdict that only says that something may be missing has to be borne out by a start that failed
-        is_sure = found is not None and found.verdict == "start_fails" and found.sure >= 0.9 and not runs and not is_listed
+        is_sure = (
+            found is not None and found.verdict == "start_fails" and found.sure >= 0.9 and not runs and not is_listed
+        )
         if is_sure or (has_failed and found is not None and found.verdict in ("start_fails", "wrong_data")):
             guests[sid], jobs = moved, turned
         else:

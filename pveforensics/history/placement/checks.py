@@ -16,7 +16,9 @@ ORDER = ("ok", "stale", "unknown", "start_fails", "wrong_data")
 """Verdicts from harmless to worst: the guest gets the worst of its disks and devices."""
 
 
-_PCI = re.compile(r"^(?:host=)?(?:0000:)?(?P<address>(?:[0-9a-fA-F]{4}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}(?:\.[0-7])?)", re.ASCII)
+_PCI = re.compile(
+    r"^(?:host=)?(?:0000:)?(?P<address>(?:[0-9a-fA-F]{4}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}(?:\.[0-7])?)", re.ASCII
+)
 _VOLUME = re.compile(r"(?P<storage>[A-Za-z][\w.-]*):(?P<file>\S+)", re.ASCII)
 
 _MAPPED = {
@@ -85,7 +87,9 @@ def _check_disks(estate: Estate, guest: Guest, node: str, now: Instant | None) -
 
 def _check_disk(estate: Estate, guest: Guest, disk: Disk, node: str, now: Instant | None) -> PlacementCheck:
     if estate.storages is None:
-        return _judge(disk, 0, "unknown", f"storage.cfg is not in the bundle, so it is not known what {disk.storage} is")
+        return _judge(
+            disk, 0, "unknown", f"storage.cfg is not in the bundle, so it is not known what {disk.storage} is"
+        )
     storage = estate.storage(disk.storage)
     if storage is None or storage.disabled:
         how, line = ("disabled", storage.evidence) if storage is not None else ("not defined", None)
@@ -119,7 +123,13 @@ def _on_shared_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storag
         why = f"storage {storage.id} of {disk.key} was not active on {node} when its status was taken"
         return _judge(disk, 3, "start_fails", why, line, disk.evidence, bad=False)
     home_status, home_total, home_line = estate.status_of(guest.node, storage.id)
-    if storage.type == "dir" and status == home_status == "active" and total != home_total and total.isdigit() and home_total.isdigit():
+    if (
+        storage.type == "dir"
+        and status == home_status == "active"
+        and total != home_total
+        and total.isdigit()
+        and home_total.isdigit()
+    ):
         why = f"storage {storage.id} is said to be shared, but has another size on {node} than on {guest.node}: it is not the same"
         return _judge(disk, 11, "start_fails", why, storage.evidence, line, home_line, disk.evidence, sure=0.8)
     return _judge(disk, 1, "ok", f"{disk.key} lies on shared storage {storage.id}", storage.evidence)
@@ -135,14 +145,24 @@ def _on_local_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage
     if there is not None:
         why = f"{node} has another volume named {disk.name} on its own {storage.id}: it would be started with the data of that one"
         return _judge(disk, 10, "wrong_data", why, there, disk.evidence, storage.evidence)
-    why = f"{disk.key} lies on {storage.id} ({storage.type}), which each node has for itself and which is not replicated"
+    why = (
+        f"{disk.key} lies on {storage.id} ({storage.type}), which each node has for itself and which is not replicated"
+    )
     return _judge(disk, 9, "start_fails", why, disk.evidence, storage.evidence)
 
 
-def _on_zfs(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str, now: Instant | None) -> PlacementCheck:
+def _on_zfs(
+    estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str, now: Instant | None
+) -> PlacementCheck:
     lines = (disk.evidence, storage.evidence)
     if estate.jobs is None:
-        return _judge(disk, 0, "unknown", "replication.cfg is not in the bundle, so it is not known whether the disk is replicated", *lines)
+        return _judge(
+            disk,
+            0,
+            "unknown",
+            "replication.cfg is not in the bundle, so it is not known whether the disk is replicated",
+            *lines,
+        )
     jobs, dataset, there = estate.jobs_of(guest.vmid), estate.dataset(disk), estate.holds(node, disk)
     job = next((job for job in jobs if job.target == node and not job.removing), None)
     if there is not False and _is_former_home(estate, guest, disk, node):
@@ -158,7 +178,13 @@ def _on_zfs(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: st
         targets = ", ".join(sorted({each.target for each in jobs}))
         why = f"{disk.key} is replicated to {targets}, not to {node}{known}"
         return _judge(disk, 6, "start_fails", why, *lines, *(each.evidence for each in jobs))
-    return _judge(disk, 7, "start_fails", f"{disk.key} lies on the pool of {guest.node} and no job replicates it to {node}{known}", *lines)
+    return _judge(
+        disk,
+        7,
+        "start_fails",
+        f"{disk.key} lies on the pool of {guest.node} and no job replicates it to {node}{known}",
+        *lines,
+    )
 
 
 def _is_former_home(estate: Estate, guest: Guest, disk: Disk, node: str) -> bool:
@@ -174,7 +200,14 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
     """A disk of a guest that a job replicates to the node: fresh, old, or missing in spite of it."""
     node, there = job.target, estate.holds(job.target, disk)
     if not disk.replicated:
-        return _judge(disk, 12, "start_fails", f"{disk.key} is excluded from replication (replicate=0)", disk.evidence, job.evidence)
+        return _judge(
+            disk,
+            12,
+            "start_fails",
+            f"{disk.key} is excluded from replication (replicate=0)",
+            disk.evidence,
+            job.evidence,
+        )
     status, _, line = estate.status_of(node, disk.storage)
     if status == "inactive":
         why = f"job {job.id} is set up, but storage {disk.storage} was not active on {node} when its status was taken"
@@ -188,16 +221,30 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
     if sync.last_known and sync.last is None and not there:
         return _judge(disk, 5, "start_fails", f"job {job.id} to {node} never finished a run", *lines, never_copied=True)
     if there is False:
-        return _judge(disk, 5, "start_fails", f"job {job.id} is set up, but {node} has no dataset {estate.dataset(disk)}", *lines)
+        return _judge(
+            disk, 5, "start_fails", f"job {job.id} is set up, but {node} has no dataset {estate.dataset(disk)}", *lines
+        )
     age = now.seconds_since(last) if last is not None and now is not None and now.us >= last.us else None
     before = f", {duration_words(age)} before" if age is not None else ""
-    data = f"the data of the last run{before}" if last is not None else "the data of the last run, which nothing in the bundle dates"
+    data = (
+        f"the data of the last run{before}"
+        if last is not None
+        else "the data of the last run, which nothing in the bundle dates"
+    )
     # failures in a row after which a copy is no longer trusted to be fresh
     if job.disabled or sync.failures > 3:
         how = "is disabled" if job.disabled else f"has failed {sync.failures} times in a row"
-        return _judge(disk, 5, "stale", f"job {job.id} to {node} {how}: {disk.key} would start with {data}", *lines, age_s=age)
+        return _judge(
+            disk, 5, "stale", f"job {job.id} to {node} {how}: {disk.key} would start with {data}", *lines, age_s=age
+        )
     if last is None and not there:
-        return _judge(disk, 4, "unknown", f"job {job.id} replicates {disk.key} to {node}; whether it ever ran is not in the bundle", *lines)
+        return _judge(
+            disk,
+            4,
+            "unknown",
+            f"job {job.id} replicates {disk.key} to {node}; whether it ever ran is not in the bundle",
+            *lines,
+        )
     return _judge(disk, 4, "stale", f"{disk.key} would start with {data}", *lines, bad=False, age_s=age)
 
 
@@ -225,7 +272,9 @@ def _snippets(estate: Estate, guest: Guest, key: str, value: str, node: str) -> 
         storage = estate.storage(found["storage"]) if estate.storages is not None else None
         if storage is not None and not (storage.shared and storage.is_usable_on(node)):
             why = f"{key} {found['storage']}:{found['file']} lies on local storage: the guest does not start where the file is missing"
-            yield _judge(Disk(key, "", storage.id), 24, "start_fails", why, guest.lines.get(key), storage.evidence, sure=0.7)
+            yield _judge(
+                Disk(key, "", storage.id), 24, "start_fails", why, guest.lines.get(key), storage.evidence, sure=0.7
+            )
 
 
 def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str) -> tuple[int, str, str] | None:
@@ -234,8 +283,16 @@ def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str)
     if kind == "net" != key:
         # a bridge that the guest's own node defines in its file and the other does not; SDN's networks are the cluster's
         bridge, there = re.search(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)", value), estate.bridges.get(node)
-        lacks = bridge and there is not None and bridge["bridge"] in estate.bridges.get(guest.node, frozenset()) - there - estate.vnets
-        return (23, "start_fails", f"{key} needs bridge {bridge['bridge']}, which {node} does not have") if bridge and lacks else None
+        lacks = (
+            bridge
+            and there is not None
+            and bridge["bridge"] in estate.bridges.get(guest.node, frozenset()) - there - estate.vnets
+        )
+        return (
+            (23, "start_fails", f"{key} needs bridge {bridge['bridge']}, which {node} does not have")
+            if bridge and lacks
+            else None
+        )
     if kind in ("serial", "parallel") and value.startswith("/dev/"):
         return 20, "unknown", f"{key} is the host's own {value}: the guest does not start where it is missing"
     if kind == "dev" != key:
@@ -262,12 +319,17 @@ def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: 
     address = found["address"]
     # an address without function stands for its first one
     ours, theirs = (
-        devices.get(address) or devices.get(f"{address}.0") for devices in (estate.devices.get(guest.node, {}), estate.devices[node])
+        devices.get(address) or devices.get(f"{address}.0")
+        for devices in (estate.devices.get(guest.node, {}), estate.devices[node])
     )
     if not theirs:
         return 16, "start_fails", f"{node} has no device at {address} for {key}"
     if not ours:
-        return 16, "unknown", f"{by_address}: what {guest.node} has there is not in the bundle, so it cannot be compared with {node}"
+        return (
+            16,
+            "unknown",
+            f"{by_address}: what {guest.node} has there is not in the bundle, so it cannot be compared with {node}",
+        )
     if ours != theirs:
         return 17, "wrong_data", f"at {address} {node} has another device ({theirs}): it would be taken from the host"
     return 16, "ok", f"{node} has the same device at {address}"

@@ -40,7 +40,9 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
         total, others = sum(member.votes for member in cluster.members), len(cluster.members) - 1
         for member in cluster.members if others > 1 and not cluster.qdevice else ():
             if total - member.votes < total // 2 + 1:  # without it the others have no quorum
-                yield time_bomb("votes", member.name, "decisive", cluster.evidence, votes=member.votes, total=total, others=others)
+                yield time_bomb(
+                    "votes", member.name, "decisive", cluster.evidence, votes=member.votes, total=total, others=others
+                )
         yield from _shared_networks(view, estate, cluster)
         for each in (*(estate.groups or {}).values(), *(estate.rules or ())):
             # HA skips nodes that are no members without a word
@@ -79,7 +81,11 @@ def _faults_in_status(view: TimelineIndex) -> Iterator[Interval]:
         expected, total = _number(dump.fields, "expected_votes"), _number(dump.fields, "total")
         is_known = view.timeline.clusters or "Qdevice" in flags or any(row["qdevice"] for row in dump.rows)
         is_known = is_known or dump.at != newest  # nodes may have joined or left since
-        if not is_known and expected == total == len(dump.rows) > 0 and (fault := _votes(expected, two_node="2Node" in flags)):
+        if (
+            not is_known
+            and expected == total == len(dump.rows) > 0
+            and (fault := _votes(expected, two_node="2Node" in flags))
+        ):
             yield time_bomb("votes", dump.node, fault[0], dump.evidence, **fault[1])
 
 
@@ -115,7 +121,9 @@ def _token(cluster: Cluster) -> Iterator[SharedFault]:
 def _copies(view: TimelineIndex) -> Iterator[Interval]:
     """corosync.conf is one on all nodes and in /etc/pve: another config_version means that a change did not reach a node, or was made by hand."""
     stated = ((cluster.config_version, line) for cluster in view.timeline.clusters for line in cluster.evidence[:1])
-    versions = group_by_key((version, line) for version, line in stated if version is not None and line.path.endswith("corosync.conf"))
+    versions = group_by_key(
+        (version, line) for version, line in stated if version is not None and line.path.endswith("corosync.conf")
+    )
     if len(versions) < 2:
         return
     newest = max(versions)
@@ -123,7 +131,16 @@ def _copies(view: TimelineIndex) -> Iterator[Interval]:
         of_node = {view.naming.node_of_path.get(line.path, ""): line for line in reversed(lines)}
         for node, line in sorted(of_node.items()) if version != newest else ():
             other = versions[newest][0]
-            yield time_bomb("copies", node, "older", (line, other), path=line.path, version=version, newer_path=other.path, newer=newest)
+            yield time_bomb(
+                "copies",
+                node,
+                "older",
+                (line, other),
+                path=line.path,
+                version=version,
+                newer_path=other.path,
+                newer=newest,
+            )
 
 
 # --- dumps -----------------------------------------------------------------------------------
@@ -135,7 +152,11 @@ def _old_copies_of_etc_pve(view: TimelineIndex) -> Iterator[Interval]:
     Such a node was cut off while /etc/pve was changed, and still works by what it has. Copies are never made at one moment, and it changes
     all the time. So one is old only if it lacks a change from well before the end of its own node's logs.
     """
-    copies = {view.resolve(dump.node): dump for dump in view.dumps_of_known_nodes("config_db") if _number(dump.fields, "version")}
+    copies = {
+        view.resolve(dump.node): dump
+        for dump in view.dumps_of_known_nodes("config_db")
+        if _number(dump.fields, "version")
+    }
     if len(copies) < 2:
         return
     best, newest = max(copies.items(), key=lambda each: _number(each[1].fields, "version"))
@@ -143,16 +164,23 @@ def _old_copies_of_etc_pve(view: TimelineIndex) -> Iterator[Interval]:
         version, last = _number(dump.fields, "version"), view.last_sign(node)
         # the files that were changed since, with the epoch second of their last change; the whole's own under an empty name
         rows = ({"path": "", **newest.fields}, *newest.rows)
-        missed = {row.get("path", ""): _number(row, "mtime") for row in rows if _number(row, "version") > version and _number(row, "mtime")}
+        missed = {
+            row.get("path", ""): _number(row, "mtime")
+            for row in rows
+            if _number(row, "version") > version and _number(row, "mtime")
+        }
         # the files of one node are collected within this time: a change from before that has to be in its copy
         if node == best or last is None or not missed or min(missed.values()) > last.us // SECOND - 900:
             continue
         mine, theirs = _number(dump.fields, "mtime"), _number(newest.fields, "mtime")
         facts = {
-            "version": version, "newer": _number(newest.fields, "version"), "other": best,
+            "version": version,
+            "newer": _number(newest.fields, "version"),
+            "other": best,
             "since": Instant(mine * SECOND, SECOND).iso() if mine else "",
-            "behind": duration_words(theirs - mine) if theirs > mine > 0 else "", "missing": join_names(sorted(filter(None, missed)), 5),
-        }  # fmt: skip
+            "behind": duration_words(theirs - mine) if theirs > mine > 0 else "",
+            "missing": join_names(sorted(filter(None, missed)), 5),
+        }
         yield time_bomb("tree", node, "older", (*dump.evidence[:1], *newest.evidence[:1]), **facts)
 
 
@@ -167,10 +195,15 @@ def _versions(view: TimelineIndex) -> Iterator[Interval]:
         for row in dump.rows:
             if MIXED.fullmatch(row["package"]) and row["version"][:1].isdigit():
                 versions[row["package"]].setdefault(dump.node, (row["version"], evidence_of_row(dump, row)))
-    mixed = {package: nodes for package, nodes in sorted(versions.items()) if len({version for version, _ in nodes.values()}) > 1}
+    mixed = {
+        package: nodes
+        for package, nodes in sorted(versions.items())
+        if len({version for version, _ in nodes.values()}) > 1
+    }
     if mixed:
         texts = (
-            (package, ", ".join(f"{version} on {node}" for node, (version, _) in sorted(nodes.items()))) for package, nodes in mixed.items()
+            (package, ", ".join(f"{version} on {node}" for node, (version, _) in sorted(nodes.items())))
+            for package, nodes in mixed.items()
         )
         installed = "; ".join(f"{package} {text}" for package, text in texts)
         lines = distinct_lines(*(line for nodes in mixed.values() for _, line in nodes.values()))[:8]
@@ -186,9 +219,15 @@ def _shared_networks(view: TimelineIndex, estate: Estate, cluster: Cluster) -> I
     members = {member.name: member for member in cluster.members}
     for dump in view.dumps("interfaces"):
         if dump.node in members and estate.storages is None:
-            yield time_bomb("network", dump.node, "all_links", (), present="unknown", why="storage.cfg is not in the bundle")
+            yield time_bomb(
+                "network", dump.node, "all_links", (), present="unknown", why="storage.cfg is not in the bundle"
+            )
         # the node's own addresses with their masks
-        networks = ((row, network) for row in dump.rows for network in map(ipaddress.ip_network, row.get("networks", "").split()))
+        networks = (
+            (row, network)
+            for row in dump.rows
+            for network in map(ipaddress.ip_network, row.get("networks", "").split())
+        )
         for row, network in networks if dump.node in members else ():
             links, line = _addresses_in(members[dump.node].addresses, network), lines_of_rows(dump, row)
             if len(links) > 1:
@@ -214,10 +253,20 @@ def _servers_of(storage: Storage) -> list[str]:
 def _named_networks(view: TimelineIndex) -> Iterator[tuple[str, str, str, Sequence[Evidence]]]:
     """Topic, the network as a setting names it, who fills it, and the lines: no node's own file is needed."""
     for way in ("migration", "replication"):  # both move whole disks (pve-cluster:src/PVE/DataCenterConfig.pm)
-        settings = (each for each in reversed(view.timeline.settings) if each.subject.endswith(f"/datacenter.{way}.network"))
-        yield from (("migration", text, way, lines) for text, lines in {each.state: each.evidence for each in settings}.items())
-    for dump in itertools.islice(view.dumps("ceph_conf"), 1):  # recovery after a lost disk fills Ceph's networks for hours
-        named = [(text, key) for key in ("cluster_network", "public_network") for text in split_words(dump.fields.get(key, ""))]
+        settings = (
+            each for each in reversed(view.timeline.settings) if each.subject.endswith(f"/datacenter.{way}.network")
+        )
+        yield from (
+            ("migration", text, way, lines) for text, lines in {each.state: each.evidence for each in settings}.items()
+        )
+    for dump in itertools.islice(
+        view.dumps("ceph_conf"), 1
+    ):  # recovery after a lost disk fills Ceph's networks for hours
+        named = [
+            (text, key)
+            for key in ("cluster_network", "public_network")
+            for text in split_words(dump.fields.get(key, ""))
+        ]
         yield from (("ceph", text, f"Ceph ({key})", dump.evidence) for text, key in dict(named).items())
 
 

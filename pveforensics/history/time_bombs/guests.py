@@ -19,20 +19,28 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     yield from _capacity(view, estate)
     yield from _backups(view, estate)
     if any(each.should_run for each in estate.resources or ()):  # else none is under HA
-        started = [each for each in estate.guests.values() if not each.template and each.options.get("onboot", "0") == "1"]
+        started = [
+            each for each in estate.guests.values() if not each.template and each.options.get("onboot", "0") == "1"
+        ]
         outside = [(each, each.lines.get("onboot")) for each in started if not estate.is_under_ha(each.sid)]
         yield from _by_node("unwatched", "not_under_ha", outside)
     for guest in estate.guests.values():
         # QEMU throws their flushes away: a reset of the node loses what the guest believes to be on disk
         if disks := [disk for disk in guest.disks if disk.options.get("cache") == "unsafe"]:
             lines = distinct_lines(*(disk.evidence for disk in disks))
-            yield time_bomb("cache", guest.node, "unsafe", lines, guest=guest.sid, disks=", ".join(disk.key for disk in disks))
+            yield time_bomb(
+                "cache", guest.node, "unsafe", lines, guest=guest.sid, disks=", ".join(disk.key for disk in disks)
+            )
     for job in estate.jobs or ():
         if job.disabled and not job.removing:  # the copy is there, is trusted, and grows older
             copied = estate.guest_of(job.vmid)
             node, sid = (copied.node, copied.sid) if copied is not None else (job.source, "")
-            others = join_names([each.target for each in estate.jobs_of(job.vmid) if not each.disabled and not each.removing])
-            yield time_bomb("replication", node, job.id, distinct_lines(job.evidence), guest=sid, target=job.target, others=others)
+            others = join_names(
+                [each.target for each in estate.jobs_of(job.vmid) if not each.disabled and not each.removing]
+            )
+            yield time_bomb(
+                "replication", node, job.id, distinct_lines(job.evidence), guest=sid, target=job.target, others=others
+            )
     yield from _journals(view)
     for dump in view.dumps_of_known_nodes("ha_defaults"):
         # without a module in /etc/default/pve-ha-manager watchdog-mux loads softdog (pve-ha-manager:src/watchdog-mux.c)
@@ -48,7 +56,9 @@ def _mounts(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
         for node in filter(storage.is_usable_on, estate.nodes) if path and not storage.disabled else ():
             if node not in listed:
                 why = f"whether {path} of storage {storage.id} is a file system of its own, `df` of {node} would show"
-                yield time_bomb("mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why)
+                yield time_bomb(
+                    "mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why
+                )
             elif row := next((row for row in listed[node].rows if row["mount"].rstrip("/") == path), None):
                 lines = distinct_lines(storage.evidence, evidence_of_row(listed[node], row))
                 yield time_bomb("mounts", node, "not_marked", lines, storage=storage.id, path=path)
@@ -63,21 +73,33 @@ def _capacity(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
                 here = [each for each in estate.guests.values() if each.node == dump.node]
                 guests = sum(any(disk.storage == storage for disk in each.disks) for each in here)
                 lines = lines_of_rows(dump, row)
-                yield time_bomb("capacity", dump.node, "storage", lines, storage=storage, percent=percent, guests=guests or "")
+                yield time_bomb(
+                    "capacity", dump.node, "storage", lines, storage=storage, percent=percent, guests=guests or ""
+                )
     for dump in view.dumps_of_known_nodes("zpool_status"):
         percent = dump.fields.get("cap", "").rstrip("%")
         if _number(percent) >= FULL_PERCENT:
             yield time_bomb("capacity", dump.node, "pool", dump.evidence, storage=dump.fields["pool"], percent=percent)
     for dump in view.dumps_of_known_nodes("lvs"):
         for row in dump.rows:
-            filled = [_number(word) for word in row.get("rest", "").split() if re.fullmatch(r"\d{1,3}[.,]\d{1,2}", word)]
+            filled = [
+                _number(word) for word in row.get("rest", "").split() if re.fullmatch(r"\d{1,3}[.,]\d{1,2}", word)
+            ]
             if not row.get("attr", "").startswith("t") or len(filled) < 2:
                 continue
             data, metadata = filled[:2]
             # a full one is no bomb any more: the storage has failed
             if (data >= FULL_PERCENT or metadata >= 90) and max(data, metadata) < 100:
                 lines, pool = lines_of_rows(dump, row), f"{row['vg']}/{row['lv']}"
-                yield time_bomb("capacity", dump.node, "thin_pool", lines, storage=pool, percent=f"{data:g}", metadata=f"{metadata:g}")
+                yield time_bomb(
+                    "capacity",
+                    dump.node,
+                    "thin_pool",
+                    lines,
+                    storage=pool,
+                    percent=f"{data:g}",
+                    metadata=f"{metadata:g}",
+                )
 
 
 def _number(text: str) -> float:
@@ -97,7 +119,11 @@ def _backups(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
             lines = lines_of_rows(dump, job)
             yield time_bomb("backup", "", "no_storage", lines, job=job["_id"], storage=job["storage"], fault=fault)
     if not any(job.get("pool") for job in jobs):
-        bare = [each for each in estate.guests.values() if not each.template and not any(_is_backed_up_by(job, each) for job in jobs)]
+        bare = [
+            each
+            for each in estate.guests.values()
+            if not each.template and not any(_is_backed_up_by(job, each) for job in jobs)
+        ]
         yield from _by_node("backup", "none", [(each, each.evidence) for each in bare], dump.evidence[:1])
 
 
@@ -115,12 +141,18 @@ def _by_node(
     """One time bomb for all guests of a node; each guest comes with the line that shows it."""
     for node, found in sorted(group_by_key((guest.node, (guest, line)) for guest, line in guests).items()):
         lines = (*first_lines, *distinct_lines(*(line for _, line in found))[:6])
-        yield time_bomb(topic, node, what, lines, guests=name_guests([guest for guest, _ in found], 12), count=len(found))
+        yield time_bomb(
+            topic, node, what, lines, guests=name_guests([guest for guest, _ in found], 12), count=len(found)
+        )
 
 
 def _journals(view: TimelineIndex) -> Iterator[Interval]:
     """A journal in memory is gone with the boot that it would explain. A text log beside it keeps what matters."""
-    texts = {each.node for each in view.timeline.sources if re.search(r"(?:^|/)var/log/(?:syslog|messages|daemon\.log)(?:\.|$)", each.path)}
+    texts = {
+        each.node
+        for each in view.timeline.sources
+        if re.search(r"(?:^|/)var/log/(?:syslog|messages|daemon\.log)(?:\.|$)", each.path)
+    }
     on_disk = {each.node for each in view.timeline.sources if "var/log/journal/" in each.path}
     found: dict[str, Interval] = {}
     for dump in view.dumps_of_known_nodes("journald_conf"):

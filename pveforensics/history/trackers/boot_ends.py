@@ -82,13 +82,18 @@ def _is_whole_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, event: 
 def _stays_away(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """True if a daemon that was stopped did not say before the next boot that it had started again."""
     next_us = life.next_at.us if life.next_at is not None else 1 << 62
-    is_back = event.program in (start.program for _, start in view.events_between(life.node, at.us, next_us - 1, "service.daemon_start"))
+    is_back = event.program in (
+        start.program for _, start in view.events_between(life.node, at.us, next_us - 1, "service.daemon_start")
+    )
     return not is_back and "restart" not in event.fields.get("what", "")
 
 
 def weigh_marks(clean_marks: Iterable[tuple[Instant, Event]]) -> float:
     """What marks are worth together: each kind counts once, but several daemons of Proxmox VE that stop are more than one."""
-    return sum(CLEAN[kind] for kind, _ in {(event.kind, event.program if event.kind == DAEMON_STOP else "") for _, event in clean_marks})
+    return sum(
+        CLEAN[kind]
+        for kind, _ in {(event.kind, event.program if event.kind == DAEMON_STOP else "") for _, event in clean_marks}
+    )
 
 
 def kinds_of_marks(clean_marks: ShutdownMarks) -> tuple[str, ...]:
@@ -105,7 +110,11 @@ def way_of_shutdown(events: Iterable[Event]) -> str:
     return "unknown"
 
 
-_ASKERS = {"power_button_pressed": "power button", "ups_shutdown_started": "its UPS", "thermal_shutdown": "the kernel, for heat"}
+_ASKERS = {
+    "power_button_pressed": "power button",
+    "ups_shutdown_started": "its UPS",
+    "thermal_shutdown": "the kernel, for heat",
+}
 
 
 def name_of_asker(clean_marks: Iterable[tuple[Instant, Event]]) -> str:
@@ -113,8 +122,14 @@ def name_of_asker(clean_marks: Iterable[tuple[Instant, Event]]) -> str:
     events = [event for _, event in clean_marks]
     if asker := next((_ASKERS[event.kind] for event in events if event.kind in _ASKERS), ""):
         return asker
-    reason = next((reason for event in events if event.kind.startswith("clean_") and (reason := event.fields.get("reason"))), "")
-    if {event.kind for event in events} & {"clean_reboot_requested", "clean_poweroff_requested", "clean_shutdown_announced"}:
+    reason = next(
+        (reason for event in events if event.kind.startswith("clean_") and (reason := event.fields.get("reason"))), ""
+    )
+    if {event.kind for event in events} & {
+        "clean_reboot_requested",
+        "clean_poweroff_requested",
+        "clean_shutdown_announced",
+    }:
         return f"logind ({reason})" if reason else "logind"
     return ""
 
@@ -151,7 +166,13 @@ _BOOT_BEFORE = re.compile(r"(?<![a-z0-9])b(?:oot)?[-_ ]{0,2}-?1(?![0-9])[^/]*$",
 _LEFT_OPEN = frozenset({"journal_unclean", "filesystem_recovery", "syslog_nul_bytes"})
 """Two of these after a shutdown without a final word: the node went off before the shutdown came to its end."""
 
-_AT_END = {"softdog_reboot": 60, "kernel_watchdog_pretimeout": 60, "kernel_panic": 120, "sysrq_reboot": 60, "wtmp_crash_record": 60}
+_AT_END = {
+    "softdog_reboot": 60,
+    "kernel_watchdog_pretimeout": 60,
+    "kernel_panic": 120,
+    "sysrq_reboot": 60,
+    "wtmp_crash_record": 60,
+}
 
 
 def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
@@ -174,18 +195,28 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
         if expiry is None:
             return BootEnd("open", "the log ends here; nothing tells what came after", markers=kinds_of_marks(marks))
         why, event = "the log ends where the watchdog expired; the next boot is not in it", expiry[1]
-        return BootEnd("open", why, markers=kinds_of_marks(marks), unclean=(event.kind,), expired=True, evidence=event.evidence[:1])
+        return BootEnd(
+            "open", why, markers=kinds_of_marks(marks), unclean=(event.kind,), expired=True, evidence=event.evidence[:1]
+        )
     # a fault does not wait for corosync to stop in order in the very last seconds before a boot
-    stops = [at.us for at, e in marks if e.kind in ("corosync_stopped", "corosync_shutdown") and life.end.us - at.us <= 30 * SECOND]
+    stops = [
+        at.us
+        for at, e in marks
+        if e.kind in ("corosync_stopped", "corosync_shutdown") and life.end.us - at.us <= 30 * SECOND
+    ]
     # a shutdown ends the LRM before corosync: one that misses its lock was left running when somebody stopped corosync alone
     stack_stopped = bool(stops) and not view.times_of(life.node, "ha_lock_lost").any_between(stops[0], life.end.us)
     # nor does the journal stop before it; of a log that begins there nothing else is left of the shutdown
-    stack_stopped = stack_stopped or any(e.kind == "journal_stopped" and life.end.us - at.us <= SECOND for at, e in marks)
+    stack_stopped = stack_stopped or any(
+        e.kind == "journal_stopped" and life.end.us - at.us <= SECOND for at, e in marks
+    )
     unclean = _unclean_marks(view, life, life.end, life.next)
     # without corosync nothing ran any more that an end could break off: there a shutdown hung
     # rsyslog is among the first to stop: its exit is the last word only where the journal does not go on behind it
     last_words = {e.kind for at, e in marks if e.kind != "rsyslog_stopped" or life.end.us - at.us <= 15 * SECOND}
-    is_ended = (recorded is not None and recorded.what == "shutdown") or not last_words.isdisjoint({*FINAL, "corosync_stopped"})
+    is_ended = (recorded is not None and recorded.what == "shutdown") or not last_words.isdisjoint(
+        {*FINAL, "corosync_stopped"}
+    )
     if has_begun and not is_ended and len(unclean.keys() & _LEFT_OPEN) >= 2:
         ended_by = f"nothing tells that it came to its end, which left its marks ({_marker_names(unclean)})"
         ending = _cut(life, marks, ended_by, unclean, (line for lines in unclean.values() for line in lines))
@@ -199,7 +230,9 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
     if recorded is not None:
         unclean[f"wtmp_{recorded.what}"] = recorded.evidence
     # a short press of the power key asks for a shutdown; one of four seconds cuts the power
-    if not unclean and any(event.kind == "power_button_pressed" and event.fields.get("len") != "long" for _, event in marks):
+    if not unclean and any(
+        event.kind == "power_button_pressed" and event.fields.get("len") != "long" for _, event in marks
+    ):
         return _clean(marks, None, expired=False)
     return _not_clean(view, life, kinds_of_marks(marks), unclean, expired=expiry is not None)
 
@@ -214,13 +247,20 @@ def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
     kinds = (f"wtmp_{recorded.what}",)
     if recorded.what == "shutdown":
         return BootEnd("clean", _SHUTDOWN_IN_WTMP, markers=kinds, evidence=recorded.evidence)
-    return BootEnd("unclean", "the login records hold two boots and no shutdown between them", unclean=kinds, evidence=recorded.evidence)
+    return BootEnd(
+        "unclean",
+        "the login records hold two boots and no shutdown between them",
+        unclean=kinds,
+        evidence=recorded.evidence,
+    )
 
 
 def _clean(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bool) -> BootEnd:
     kinds = kinds_of_marks(marks)
     why = f"a shutdown stands before the end of the boot ({_marker_names(kinds)})" if kinds else _SHUTDOWN_IN_WTMP
-    evidence = first_lines((event for _, event in sorted(marks, key=lambda item: (-CLEAN[item[1].kind], item[0].us))), 4)
+    evidence = first_lines(
+        (event for _, event in sorted(marks, key=lambda item: (-CLEAN[item[1].kind], item[0].us))), 4
+    )
     if recorded is not None and recorded.what == "shutdown":
         kinds, evidence = (*kinds, "wtmp_shutdown"), (*evidence, *recorded.evidence)
     by = way_of_shutdown(event for _, event in marks)
@@ -237,14 +277,24 @@ def _cut_by_watchdog(view: TimelineIndex, life: NodeLife, marks: ShutdownMarks, 
     blocked = [event for _, event in view.events_between(life.node, at.us - REQUEST_US, at.us - 1, _BLOCKED)][:1]
     expired = last.kind != _BLOCKED
     ended_by = (
-        "the watchdog expired before it came to its end" if expired else "the log ends while it waited for the LRM, which had lost its lock"
+        "the watchdog expired before it came to its end"
+        if expired
+        else "the log ends while it waited for the LRM, which had lost its lock"
     )
     proof = (*blocked, last)
-    return _cut(life, marks, ended_by, [event.kind for event in proof], first_lines(reversed(proof), 2), expired=expired)
+    return _cut(
+        life, marks, ended_by, [event.kind for event in proof], first_lines(reversed(proof), 2), expired=expired
+    )
 
 
 def _cut(
-    life: NodeLife, marks: ShutdownMarks, ended_by: str, unclean: Iterable[str], evidence: Iterable[Evidence], *, expired: bool = False
+    life: NodeLife,
+    marks: ShutdownMarks,
+    ended_by: str,
+    unclean: Iterable[str],
+    evidence: Iterable[Evidence],
+    *,
+    expired: bool = False,
 ) -> BootEnd:
     """A shutdown that began and did not come to its end."""
     return BootEnd(
@@ -260,13 +310,17 @@ def _cut(
     )
 
 
-def _unclean_marks(view: TimelineIndex, life: NodeLife, end: Instant, start: BootStart) -> dict[str, tuple[Evidence, ...]]:
+def _unclean_marks(
+    view: TimelineIndex, life: NodeLife, end: Instant, start: BootStart
+) -> dict[str, tuple[Evidence, ...]]:
     """What the lines around say by themselves of a boot that did not end in order, by the kinds of events."""
     found: dict[str, tuple[Evidence, ...]] = {}
     if start.at is not None and start.last is not None:
         first, last = start.at.us, start.last.us
         for event in view.events_of(life.node, *_AFTER):
-            in_time = any(first - 2 * SECOND <= at.us <= last + _AFTER[event.kind] * SECOND for at in line_times_of(event))
+            in_time = any(
+                first - 2 * SECOND <= at.us <= last + _AFTER[event.kind] * SECOND for at in line_times_of(event)
+            )
             # a user's journal is often found open; only the system's own tells of the node's end
             if in_time and "/user-" not in event.fields.get("path", ""):
                 found.setdefault(event.kind, event.evidence[:1])
@@ -280,13 +334,20 @@ def _unclean_marks(view: TimelineIndex, life: NodeLife, end: Instant, start: Boo
     until = max(start.at.us if start.at is not None else end.us, end.us + 1)
     for at, event in view.dated_events(life.node, *_AT_END):
         # emergency syncs of SysRq end nothing
-        if end.us - _AT_END[event.kind] * SECOND <= at.us < until and not event.fields.get("action", "").startswith("Emergency "):
+        if end.us - _AT_END[event.kind] * SECOND <= at.us < until and not event.fields.get("action", "").startswith(
+            "Emergency "
+        ):
             found.setdefault(event.kind, event.evidence[:1])
     return found
 
 
 def _not_clean(
-    view: TimelineIndex, life: NodeLife, markers: tuple[str, ...], unclean: dict[str, tuple[Evidence, ...]], *, expired: bool
+    view: TimelineIndex,
+    life: NodeLife,
+    markers: tuple[str, ...],
+    unclean: dict[str, tuple[Evidence, ...]],
+    *,
+    expired: bool,
 ) -> BootEnd:
     """Unclean if something says so, or if the log that would have shown a shutdown shows none; else unknown, with the reason."""
     following = life.next.evidence[:1] if life.next is not None else ()
@@ -308,10 +369,14 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
     stops = view.events_between(life.node, end.us - 90 * SECOND, end.us, DAEMON_STOP) if end is not None else ()
     if "rsyslog_stopped" in markers or any(_stays_away(view, life, at, event) for at, event in stops):
         return "daemons were being stopped as the log ends, which an upgrade does, and a shutdown too"
-    if view.is_cut(life.node) and not (end and view.times_of(life.node, "ha_lock_lost").any_between(end.us - 120 * SECOND, end.us)):
+    if view.is_cut(life.node) and not (
+        end and view.times_of(life.node, "ha_lock_lost").any_between(end.us - 120 * SECOND, end.us)
+    ):
         return "many lines of the log lack their ends: one of them may have told of a shutdown"
     # a log that would show a shutdown: a whole one, or one of the journal with the kernel's and cron's lines of priority info
-    whole = [c for c in view.coverage_of(life.node) if c.whole or {"kernel", "cron"} <= {name.lower() for name in c.programs}]
+    whole = [
+        c for c in view.coverage_of(life.node) if c.whole or {"kernel", "cron"} <= {name.lower() for name in c.programs}
+    ]
     if _would_show_stop(view, life):
         return ""
     if end is None or not any(c.start.us <= end.us <= c.end.us + SECOND for c in whole):
@@ -321,7 +386,9 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
     ending = {c.path for c in whole if c.start.us <= end.us <= c.end.us + SECOND}
     if any(_BOOT_BEFORE.search(path) for path in ending):
         return ""
-    beginning = {c.path for c in whole if c.start.us - SECOND <= (start.last or start.at).us and start.at.us <= c.end.us}
+    beginning = {
+        c.path for c in whole if c.start.us - SECOND <= (start.last or start.at).us and start.at.us <= c.end.us
+    }
     if not beginning:
         return "no whole log holds the next boot: the lines between may be missing from it"
     if not ending & beginning and start.at.us - end.us > HOLE_US:

@@ -11,7 +11,12 @@ from pveforensics.history.by_node import first_lines, group_neighbours
 from pveforensics.history.sorted_times import line_time_on_common_clock
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import BootStart, recorded_boots
-from pveforensics.history.trackers.undated_lines import dated_lines, time_by_neighbour, time_of_separator, times_around_separator
+from pveforensics.history.trackers.undated_lines import (
+    dated_lines,
+    time_by_neighbour,
+    time_of_separator,
+    times_around_separator,
+)
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import SECOND, Instant
 
@@ -57,7 +62,11 @@ def _is_same_boot(marks: _FileMarks, mark: _BootMark) -> bool:
         return False
     reach = 900 * SECOND if mark.kind in FINISHING else _CLUSTER_US
     repeated = bool(same) and mark.at.us - same[-1] > _REPEAT_US.get(mark.kind, 30 * SECOND)
-    return not repeated and mark.at.us - first.at.us <= reach and (not mark.boot_id or _boot_id(marks) in ("", mark.boot_id))
+    return (
+        not repeated
+        and mark.at.us - first.at.us <= reach
+        and (not mark.boot_id or _boot_id(marks) in ("", mark.boot_id))
+    )
 
 
 def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[BootStart, ...]:
@@ -73,7 +82,11 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
         confirmed = len(kinds) >= 2 and not kinds.isdisjoint({"boot_systemd_started", "boot_finished"})
         if kinds == {"boot_record"}:
             records.append(start)
-        elif kinds & STRONG or confirmed or any(_is_near(start, restart.at, _CLUSTER_US, _CLUSTER_US) for restart in restarts):
+        elif (
+            kinds & STRONG
+            or confirmed
+            or any(_is_near(start, restart.at, _CLUSTER_US, _CLUSTER_US) for restart in restarts)
+        ):
             starts.append(start)
             rows += (mark for mark in marks if mark.kind == "boot_record")
     for restart in restarts:
@@ -88,8 +101,15 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
     for event in view.events_of(node, "boot_separator"):
         # a file's last line, with nothing of the next boot at hand: a boot followed, its time is unknown
         after, later = times_around_separator(view, node, event.evidence[0]) if event.evidence else (None, None)
-        if event.at is None and after is not None and later is None and not any(start.at and start.at.us > after.us for start in starts):
-            starts.append(BootStart(None, None, event.fields.get("boot_id", ""), after=after, evidence=event.evidence[:1]))
+        if (
+            event.at is None
+            and after is not None
+            and later is None
+            and not any(start.at and start.at.us > after.us for start in starts)
+        ):
+            starts.append(
+                BootStart(None, None, event.fields.get("boot_id", ""), after=after, evidence=event.evidence[:1])
+            )
     others = [record for record in records if not _is_of_known_boot(record, starts, rows)]
     starts += (record for record in others if record.at is not None and _outside_logs(view, node, record.at, signs))
     return tuple(sorted(starts, key=lambda start: ((start.at or start.after or Instant(0)).us, start.at is None)))
@@ -111,7 +131,11 @@ def _is_of_known_boot(record: BootStart, starts: list[BootStart], rows: list[_Bo
 def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterator[_BootMark]:
     for event in view.events_of(node, *STRONG, *WEAK, *FINISHING, "rsyslog_started"):
         stop = _STOPPED_BY.get(event.kind)
-        if stop and event.at is not None and view.times_of(node, stop).any_between(event.at.us - 10 * SECOND, event.at.us):
+        if (
+            stop
+            and event.at is not None
+            and view.times_of(node, stop).any_between(event.at.us - 10 * SECOND, event.at.us)
+        ):
             continue  # the daemon was restarted, the node was not
         for evidence in event.evidence or (Evidence("", 0, node, ""),):
             own = line_time_on_common_clock(event, evidence) or (event.at if event.kind != "boot_separator" else None)
@@ -123,7 +147,10 @@ def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterato
 
 
 def _marks_by_file(view: TimelineIndex, node: str, signs: list[Instant]) -> list[_FileMarks]:
-    marks = sorted(_find_marks(view, node, signs), key=lambda one: (one.source, one.at.us, one.kind != "boot_separator", one.evidence.line))
+    marks = sorted(
+        _find_marks(view, node, signs),
+        key=lambda one: (one.source, one.at.us, one.kind != "boot_separator", one.evidence.line),
+    )
     groups = group_neighbours(marks, lambda group, one: group[0].source == one.source and _is_same_boot(group, one))
     return [group for group in groups if group[0].kind not in FINISHING]
 
@@ -139,10 +166,14 @@ def _last_before(view: TimelineIndex, node: str, marks: _FileMarks) -> Instant |
     known, direction = dated_lines(view, node).get(marks[0].source, ([], 1))
     mark = min(marks, key=lambda mark: direction * mark.evidence.line)
     index = bisect_left(known, direction * mark.evidence.line, key=lambda line: line[0])
-    beside = (time_by_neighbour(text, mark.evidence, mark.at, view.naming.aliases) for text in reversed(mark.evidence.before))
+    beside = (
+        time_by_neighbour(text, mark.evidence, mark.at, view.naming.aliases) for text in reversed(mark.evidence.before)
+    )
     for moment in (*beside, *(at for _, at in reversed(known[max(0, index - 400) : index]))):
         # daemons of the new boot stamp lines in the second before rsyslogd's first; a file pasted newest first goes back by hours
-        if moment is not None and (moment.us <= first - _EDGE_US or first + _EDGE_US < moment.us <= first + 2 * _CLUSTER_US):
+        if moment is not None and (
+            moment.us <= first - _EDGE_US or first + _EDGE_US < moment.us <= first + 2 * _CLUSTER_US
+        ):
             return moment
     return None
 
@@ -151,7 +182,9 @@ def _merge(groups: list[_FileMarks]) -> list[list[_FileMarks]]:
     """Groups of several files that speak of one boot: a file speaks of each boot once and in order, so each finds the nearest one that is left."""
     weight = Counter(marks[0].source for marks in groups if any(mark.kind in STRONG for mark in marks))
     merged: list[list[_FileMarks]] = []
-    for source in sorted({marks[0].source for marks in groups}, key=lambda source: (source.startswith(_ROW), -weight[source], source)):
+    for source in sorted(
+        {marks[0].source for marks in groups}, key=lambda source: (source.startswith(_ROW), -weight[source], source)
+    ):
         unpaired, fresh = merged, []
         for marks in (marks for marks in groups if marks[0].source == source):
             scores = [_match_score(marks, others) for others in unpaired]
@@ -180,7 +213,13 @@ def _start(view: TimelineIndex, node: str, groups: list[_FileMarks]) -> BootStar
     at = next((mark.at for mark in marks if after is None or mark.at.us > after.us), after or marks[0].at)
     boot_id = _boot_id(mark for group in groups for mark in group)
     by_worth = sorted(marks, key=lambda mark: mark.kind not in ("boot_started", "boot_separator"))
-    return BootStart(at, max(marks[-1].at, at), boot_id, after=after, evidence=tuple(dict.fromkeys(mark.evidence for mark in by_worth))[:3])
+    return BootStart(
+        at,
+        max(marks[-1].at, at),
+        boot_id,
+        after=after,
+        evidence=tuple(dict.fromkeys(mark.evidence for mark in by_worth))[:3],
+    )
 
 
 def _outside_logs(view: TimelineIndex, node: str, at: Instant, signs: list[Instant]) -> bool:
@@ -193,15 +232,42 @@ def _outside_logs(view: TimelineIndex, node: str, at: Instant, signs: list[Insta
 
 
 _DAEMONS = ("rsyslog", "corosync", "pmxcfs", "watchdog-mux", "pve-ha-lrm", "pve-ha-crm")
-_STARTS = frozenset({
-    "rsyslog_started", "corosync_started", "pmxcfs_started", "watchdog_driver", "lrm_status_changed", "crm_status_changed", "ha_daemon_started",
-})  # fmt: skip
-_STOPS = frozenset({
-    "rsyslog_stopped", "corosync_stopped", "corosync_shutdown", "corosync_stopping", "corosync_fatal_exit", "corosync_killed_by_peer",
-    "pmxcfs_stopped", "pmxcfs_stopping", "watchdog_mux_exit_clean", "watchdog_mux_terminating", "ha_daemon_stopped", "ha_daemon_stopping",
-    "ha_daemon_failed", "lrm_service_restart", "crm_shutdown_requested",
-})  # fmt: skip
-NODE_SHUTDOWN = ("node_shutdown_requested", "node_reboot_requested", "node_poweroff_requested", "node_maintenance_shutdown")
+_STARTS = frozenset(
+    {
+        "rsyslog_started",
+        "corosync_started",
+        "pmxcfs_started",
+        "watchdog_driver",
+        "lrm_status_changed",
+        "crm_status_changed",
+        "ha_daemon_started",
+    }
+)
+_STOPS = frozenset(
+    {
+        "rsyslog_stopped",
+        "corosync_stopped",
+        "corosync_shutdown",
+        "corosync_stopping",
+        "corosync_fatal_exit",
+        "corosync_killed_by_peer",
+        "pmxcfs_stopped",
+        "pmxcfs_stopping",
+        "watchdog_mux_exit_clean",
+        "watchdog_mux_terminating",
+        "ha_daemon_stopped",
+        "ha_daemon_stopping",
+        "ha_daemon_failed",
+        "lrm_service_restart",
+        "crm_shutdown_requested",
+    }
+)
+NODE_SHUTDOWN = (
+    "node_shutdown_requested",
+    "node_reboot_requested",
+    "node_poweroff_requested",
+    "node_maintenance_shutdown",
+)
 """What the LRM says when the whole node goes down, not only the daemon (pve-ha-manager:src/PVE/HA/LRM.pm `shutdown_request`)."""
 
 _HA = frozenset({"pve-ha-lrm", "pve-ha-crm"})
@@ -209,7 +275,9 @@ _HA = frozenset({"pve-ha-lrm", "pve-ha-crm"})
 
 def restarts_by_boot(view: TimelineIndex, node: str, signs: list[Instant]) -> list[BootStart]:
     """Groups of daemons that came up without having been stopped, enough of them and after silence, so that the node did."""
-    fresh = sorted((item for daemon in _DAEMONS for item in _starts_without_stop(view, node, daemon)), key=lambda item: item[0].us)
+    fresh = sorted(
+        (item for daemon in _DAEMONS for item in _starts_without_stop(view, node, daemon)), key=lambda item: item[0].us
+    )
     watchdog = list(view.dated_events(node, "watchdog_expired", "watchdog_driver"))
     found: list[BootStart] = []
     for group in group_neighbours(fresh, lambda group, item: item[0].us - group[0][0].us <= 180 * SECOND):
@@ -236,13 +304,19 @@ def _starts_without_stop(view: TimelineIndex, node: str, daemon: str) -> Iterato
     begun: Instant | None = None
     # rsyslog's lines are those of its starts and stops, whichever program they name
     by_kind = daemon == "rsyslog"
-    for event in view.events_of(node, "rsyslog_started", "rsyslog_stopped") if by_kind else view.events_of_program(node, daemon):
+    for event in (
+        view.events_of(node, "rsyslog_started", "rsyslog_stopped") if by_kind else view.events_of_program(node, daemon)
+    ):
         at = event.at
         if at is None:
             continue
         if event.kind in _STARTS and event.fields.get("from", "startup") == "startup":
-            planned = stopped is not None and shutdowns.any_between(stopped.us - 120 * SECOND, stopped.us + 600 * SECOND)
-            again = begun is not None and at.us - begun.us <= 10 * SECOND  # `starting server`, then `status change startup => ...`
+            planned = stopped is not None and shutdowns.any_between(
+                stopped.us - 120 * SECOND, stopped.us + 600 * SECOND
+            )
+            again = (
+                begun is not None and at.us - begun.us <= 10 * SECOND
+            )  # `starting server`, then `status change startup => ...`
             wrote = alive or (by_kind and event is not first)  # every line went through rsyslog
             if wrote and not again and (stopped is None or planned):
                 yield at, daemon, event

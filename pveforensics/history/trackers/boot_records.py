@@ -51,10 +51,19 @@ class BootRecord(Struct, frozen=True):
 @remembered
 def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
     """The boots of a node as records tell them, oldest first."""
-    rows = ((row_time(view, node, row["first"]), dump, row) for dump in view.snapshots_of(node, "boot_list") for row in dump.rows)
+    rows = (
+        (row_time(view, node, row["first"]), dump, row)
+        for dump in view.snapshots_of(node, "boot_list")
+        for row in dump.rows
+    )
     dated = ((at, lines_of_rows(dump, row), row) for at, dump, row in rows if at is not None)
-    listed = [BootRecord(at, "reboot", lines, row_time(view, node, row["last"]), row["boot_id"]) for at, lines, row in dated]
-    return sorted([*listed, *(each for each in wtmp_records(view, node) if each.what == "reboot")], key=lambda record: record.at.us)
+    listed = [
+        BootRecord(at, "reboot", lines, row_time(view, node, row["last"]), row["boot_id"]) for at, lines, row in dated
+    ]
+    return sorted(
+        [*listed, *(each for each in wtmp_records(view, node) if each.what == "reboot")],
+        key=lambda record: record.at.us,
+    )
 
 
 @remembered
@@ -65,7 +74,11 @@ def wtmp_records(view: TimelineIndex, node: str) -> tuple[BootRecord, ...]:
     for dump in view.snapshots_of(node, "last", "wtmp"):
         # `last` cuts to the minute what wtmp tells to the second
         near = {(minute + step, what) for minute, what in known for step in (-1, 0, 1)}
-        fresh = [record for record in _records_of_dump(view, node, dump) if (record.at.us // _MINUTE_US, record.what) not in near]
+        fresh = [
+            record
+            for record in _records_of_dump(view, node, dump)
+            if (record.at.us // _MINUTE_US, record.what) not in near
+        ]
         known.update((record.at.us // _MINUTE_US, record.what) for record in fresh)
         found += fresh
     return tuple(sorted(found, key=lambda record: record.at.us))
@@ -74,10 +87,14 @@ def wtmp_records(view: TimelineIndex, node: str) -> tuple[BootRecord, ...]:
 def _records_of_dump(view: TimelineIndex, node: str, dump: Snapshot) -> Iterator[BootRecord]:
     newest = view.last_sign(node) or dump.at or dump.saved
     rows = [(at, row) for row in dump.rows if (at := _row_start(view, node, row, newest)) is not None]
-    rows = sorted(reversed(rows) if dump.kind == "last" else rows, key=lambda item: item[0].us)  # `last` prints the newest first
+    rows = sorted(
+        reversed(rows) if dump.kind == "last" else rows, key=lambda item: item[0].us
+    )  # `last` prints the newest first
     binary = dump.kind == "wtmp" and not any("end_word" in row for _, row in rows)
     if not binary and not any(row["user"] in ("shutdown", "runlevel") for _, row in rows):
-        yield from _ends_by_boot_rows(view, dump, [(at, row) for at, row in rows if row["user"] in ("reboot", "soft-reboot")])
+        yield from _ends_by_boot_rows(
+            view, dump, [(at, row) for at, row in rows if row["user"] in ("reboot", "soft-reboot")]
+        )
         return
     for at, row in rows:
         if row["user"] in ("reboot", "shutdown"):
@@ -86,7 +103,9 @@ def _records_of_dump(view: TimelineIndex, node: str, dump: Snapshot) -> Iterator
             yield BootRecord(at, "crash", lines_of_rows(dump, row))
 
 
-def _ends_by_boot_rows(view: TimelineIndex, dump: Snapshot, boots: list[tuple[Instant, Mapping[str, str]]]) -> Iterator[BootRecord]:
+def _ends_by_boot_rows(
+    view: TimelineIndex, dump: Snapshot, boots: list[tuple[Instant, Mapping[str, str]]]
+) -> Iterator[BootRecord]:
     """Without `-x`, and in wtmpdb, shutdowns have no rows: a boot that ended before the next began was shut down.
 
     `last` lends a boot that crashed the end of a later one, or calls it `still running` (util-linux:login-utils/last.c).
@@ -94,12 +113,16 @@ def _ends_by_boot_rows(view: TimelineIndex, dump: Snapshot, boots: list[tuple[In
     for index, (at, row) in enumerate(boots):
         following = boots[index + 1][0] if index + 1 < len(boots) else None
         end, lines = _row_end(view, dump.node, at, row), lines_of_rows(dump, row)
-        lent = following is not None and (row.get("end_word") == "still" or (end is not None and end.us > following.us + _MINUTE_US))
+        lent = following is not None and (
+            row.get("end_word") == "still" or (end is not None and end.us > following.us + _MINUTE_US)
+        )
         yield BootRecord(at, "reboot", lines)
         if row.get("end_word") == "crash" or lent:
             yield BootRecord(at.plus(0.001), "crash", lines)
         elif end is not None:
-            yield BootRecord(end if following is None or end.us < following.us else following.plus(-0.001), "shutdown", lines)
+            yield BootRecord(
+                end if following is None or end.us < following.us else following.plus(-0.001), "shutdown", lines
+            )
         elif following is not None:
             yield BootRecord(at.plus(0.001), "unknown", lines)
 
@@ -123,7 +146,9 @@ def _row_start(view: TimelineIndex, node: str, row: Mapping[str, str], newest: I
     if row["start"] or newest is None:
         return row_time(view, node, row["start"])
     this_year = newest.as_datetime().year
-    days = filter(None, (date_in_year(row.get("written", ""), year) for year in range(this_year + 1, this_year - 7, -1)))
+    days = filter(
+        None, (date_in_year(row.get("written", ""), year) for year in range(this_year + 1, this_year - 7, -1))
+    )
     moments = (row_time(view, node, day.local) for day in days)
     return next((at for at in moments if at is not None and at.us <= newest.us + 8 * DAY), None)
 
@@ -135,14 +160,18 @@ _UNITS = {"uptime": 1, "days": 86_400, "hours": 3600, "minutes": 60}
 def runs_by_uptime(view: TimelineIndex) -> tuple[Interval, ...]:
     """`node:<n>` up_since: from its start to the last dump that shows how long the node had run since; `logged` if a log holds that start."""
     found: dict[str, list[Interval]] = {}
-    for at, dump in sorted(((dump.at, dump) for dump in view.dumps("node_list", "uptime") if dump.at), key=lambda each: -each[0].us):
+    for at, dump in sorted(
+        ((dump.at, dump) for dump in view.dumps("node_list", "uptime") if dump.at), key=lambda each: -each[0].us
+    ):
         for row in dump.rows:
             node, up = view.resolve(row.get("name") or dump.node), [whole_number(row.get(unit)) for unit in _UNITS]
             start, known = at.plus(-sum(map(mul, up, _UNITS.values()))), found.setdefault(node, [])
             near = start.us - 600 * SECOND, start.us + 600 * SECOND
             if start.us < at.us and not any(run.start and near[0] < run.start.us < near[1] for run in known):
                 logged = "yes" if view.starts_of_boots(node).any_between(*near) else "no"
-                known.append(Interval(f"node:{node}", "up_since", start, at, {"logged": logged}, lines_of_rows(dump, row)))
+                known.append(
+                    Interval(f"node:{node}", "up_since", start, at, {"logged": logged}, lines_of_rows(dump, row))
+                )
     return tuple(run for runs in found.values() for run in runs)
 
 

@@ -19,11 +19,19 @@ _CLOCKS = re.compile(r"clock skew")
 
 _DAEMON = re.compile(r"\b(?:osd\.\d+|mon\.[\w-]+)")
 _FULL_OSD = re.compile(r"(?P<osd>osd\.\d+) is full")
-_QUOTA = re.compile(r"pool '(?P<pool>[^']+)' is full \((?:reached|running out of) quota(?:'s max_\w+: (?P<size>[^)]+))?\)")
+_QUOTA = re.compile(
+    r"pool '(?P<pool>[^']+)' is full \((?:reached|running out of) quota(?:'s max_\w+: (?P<size>[^)]+))?\)"
+)
 _LOST_OSD = re.compile(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
 _FLAGS = re.compile(r"([\w,-]+) flag\(s\) set")
 _MOST_DAEMONS = 3
-_LOGGED = ("storage.ceph_health", "storage.ceph_healthy", "storage.ceph_mon_alone", "storage.ceph_mon_quorum", "storage.ceph_osd_failed")
+_LOGGED = (
+    "storage.ceph_health",
+    "storage.ceph_healthy",
+    "storage.ceph_mon_alone",
+    "storage.ceph_mon_quorum",
+    "storage.ceph_osd_failed",
+)
 _ALL = "ALL"
 """The code of a line that sums up the whole health."""
 _STOP_US = 180 * SECOND
@@ -43,7 +51,10 @@ WORST_FIRST = tuple(MEANINGS["ceph"])
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """`ceph:health@<n>` unhealthy (`how` by `meanings.toml`) and `ceph:clocks@<n>` skewed; `who` are the daemons or nodes named."""
     health = (each for node in view.nodes for each in _join_sources(_from_log(view, node), _from_status(view, node)))
-    return (*(_add_knowledge(view, each) for each in health), *(each for node in view.nodes for each in _clocks_of(view, node)))
+    return (
+        *(_add_knowledge(view, each) for each in health),
+        *(each for node in view.nodes for each in _clocks_of(view, node)),
+    )
 
 
 def _add_knowledge(view: TimelineIndex, health: Interval) -> Interval:
@@ -51,12 +62,17 @@ def _add_knowledge(view: TimelineIndex, health: Interval) -> Interval:
     who, lines, lost = health.fields["who"], health.evidence, health.fields["lost"].split(", ")
     if health.fields["how"] == "full" and not who:
         shown = _full_osds(view)
-        who, lines = _join_daemons(osd for osd, _ in shown), distinct_lines(*lines, *(line for _, line in shown[:_MOST_DAEMONS]))
+        who, lines = (
+            _join_daemons(osd for osd, _ in shown),
+            distinct_lines(*lines, *(line for _, line in shown[:_MOST_DAEMONS])),
+        )
     if len(lost) > _MOST_DAEMONS:
         hosts = [each.partition(" on ")[2] for each in lost]
         lost = [f"{len(lost)} OSDs{f' on {join_names(tuple(dict.fromkeys(hosts)))}' if all(hosts) else ''}"]
     planned = "yes" if _is_planned(view, health) else "no"
-    return replace(health, fields={**health.fields, "who": who, "lost": ", ".join(lost), "planned": planned}, evidence=lines)
+    return replace(
+        health, fields={**health.fields, "who": who, "lost": ", ".join(lost), "planned": planned}, evidence=lines
+    )
 
 
 def _is_planned(view: TimelineIndex, health: Interval) -> bool:
@@ -69,7 +85,9 @@ def _is_planned(view: TimelineIndex, health: Interval) -> bool:
         for at, event in view.events_of_all("storage.ceph_health", "storage.ceph_healthy")
         if at.us <= began and (event.fields.get("code", _ALL) in ("OSDMAP_FLAGS", _ALL))
     )
-    stopped = any(view.ends_of_boots(node, "clean").any_between(began - _STOP_US, began + _STOP_US) for node in view.nodes)
+    stopped = any(
+        view.ends_of_boots(node, "clean").any_between(began - _STOP_US, began + _STOP_US) for node in view.nodes
+    )
     return max(signs, default=(0, False))[1] and stopped
 
 
@@ -131,13 +149,18 @@ def _describe_complaints(view: TimelineIndex, texts: Sequence[str]) -> dict[str,
         return {}
     worst, by_rank = min(ranks.values()), sorted(ranks, key=lambda text: ranks[text])
     quotas = (
-        " of ".join(filter(None, (f"pool {found['pool']}, by its quota", found["size"]))) for found in map(_QUOTA.search, by_rank) if found
+        " of ".join(filter(None, (f"pool {found['pool']}, by its quota", found["size"])))
+        for found in map(_QUOTA.search, by_rank)
+        if found
     )
     return {
         "how": WORST_FIRST[worst],
         "detail": "; ".join(by_rank[:4]),
-        "who": next(quotas, "") or _join_daemons(name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text)),
-        "lost": ", ".join(" on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found),
+        "who": next(quotas, "")
+        or _join_daemons(name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text)),
+        "lost": ", ".join(
+            " on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found
+        ),
         "flags": next((found[1] for found in map(_FLAGS.search, texts) if found), ""),
         "ids": " ".join(name for name, keys in configured_storages(view).items() if keys["type"] in ("rbd", "cephfs")),
     }
@@ -207,14 +230,23 @@ def _join(group: Sequence[Interval]) -> Interval:
     worst = min(group, key=lambda each: (WORST_FIRST.index(each.fields["how"]), not each.fields["lost"]))
     count = str(sum(int(each.fields["count"]) for each in group))
     fields = {**worst.fields, "count": count, "closed_by": group[-1].fields["closed_by"]}
-    return replace(group[0], end=group[-1].end, fields=fields, evidence=distinct_lines(*(line for each in group for line in each.evidence)))
+    return replace(
+        group[0],
+        end=group[-1].end,
+        fields=fields,
+        evidence=distinct_lines(*(line for each in group for line in each.evidence)),
+    )
 
 
 def _from_status(view: TimelineIndex, node: str) -> Interval | None:
     """The last status that the node's files show. Since when is not known, unless the kernel's client lost its monitor and found no other."""
     every = view.snapshots_of(node, "ceph_status")
     # `ceph osd tree` knows OSDs alone, so it stands beside the last status, not in its place
-    dumps = [dump for matching in (True, False) for dump in [each for each in every if bool(each.fields["health"]) is matching][-1:]]
+    dumps = [
+        dump
+        for matching in (True, False)
+        for dump in [each for each in every if bool(each.fields["health"]) is matching][-1:]
+    ]
     rows = [(dump, row) for dump in dumps for row in dump.rows]
     fields = _describe_complaints(view, [row["what"] for _, row in rows])
     if not fields:

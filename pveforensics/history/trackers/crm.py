@@ -31,7 +31,9 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     masters = []  # by their own word, until they leave, end, or another takes over
     for index, term in enumerate(terms, 1):
         end = min(filter(None, (term.end, *(later.start for later in terms[index:]))), default=None)
-        masters.append(Interval("ha:master", term.subject.partition(":")[2], term.start, end, term.fields, term.evidence))
+        masters.append(
+            Interval("ha:master", term.subject.partition(":")[2], term.start, end, term.fields, term.evidence)
+        )
     return (*states, *masters, *_times_disarmed(view), *_nodes_declared_lost(view), *_kept_fences(view))
 
 
@@ -128,10 +130,16 @@ def _node_of(view: TimelineIndex, event: Event) -> str:
 def _claim_interval(view: TimelineIndex, claim: _LostNode) -> Iterator[Interval]:
     if claim.fence is None and claim.acknowledged is None:
         return
-    seconds = claim.acknowledged.seconds_since(claim.unknown) if claim.acknowledged is not None and claim.unknown is not None else None
+    seconds = (
+        claim.acknowledged.seconds_since(claim.unknown)
+        if claim.acknowledged is not None and claim.unknown is not None
+        else None
+    )
     master = claim.events[-1].node
     # whether the node's own log reaches to the time at which it was lost
-    lost = (claim.unknown or claim.fence or (claim.acknowledged.plus(-60) if claim.acknowledged is not None else Instant(0))).us
+    lost = (
+        claim.unknown or claim.fence or (claim.acknowledged.plus(-60) if claim.acknowledged is not None else Instant(0))
+    ).us
     reaches = any(c.start.us <= lost and c.end.us >= lost - _OWN_LOG_US for c in view.coverage_of(claim.node))
     reaches = reaches or view.times_of(claim.node).any_between(lost - _OWN_LOG_US, lost)
     fields = {
@@ -144,7 +152,9 @@ def _claim_interval(view: TimelineIndex, claim: _LostNode) -> Iterator[Interval]
         "own_log": "yes" if reaches else "no",
     }
     lines = tuple(line for event in claim.events for line in event.evidence[:1])[:4]
-    yield Interval(f"node:{claim.node}", "fence_claimed", claim.unknown or claim.fence, claim.acknowledged, fields, lines)
+    yield Interval(
+        f"node:{claim.node}", "fence_claimed", claim.unknown or claim.fence, claim.acknowledged, fields, lines
+    )
 
 
 def _went_down_in_order(view: TimelineIndex, claim: _LostNode, master: str) -> bool:
@@ -157,7 +167,11 @@ def _went_down_in_order(view: TimelineIndex, claim: _LostNode, master: str) -> b
     if since is None:
         return False
     for boot in view.boots_of(claim.node):
-        if boot.end is not None and -_LEAVE_US <= boot.end.us - since.us <= 60 * SECOND and boot.manner in ("clean", "unclean"):
+        if (
+            boot.end is not None
+            and -_LEAVE_US <= boot.end.us - since.us <= 60 * SECOND
+            and boot.manner in ("clean", "unclean")
+        ):
             return boot.manner == "clean"
     if any(node == claim.node and -_LEAVE_US <= at.us - since.us <= 10 * SECOND for node, at in orderly_leaves(view)):
         return True

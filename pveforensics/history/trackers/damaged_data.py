@@ -38,18 +38,26 @@ def _damaged_pools(view: TimelineIndex, node: str) -> Iterator[Interval]:
             yield from _lost_data(view, node, name, dumps[name][-1])
             continue
         # the log may call the same disks by other names
-        disks = max(len({event.fields.get("vdev", "") for _, event in events} - {""}), *(len(rows) for _, rows in alike), 0)
-        guests = " ".join(dict.fromkeys(guest for dump, _ in alike for guest in _guests_in_errors(dump.fields.get("errors", ""))))
+        disks = max(
+            len({event.fields.get("vdev", "") for _, event in events} - {""}), *(len(rows) for _, rows in alike), 0
+        )
+        guests = " ".join(
+            dict.fromkeys(guest for dump, _ in alike for guest in _guests_in_errors(dump.fields.get("errors", "")))
+        )
         about = {"pool": name, "place": f"ZFS pool {name}", "copies": "both" if disks <= 2 else "all"}
         fields = {**about, "guests": guests, "count": str(max(1, len(events)))}
-        shown = [line for dump, rows in alike for line in (*dump.evidence[:1], *(evidence_of_row(dump, row) for row in rows))]
+        shown = [
+            line for dump, rows in alike for line in (*dump.evidence[:1], *(evidence_of_row(dump, row) for row in rows))
+        ]
         lines = distinct_lines(*first_lines((event for _, event in events), 8), *shown[:8])
         yield Interval(f"pool:{name}@{node}", "damaged", events[0][0] if events else None, None, fields, lines)
 
 
 def _damaged_mirrors(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """The same of btrfs. The kernel names a subvolume by its number; `btrfs subvolume list` tells whose disk it is."""
-    subvolumes = {row["id"]: row["path"] for dump in view.snapshots_of(node, "btrfs_subvolume_list") for row in dump.rows}
+    subvolumes = {
+        row["id"]: row["path"] for dump in view.snapshots_of(node, "btrfs_subvolume_list") for row in dump.rows
+    }
     for dev, events in _btrfs_damage_of_all_copies(view, node).items():
         texts = [event.evidence[0].text for event in events]
         places = (f"{text} {subvolumes.get(root[1], '') if (root := _ROOT.search(text)) else ''}" for text in texts)
@@ -67,19 +75,34 @@ def _btrfs_damage_of_all_copies(view: TimelineIndex, node: str) -> Mapping[str, 
     for event in view.events_of(node, "storage.fs_error"):
         for line in event.evidence:
             if spot := _BTRFS_PLACE.search(line.text):
-                found[event.fields.get("dev", "")][spot["block"] or spot["file"]].setdefault(spot["disk"] or spot["mirror"], event)
-    damaged = {dev: [event for disks in blocks.values() if len(disks) > 1 for event in disks.values()] for dev, blocks in found.items()}
+                found[event.fields.get("dev", "")][spot["block"] or spot["file"]].setdefault(
+                    spot["disk"] or spot["mirror"], event
+                )
+    damaged = {
+        dev: [event for disks in blocks.values() if len(disks) > 1 for event in disks.values()]
+        for dev, blocks in found.items()
+    }
     return {dev: list({event.seq: event for event in events}.values()) for dev, events in damaged.items() if events}
 
 
 def _lost_data(view: TimelineIndex, node: str, name: str, status: Snapshot) -> Iterator[Interval]:
     """A pool whose last status lists damaged files. Since when tells the first data error of the pool in the log."""
-    _, permanent, files = status.fields.get("errors", "").partition("ermanent errors have been detected in the following files:")
+    _, permanent, files = status.fields.get("errors", "").partition(
+        "ermanent errors have been detected in the following files:"
+    )
     if permanent and name:
-        own = ((at, event) for at, event in view.dated_events(node, "storage.zed_event", "zfs_deadman") if event.fields.get("pool") == name)
+        own = (
+            (at, event)
+            for at, event in view.dated_events(node, "storage.zed_event", "zfs_deadman")
+            if event.fields.get("pool") == name
+        )
         dated = [(at, event) for at, event in own if event.fields.get("class", "").endswith(("checksum", "data"))]
         lines = distinct_lines(*first_lines((event for _, event in dated), 4), *status.evidence[:2])
-        fields = {"pool": name, "guests": " ".join(dict.fromkeys(_guests_in_errors(files))), "files": " ".join(files.split()[:3])}
+        fields = {
+            "pool": name,
+            "guests": " ".join(dict.fromkeys(_guests_in_errors(files))),
+            "files": " ".join(files.split()[:3]),
+        }
         yield Interval(f"pool:{name}@{node}", "data_lost", dated[0][0] if dated else None, None, fields, lines)
 
 

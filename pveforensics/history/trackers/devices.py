@@ -7,16 +7,26 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_field, first_lines, for_every_node
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.episodes import NodeEpisodes, boot_end_after, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.trackers.episodes import (
+    NodeEpisodes,
+    boot_end_after,
+    events_of_kinds,
+    is_starting,
+    is_stopping,
+)
 from pveforensics.model import Event, Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
 KINDS: Mapping[str, tuple[str, str]] = {
-    "hardware.controller_error": ("controller", "failed"), "hardware.controller_complaint": ("controller", "few"),
-    "hardware.pcie_error": ("pcie", "uncorrected"), "hardware.pcie_corrected": ("pcie", "few"),
-    "hardware.irq_disabled": ("interrupt", "off"), "hardware.device_stuck": ("passed", "stuck"),
-    "hardware.iommu_fault": ("iommu", "refused"), "hardware.driver_refused": ("refused", "refused"),
-}  # fmt: skip
+    "hardware.controller_error": ("controller", "failed"),
+    "hardware.controller_complaint": ("controller", "few"),
+    "hardware.pcie_error": ("pcie", "uncorrected"),
+    "hardware.pcie_corrected": ("pcie", "few"),
+    "hardware.irq_disabled": ("interrupt", "off"),
+    "hardware.device_stuck": ("passed", "stuck"),
+    "hardware.iommu_fault": ("iommu", "refused"),
+    "hardware.driver_refused": ("refused", "refused"),
+}
 """Event kind to the kind of part and how it fails; `few`: only many of them count."""
 
 CRASHES, PROGRAMS, SHARE = 4, 3, 0.8
@@ -40,7 +50,13 @@ def _failing_parts(view: TimelineIndex, node: str) -> Iterator[Interval]:
         name = name or names.get(kind, "")  # QEMU names no device; the kernel names it beside
         names.setdefault(kind, name)
         phase = "starting" if is_starting(view, node, at) else ""
-        fields = {"device": name, "kind": kind, "how": how, "driver": first_field(event, "driver", "driver2"), "phase": phase}
+        fields = {
+            "device": name,
+            "kind": kind,
+            "how": how,
+            "driver": first_field(event, "driver", "driver2"),
+            "phase": phase,
+        }
         episode = episodes.add(at, event, f"device:{name or kind}@{node}", "failing", fields, kind)
         if episode.fields["how"] == "few":
             episode.fields["how"] = how
@@ -78,7 +94,9 @@ def _kernel_faults(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if reports and _are_written_together(reports[-1][0][0], at):
             reports[-1].append((at, event))
         # one whose beginning is lost is known by the place, which is repeated behind the end of a fault's report alone
-        elif event.kind == _FAULT or (event.kind == _PLACE and before[0] == _END and _are_written_together(before[1], at)):
+        elif event.kind == _FAULT or (
+            event.kind == _PLACE and before[0] == _END and _are_written_together(before[1], at)
+        ):
             reports.append([(at, event)])
         before = (event.kind, at)
     for report in reports:

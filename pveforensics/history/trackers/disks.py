@@ -17,10 +17,22 @@ from pveforensics.history.trackers.usb_hubs import losses_by_hub
 from pveforensics.model import Event, Interval, Snapshot, join_names
 from pveforensics.timebase import DAY, SECOND
 
-KINDS = ("disk_io_error", "storage.disk_error", "storage.disk_timeout", "storage.disk_lost", "storage.zed_event", "zfs_deadman")
+KINDS = (
+    "disk_io_error",
+    "storage.disk_error",
+    "storage.disk_timeout",
+    "storage.disk_lost",
+    "storage.zed_event",
+    "zfs_deadman",
+)
 REMOTE = (
-    "storage.iscsi_down", "storage.iscsi_lost", "storage.path_failed", "storage.all_paths_down", "storage.nfs_down", "storage.ceph_down",
-)  # fmt: skip
+    "storage.iscsi_down",
+    "storage.iscsi_lost",
+    "storage.path_failed",
+    "storage.all_paths_down",
+    "storage.nfs_down",
+    "storage.ceph_down",
+)
 """While the network to a storage is gone, the disks that lie there fail as if they were local."""
 
 NEAR_US = 600 * SECOND
@@ -61,7 +73,9 @@ def _began_us(disk: Interval) -> int | None:
 def _fold_ports(disks: list[Interval]) -> list[Interval]:
     """Ports of the ATA layer and ZFS' own names are left out where at least as many disks failed in the same seconds: they are those disks."""
     names = [disk.fields["dev"] for disk in disks]
-    kinds = ["disk" if _KERNEL_NAME.match(name) else "port" if re.match(r"ata\d+$", name) else "other" for name in names]
+    kinds = [
+        "disk" if _KERNEL_NAME.match(name) else "port" if re.match(r"ata\d+$", name) else "other" for name in names
+    ]
     begun = list(zip(kinds, map(_began_us, disks), strict=True))
 
     def count(kind: str, at: int | None) -> int:
@@ -69,7 +83,11 @@ def _fold_ports(disks: list[Interval]) -> list[Interval]:
         # the ATA layer names a port, the SCSI layer above it the disk, within seconds of each other
         return sum(at == when if at is None or when is None else abs(at - when) <= 10 * SECOND for when in same)
 
-    return [disk for disk, (kind, at) in zip(disks, begun, strict=True) if kind == "disk" or count("disk", at) < count(kind, at)]
+    return [
+        disk
+        for disk, (kind, at) in zip(disks, begun, strict=True)
+        if kind == "disk" or count("disk", at) < count(kind, at)
+    ]
 
 
 def _failed_at_once(node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequence[Interval], Interval]]:
@@ -82,10 +100,17 @@ def _failed_at_once(node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequ
             count = sum(int(disk.fields["count"]) for disk in members)
             fields = {"devs": join_names(devs, 8), "number": str(len(devs)), "dev": devs[0], "count": str(count)}
             end = last_end([disk.end for disk in members])
-            yield members, Interval(f"disk:several@{node}", "failing_together", members[0].start, end, fields, first_lines(members, 8))
+            yield (
+                members,
+                Interval(
+                    f"disk:several@{node}", "failing_together", members[0].start, end, fields, first_lines(members, 8)
+                ),
+            )
 
 
-def _share_controller(view: TimelineIndex, node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequence[Interval], Interval]]:
+def _share_controller(
+    view: TimelineIndex, node: str, disks: Sequence[Interval]
+) -> Iterator[tuple[Sequence[Interval], Interval]]:
     """The one controller behind which all disks that failed hang, over days and weeks, while disks elsewhere are well."""
     names = sorted({disk.fields["dev"] for disk in disks}, key=lambda name: (len(name), name))
     controllers = _controllers_of_disks(view, node) if len(names) >= SEVERAL else {}
@@ -106,13 +131,17 @@ def _controllers_of_disks(view: TimelineIndex, node: str) -> Mapping[str, str]:
     hosts: dict[str, str] = {}
     registers: dict[str, str] = {}
     address = ""
-    for event in view.events_of(node, "hardware.sata_controller", "hardware.scsi_host", "hardware.sata_port", "storage.disk_attached"):
+    for event in view.events_of(
+        node, "hardware.sata_controller", "hardware.scsi_host", "hardware.sata_port", "storage.disk_attached"
+    ):
         fields = event.fields
         match event.kind:
             case "hardware.sata_controller":
                 address = fields.get("pci", "")
             case "hardware.scsi_host":
-                hosts[fields.get("host", "")] = address if fields.get("driver") == "ahci" else f"host{fields.get('host')}"
+                hosts[fields.get("host", "")] = (
+                    address if fields.get("driver") == "ahci" else f"host{fields.get('host')}"
+                )
             case "hardware.sata_port" if fields.get("abar"):
                 found[fields.get("port", "")] = registers.setdefault(fields["abar"] or "", address)
             case "storage.disk_attached":
@@ -127,25 +156,40 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     names = {fields["addr"]: fields["dev"] for fields in naming if fields.get("addr") and fields.get("dev")}
     of_no_disk = {event.seq for events in damage_of_all_copies(view, node).values() for _, event in events}
     # what a RAID controller shows as a disk is a volume of several
-    volumes = (at for at, event in view.dated_events(node, "storage.raid_degraded") if event.fields.get("what") == "OFFLINE")
+    volumes = (
+        at for at, event in view.dated_events(node, "storage.raid_degraded") if event.fields.get("what") == "OFFLINE"
+    )
     remote = SortedTimes.build((*volumes, *view.times_of(node, *REMOTE).at))
     unplugged = SortedTimes.build(at for losses in losses_by_hub(view, node).values() for at, _ in losses)
     zed = [(at, event.fields.get("class", "")) for at, event in view.dated_events(node, "storage.zed_event")]
     # a disk that fails becomes FAULTED, UNAVAIL or REMOVED; OFFLINE is what somebody took out of its pool, and what was replaced is let go
-    offline = (at for at, event in view.dated_events(node, "zfs_deadman") if event.fields.get("vdev_state") == "OFFLINE")
+    offline = (
+        at for at, event in view.dated_events(node, "zfs_deadman") if event.fields.get("vdev_state") == "OFFLINE"
+    )
     taken_out = SortedTimes.build((*offline, *(at for at, name in zed if name == "vdev_remove")))
     last_error_us = 0
-    begins, ends = (SortedTimes.build(at for at, name in zed if name.endswith(word)) for word in ("scrub_start", "scrub_finish"))
+    begins, ends = (
+        SortedTimes.build(at for at, name in zed if name.endswith(word)) for word in ("scrub_start", "scrub_finish")
+    )
     for at, event in events_of_kinds(view, node, *KINDS):
         dev = _failed_disk(event)
         dev = names.get(dev, dev)
         is_lost = event.kind == "storage.disk_lost" or event.fields.get("what") in ("disabled", "disable device")
-        is_expected = is_lost and at is not None and (is_stopping(view, node, at) or taken_out.any_between(at.us - 3600 * SECOND, at.us))
+        is_expected = (
+            is_lost
+            and at is not None
+            and (is_stopping(view, node, at) or taken_out.any_between(at.us - 3600 * SECOND, at.us))
+        )
         if not dev or event.seq in of_no_disk or is_expected:
             continue
         over = ends.after(at.us) if at is not None and event.fields.get("class", "").endswith("checksum") else None
         # a scrub that takes longer than two days is told by its disks
-        by_scrub = at is not None and over is not None and over.us - at.us <= 2 * DAY and not begins.any_between(at.us, over.us)
+        by_scrub = (
+            at is not None
+            and over is not None
+            and over.us - at.us <= 2 * DAY
+            and not begins.any_between(at.us, over.us)
+        )
         phase = "starting" if is_starting(view, node, at) else "scrub" if by_scrub else ""
         by_hub = at is not None and unplugged.any_between(at.us - 10 * SECOND, at.us)
         new = {"dev": dev, "lost": "yes", "remote": "", "pool": "", "together": "yes" if by_hub else "", "phase": phase}
@@ -174,7 +218,11 @@ def _failed_disk(event: Event) -> str:
             return _disk_of_partition(fields.get("vdev", "")) if failed else ""
         case "storage.disk_error" if fields.get("port"):
             # an empty port says so at every boot
-            return "" if fields.get("what") in ("SATA link down", "hard resetting link") else fields["port"].partition(".")[0]
+            return (
+                ""
+                if fields.get("what") in ("SATA link down", "hard resetting link")
+                else fields["port"].partition(".")[0]
+            )
         case "storage.disk_error" if fields.get("vdev"):
             return _disk_of_partition(fields["vdev"])
         case "storage.disk_lost" | "storage.disk_timeout" if not fields.get("dev"):
@@ -205,7 +253,11 @@ def _join_sources(logged: Iterable[Interval], reported: Iterable[Interval]) -> I
             yield disk
             continue
         worst = min((disk, report), key=lambda each: WORST_FIRST.index(each.fields["how"]))
-        fields = {**disk.fields, **{key: worst.fields[key] for key in ("how", "detail")}, "serial": report.fields["serial"]}
+        fields = {
+            **disk.fields,
+            **{key: worst.fields[key] for key in ("how", "detail")},
+            "serial": report.fields["serial"],
+        }
         yield replace(disk, fields=fields, evidence=(*disk.evidence, *report.evidence))
     yield from reports.values()
 
@@ -223,7 +275,10 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
         how = meaning_of("disk", what, "failing")
         if how == "silent" and dev in gone:
             continue  # it is not there, as the kernel said before
-        numbers = {"sectors": f"{event.fields.get('count')} sectors that cannot be read", "hot": f"{event.fields.get('degrees')} °C"}
+        numbers = {
+            "sectors": f"{event.fields.get('count')} sectors that cannot be read",
+            "hot": f"{event.fields.get('degrees')} °C",
+        }
         detail = numbers.get(how, what)
         fields = {"dev": dev, "how": how, "detail": detail, "serial": ""}
         episode = episodes.add(at, event, f"disk:{dev}@{node}", "unhealthy", fields)
@@ -245,10 +300,13 @@ def _from_reports(view: TimelineIndex, node: str) -> Iterator[Interval]:
         names = [name for name, _, _ in signs]
         rows = [row for row in report.rows if row["name"] in names]
         fields = {
-            "dev": dev, "how": min((how for _, how, _ in signs), key=WORST_FIRST.index),
-            "detail": ", ".join(detail for _, _, detail in signs[:4]), "serial": report.fields.get("serial", ""), "count": "1",
+            "dev": dev,
+            "how": min((how for _, how, _ in signs), key=WORST_FIRST.index),
+            "detail": ", ".join(detail for _, _, detail in signs[:4]),
+            "serial": report.fields.get("serial", ""),
+            "count": "1",
             "closed_by": "",
-        }  # fmt: skip
+        }
         lines = lines_of_rows(report, *rows)
         yield Interval(f"disk:{dev}@{node}", "unhealthy", None, None, fields, lines or report.evidence)
 
@@ -266,7 +324,11 @@ def _bad_signs(fields: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
         yield "used", "worn", f"{fields['used']} % of its life used"
     for name in ("pending", "uncorrectable"):
         if _number(fields, name):
-            yield name, "sectors", f"{fields[name]} {'sectors that cannot be read' if name == 'pending' else 'uncorrectable sectors'}"
+            yield (
+                name,
+                "sectors",
+                f"{fields[name]} {'sectors that cannot be read' if name == 'pending' else 'uncorrectable sectors'}",
+            )
     if fields.get("self_test"):
         yield "self_test", "sectors", "its self-test failed"
     if _number(fields, "media_errors"):

@@ -23,7 +23,11 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     records = [record for dump in view.dumps("sel") for record in _records(view, dump)]
     cut_off = _cut_off_spans(view, records)
     hung = (shutdown for node in view.nodes for shutdown in _hung_shutdowns(view, node, records))
-    return (*records, *hung, *(life for node in view.nodes for life in _lives_without_log(view, node, cut_off.get(node, ()))))
+    return (
+        *records,
+        *hung,
+        *(life for node in view.nodes for life in _lives_without_log(view, node, cut_off.get(node, ()))),
+    )
 
 
 _RESETS = {"watchdog": 60 * SECOND, "reset": 300 * SECOND, "power_cycled": 300 * SECOND}
@@ -39,16 +43,24 @@ def _hung_shutdowns(view: TimelineIndex, node: str, records: Sequence[Interval])
             continue
         last, back, is_over = life.end.us, life.next_at.us, not FINAL.isdisjoint(ending.markers)
         resets = (each for each in records if each.node == node and each.start and each.fields["what"] in _RESETS)
-        reset = next((each for each in resets if each.start and last + _RESETS[each.fields["what"]] <= each.start.us <= back), None)
+        reset = next(
+            (each for each in resets if each.start and last + _RESETS[each.fields["what"]] <= each.start.us <= back),
+            None,
+        )
         if reset is not None and is_over and reset.fields["what"] != "watchdog":
             continue  # somebody worked at the machine
         stuck = [event for _, event in view.events_between(node, ending.asked.us, last + SECOND, "service.unit_stuck")]
         waited = bool(stuck) and not is_over and ending.by == "reboot" and back - last >= _LONG_START_US
         if reset is not None or waited:
             by = "" if reset is None else "watchdog" if reset.fields["what"] == "watchdog" else "hand"
-            lines = (*(reset.evidence if reset is not None else ()), *(line for event in stuck for line in event.evidence[:1]))
+            lines = (
+                *(reset.evidence if reset is not None else ()),
+                *(line for event in stuck for line in event.evidence[:1]),
+            )
             fields = {"by": ending.by, "reset_by": by, "unit": stuck[-1].fields["unit"] if stuck else ""}
-            yield Interval(f"node:{node}", "hung", life.end, reset.start if reset is not None else life.next_at, fields, lines)
+            yield Interval(
+                f"node:{node}", "hung", life.end, reset.start if reset is not None else life.next_at, fields, lines
+            )
 
 
 _CutOff = tuple[Instant, Instant, Sequence[Evidence]]
@@ -77,7 +89,9 @@ def _cut_off_spans(view: TimelineIndex, records: Sequence[Interval]) -> Mapping[
         windows, rings = SortedSpans.build(windows_without_quorum(view, peer)), ring_memberships(view, peer)
         for boot in view.boots_of(peer) if rings else ():  # who was with it to the end lived as long
             if boot.manner == "unclean" and boot.end is not None and windows.at(boot.end.us) is not None:
-                last = max((ring for ring in rings if ring.at.us <= boot.end.us), key=lambda ring: ring.at.us, default=rings[0])
+                last = max(
+                    (ring for ring in rings if ring.at.us <= boot.end.us), key=lambda ring: ring.at.us, default=rings[0]
+                )
                 for node in set(last.members) - {peer}:
                     spans[node].append((last.at, boot.end, last.evidence[:2]))
         for ring, after in pairwise(rings):
@@ -86,7 +100,9 @@ def _cut_off_spans(view: TimelineIndex, records: Sequence[Interval]) -> Mapping[
                 for node in set(ring.members) & set(after.departed):
                     spans[node].append((ring.at, after.at, ring.evidence[:2]))
     # a node that lost quorum is reset 60 s after the last renewal of its lock, and about 10 more
-    return {node: [span for span in found if 35 <= span[1].seconds_since(span[0]) <= 75] for node, found in spans.items()}
+    return {
+        node: [span for span in found if 35 <= span[1].seconds_since(span[0]) <= 75] for node, found in spans.items()
+    }
 
 
 def _records(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
@@ -97,7 +113,9 @@ def _records(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
         if what and row.get("direction") != "deasserted":
             entries.append((what, record, row))
     failed: Instant | None = None
-    for (what, record, row), at in zip(entries, _moments(view, dump.node, [row.get("at", "") for _, _, row in entries]), strict=True):
+    for (what, record, row), at in zip(
+        entries, _moments(view, dump.node, [row.get("at", "") for _, _, row in entries]), strict=True
+    ):
         # a machine that switches itself off for heat or a fault records the missing power right after the reason
         if at is None or (what == "power_cycled" and failed is not None and 0 <= at.us - failed.us <= 60 * SECOND):
             continue
@@ -110,10 +128,19 @@ def _records(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
 def _moments(view: TimelineIndex, node: str, written: Sequence[str]) -> list[Instant | None]:
     """When records were written: by the node's own zone, unless UTC fits the ends of its boots better, as a BMC knows no zone of its own."""
     off = [(life.end, life.next_at) for life, _ in lives_with_ends(view, node)]
-    off += [(lost.start, lost.end) for lost in unreachable_nodes(view) if lost.node == node and lost.fields["meanwhile"] == "restarted"]
-    ends = [(end.us - 600 * SECOND, back.us + 600 * SECOND) for end, back in off if end is not None and back is not None]
+    off += [
+        (lost.start, lost.end)
+        for lost in unreachable_nodes(view)
+        if lost.node == node and lost.fields["meanwhile"] == "restarted"
+    ]
+    ends = [
+        (end.us - 600 * SECOND, back.us + 600 * SECOND) for end, back in off if end is not None and back is not None
+    ]
     own = [row_time(view, node, text) for text in written]
     # one that states its zone behind date and time is taken at its word
     utc = [row_time(view, node, f"{text} UTC" if len(text.split()) == 2 else text) for text in written]
-    fitting = [sum(any(end <= at.us <= back for end, back in ends) for at in moments if at is not None) for moments in (own, utc)]
+    fitting = [
+        sum(any(end <= at.us <= back for end, back in ends) for at in moments if at is not None)
+        for moments in (own, utc)
+    ]
     return utc if fitting[1] > fitting[0] else own

@@ -63,7 +63,12 @@ def is_stopping(view: TimelineIndex, node: str, at: Instant | None) -> bool:
 @remembered
 def _orderly_stops(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
     """From when to when the node was being shut down: from the order on, where a log holds it, as guests and mounts may take their time."""
-    orders = [at.us for at, _ in view.dated_events(node, "clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested")]
+    orders = [
+        at.us
+        for at, _ in view.dated_events(
+            node, "clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested"
+        )
+    ]
     stops = []
     for boot in view.boots_of(node):
         if boot.manner == "clean" and boot.end is not None:
@@ -99,7 +104,9 @@ class NodeEpisodes(Struct):
     going_on: dict[tuple[str, ...], Episode] = field(default_factory=dict)
     over: list[Interval] = field(default_factory=list)
 
-    def add(self, at: Instant | None, event: Event, subject: str, state: str, fields: dict[str, str], *apart: str) -> Episode:
+    def add(
+        self, at: Instant | None, event: Event, subject: str, state: str, fields: dict[str, str], *apart: str
+    ) -> Episode:
         """Take a sign of trouble; `fields` are those of a new episode. Trouble of one subject that differs in `apart` is not the same."""
         key = (subject, state, *apart)
         self.close_if_over(key, at)

@@ -20,7 +20,18 @@ DOWN = frozenset({"fence", "recovery", "error"})
 ENDED = frozenset({"started", "stopped", "request_stop", "freeze", "ignored"})
 
 STOPS = frozenset(
-    {"qmstop", "qmshutdown", "qmreboot", "qmdestroy", "qmrollback", "vzstop", "vzshutdown", "vzreboot", "vzdestroy", "vzrollback"}
+    {
+        "qmstop",
+        "qmshutdown",
+        "qmreboot",
+        "qmdestroy",
+        "qmrollback",
+        "vzstop",
+        "vzshutdown",
+        "vzreboot",
+        "vzdestroy",
+        "vzrollback",
+    }
 )
 """Tasks that end a guest on order (UPID types of qemu-server and pve-container)."""
 
@@ -28,15 +39,26 @@ ORDER_HOLDS_US = {"stop": 15 * 60 * SECOND, "move": 60 * 60 * SECOND, "backup": 
 """How long after an order the end of a guest's process is taken to follow from it."""
 
 _SAME_ALWAYS = {
-    "ha_service_stop": ("order", "stop"), "ha_service_migrate": ("order", "move"), "backup.guest_start": ("order", "backup"),
-    "task.vm_started": ("started", ""), "guest.cleanup": ("ended", ""), "noise.unit_done": ("unit_ended", ""),
-    "ha_service_start_failed": ("failed", ""), "ha_service_relocating": ("failed", ""),
-}  # fmt: skip
+    "ha_service_stop": ("order", "stop"),
+    "ha_service_migrate": ("order", "move"),
+    "backup.guest_start": ("order", "backup"),
+    "task.vm_started": ("started", ""),
+    "guest.cleanup": ("ended", ""),
+    "noise.unit_done": ("unit_ended", ""),
+    "ha_service_start_failed": ("failed", ""),
+    "ha_service_relocating": ("failed", ""),
+}
 """Events that always mean the same: what, and which order."""
 
 _KINDS = (
-    *_SAME_ALWAYS, "crm_service_state_changed", "ha_service_recovered", "ha_service_added", "ha_service_started", "task.start", "task.end",
-)  # fmt: skip
+    *_SAME_ALWAYS,
+    "crm_service_state_changed",
+    "ha_service_recovered",
+    "ha_service_added",
+    "ha_service_started",
+    "task.start",
+    "task.end",
+)
 _NUMBER = re.compile(r"[1-9]\d{2,8}", re.ASCII)
 _UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{2,8})\.scope|pve-container@(?P<ct>[1-9]\d{2,8})\.service)", re.ASCII)
 
@@ -127,7 +149,15 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord
         to = "stop" if kind in STOPS else "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
         what = "order" if to else ""
     elif event.fields.get("status", "").startswith(("OK", "WARNINGS")):
-        what = "started" if kind in STARTING_TASKS else "moved" if kind in MOVING_TASKS else "stopped" if kind in STOPPING_TASKS else ""
+        what = (
+            "started"
+            if kind in STARTING_TASKS
+            else "moved"
+            if kind in MOVING_TASKS
+            else "stopped"
+            if kind in STOPPING_TASKS
+            else ""
+        )
         to = "boot" if what == "started" and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
@@ -146,7 +176,15 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     by_guest = group_by_key((word.guest, word) for word in guest_changes(view))
     taken = [interval for found in by_guest.values() for interval in _taken_from_the_living(view, found)]
     known = {interval.subject for interval in taken}
-    return (*taken, *(interval for found in by_guest.values() for interval in _ran_twice(view, found) if interval.subject not in known))
+    return (
+        *taken,
+        *(
+            interval
+            for found in by_guest.values()
+            for interval in _ran_twice(view, found)
+            if interval.subject not in known
+        ),
+    )
 
 
 _PROCESS_ENDED = frozenset({"ended", "unit_ended"})
@@ -173,7 +211,12 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[Interv
             for start in latest.values():
                 # during a migration both nodes have a process by right: source until its end, target from the beginning
                 moved = moves.any_between(start.at.us - 6 * 3600 * SECOND, word.at.us)
-                if start.node != word.node and start.at not in paired and not moved and _is_within(view, since, start, word):
+                if (
+                    start.node != word.node
+                    and start.at not in paired
+                    and not moved
+                    and _is_within(view, since, start, word)
+                ):
                     paired.add(start.at)
                     yield _doubled(start, word.node, word.at, "", (*since.evidence, *start.evidence, *word.evidence))
 
@@ -197,12 +240,16 @@ def _taken_from_the_living(view: TimelineIndex, changes: list[GuestWord]) -> Ite
         after = [word for word in changes if taken.at.us <= word.at.us <= taken.at.us + RECOVERY_US]
         start = next((word for word in after if word.node == taken.node and word.what == "started"), None)
         there = [word for word in changes if word.node == taken.was]
-        end = next((word for word in there if word.what in _PROCESS_ENDED and word.at.us >= taken.at.us - RECOVERY_US), None)
+        end = next(
+            (word for word in there if word.what in _PROCESS_ENDED and word.at.us >= taken.at.us - RECOVERY_US), None
+        )
         if start is None or (end is not None and end.at.us <= start.at.us):
             continue
         # HA takes the guests of a lost node minutes later: by then the node may be up again, without them
         began = max((word.at.us for word in there if word.what == "started" and word.at.us < taken.at.us), default=0)
-        boots = (boot for boot in view.boots_of(taken.was) if boot.next_start is None or boot.next_start.us > start.at.us)
+        boots = (
+            boot for boot in view.boots_of(taken.was) if boot.next_start is None or boot.next_start.us > start.at.us
+        )
         older = (boot for boot in boots if boot.start is None or boot.start.us < max(taken.at.us - RECOVERY_US, began))
         if any(boot.end is not None and boot.end.seconds_since(start.at) > SLACK_S for boot in older):
             lines = (*taken.evidence, *start.evidence, *(end.evidence if end else ()))
@@ -214,6 +261,8 @@ def _is_within(view: TimelineIndex, since: GuestWord, start: GuestWord, end: Gue
     doubt = SLACK_S + (start.at.error_us + end.at.error_us) / SECOND
     rebooted = view.starts_of_boots(end.node).any_between(since.at.us + 1, end.at.us)
     # a clock that stepped, or a zone that is a guess, proves no order
-    stepped = any(each.subject == f"clock:{start.node}" and each.state == "stepped" for each in view.timeline.clock_states)
+    stepped = any(
+        each.subject == f"clock:{start.node}" and each.state == "stepped" for each in view.timeline.clock_states
+    )
     sure = start.at.error_us <= SLACK_S * SECOND and not stepped and not rebooted
     return sure and start.at.seconds_since(since.at) > doubt and end.at.seconds_since(start.at) > doubt

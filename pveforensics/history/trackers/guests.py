@@ -48,7 +48,9 @@ class _GuestState(Struct):
             nodes = {"node_before": self.before, "node_after": self.after if at is not None else ""}
             fields = {**nodes, "state": self.state, "closed_by": closed_by, "planned": self.planned}
             end = at if at is None or self.since is None or at.us >= self.since.us else self.since
-            self.found.append(Interval(f"guest:{self.name}", "down", self.since, end, fields, tuple(dict.fromkeys(self.evidence))[:4]))
+            self.found.append(
+                Interval(f"guest:{self.name}", "down", self.since, end, fields, tuple(dict.fromkeys(self.evidence))[:4])
+            )
         self.down, self.handed = False, None
 
     def starts_unseen(self) -> None:
@@ -92,14 +94,26 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 
 def _fallen_in_turn(view: TimelineIndex, downs: Sequence[Interval], deaths: Sequence[NodeDeath]) -> Iterator[Interval]:
     """Nodes that went down within the hour after a guest had come from one that had gone down too; what lost quorum had another reason."""
-    alone = [death for death in deaths if not any(_is_over_before(each, death) for each in windows_without_quorum(view, death.node))]
-    pairs = ((off, end) for off in downs for end in alone if end.node == off.fields["node_before"] and off.start and end.holds(off.start))
+    alone = [
+        death
+        for death in deaths
+        if not any(_is_over_before(each, death) for each in windows_without_quorum(view, death.node))
+    ]
+    pairs = (
+        (off, end)
+        for off in downs
+        for end in alone
+        if end.node == off.fields["node_before"] and off.start and end.holds(off.start)
+    )
     for subject, moves in group_by_key((down.subject, (down, end)) for down, end in pairs).items():
         for (move, end), (_, later) in pairwise(moves):
             came = move.end if move.fields["node_after"] == later.node != end.node else None
             if came is not None and 0 <= later.at.seconds_since(came) <= 3600:
                 turn = {"guest": subject.partition(":")[2]}
-                yield from (Interval(f"node:{each.node}", "fallen_in_turn", each.at, each.at, turn, each.evidence) for each in (end, later))
+                yield from (
+                    Interval(f"node:{each.node}", "fallen_in_turn", each.at, each.at, turn, each.evidence)
+                    for each in (end, later)
+                )
 
 
 def _is_over_before(window: Interval, death: NodeDeath) -> bool:
@@ -133,13 +147,23 @@ def _waiting_guests(
         here = {
             name: dump
             for name, dump in configured.items()
-            if dump.fields.get("node") == death.node and not guests[name].found and guests[name].home in ("", death.node)
+            if dump.fields.get("node") == death.node
+            and not guests[name].found
+            and guests[name].home in ("", death.node)
         }
-        own = {name: {row["key"]: row["value"] for row in dump.rows if not row["section"]} for name, dump in here.items()}
-        labels = [f"{name} ({keys['name']})" if keys.get("name") else name for name, keys in own.items() if keys.get("template") != "1"]
+        own = {
+            name: {row["key"]: row["value"] for row in dump.rows if not row["section"]} for name, dump in here.items()
+        }
+        labels = [
+            f"{name} ({keys['name']})" if keys.get("name") else name
+            for name, keys in own.items()
+            if keys.get("template") != "1"
+        ]
         if labels:
             lines = tuple(line for dump in here.values() for line in dump.evidence[:1])
-            yield Interval(f"node:{death.node}", "bearing", death.at, None, {"guests": join_names(labels, 9)}, lines[:4])
+            yield Interval(
+                f"node:{death.node}", "bearing", death.at, None, {"guests": join_names(labels, 9)}, lines[:4]
+            )
 
 
 def _left_behind(guest: _GuestState, configuration: Snapshot) -> None:
@@ -152,7 +176,9 @@ def _left_behind(guest: _GuestState, configuration: Snapshot) -> None:
         return
     own = {row["key"]: row["value"] for row in configuration.rows if not row["section"]}
     starts_with_node = own.get("onboot") == "1" and own.get("template", "0") == "0"
-    death = next((each for each in reversed(guest.deaths) if each.node == node and each.sure and each.back is None), None)
+    death = next(
+        (each for each in reversed(guest.deaths) if each.node == node and each.sure and each.back is None), None
+    )
     if death is not None and starts_with_node and not guest.found and guest.home in ("", death.node):
         guest.home = death.node
         guest.goes_down(death.at, "node", "no", death.evidence)
@@ -160,10 +186,19 @@ def _left_behind(guest: _GuestState, configuration: Snapshot) -> None:
 
 def _was_off_with_node(guest: _GuestState, started: GuestWord) -> None:
     """A guest of which nothing was said before starts with its node: it had been off as long as the node."""
-    ends = (death for death in guest.deaths if death.node == started.node and death.back is not None and death.at.us < started.at.us)
+    ends = (
+        death
+        for death in guest.deaths
+        if death.node == started.node and death.back is not None and death.at.us < started.at.us
+    )
     last = max(ends, key=lambda death: death.at.us, default=None)
     # so long after the beginning of a boot the last of many guests may start
-    if last is not None and last.back is not None and started.at.us - last.back.us <= 1800 * SECOND and guest.home in ("", last.node):
+    if (
+        last is not None
+        and last.back is not None
+        and started.at.us - last.back.us <= 1800 * SECOND
+        and guest.home in ("", last.node)
+    ):
         guest.home = last.node
         guest.goes_down(last.at, "node", "no", last.evidence)
 
@@ -172,7 +207,9 @@ def _start_at_node_end(guest: _GuestState) -> None:
     """HA says `fence` a minute after the node was lost, a new master much later: the guest was down from the node's last sign of life."""
     since = guest.since
     if since is not None:
-        gone = next((death for death in reversed(guest.deaths) if death.node == guest.before and death.holds(since)), None)
+        gone = next(
+            (death for death in reversed(guest.deaths) if death.node == guest.before and death.holds(since)), None
+        )
         guest.since = gone.at if gone is not None else since
 
 
@@ -272,9 +309,17 @@ def find_node_deaths(view: TimelineIndex) -> list[NodeDeath]:
 def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) -> NodeDeath | None:
     """The end of a node whose own log does not tell it; None if that log does, or goes on: then the node was only cut off."""
     node, start, end = gone.node, gone.start, gone.end
-    if start is None or gone.fields["manner"] != "vanished" or any(d.node == node and abs(d.at.us - start.us) <= _HOLDS_US for d in own):
+    if (
+        start is None
+        or gone.fields["manner"] != "vanished"
+        or any(d.node == node and abs(d.at.us - start.us) <= _HOLDS_US for d in own)
+    ):
         return None
-    written = [at for at, _ in view.dated_events(node) if start.us - _BEFORE_RING_US <= at.us and (end is None or at.us < end.us)]
+    written = [
+        at
+        for at, _ in view.dated_events(node)
+        if start.us - _BEFORE_RING_US <= at.us and (end is None or at.us < end.us)
+    ]
     # a node that lost its peers and is reset by its watchdog writes for so much longer at most
     if any(at.us > start.us + 180 * SECOND for at in written):
         return None
@@ -286,6 +331,10 @@ def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) ->
             heard.append(max(near, key=lambda down: down[0].us))
     last, evidence = min(heard, key=lambda sign: sign[0].us, default=(start, gone.evidence[:1]))
     # HA got its lock while it was away: its watchdog has reset it, if nothing else had ended it
-    fences = [at for at, event in view.events_of_all("node_fence_acknowledged") if view.resolve(event.fields.get("node", "")) == node]
+    fences = [
+        at
+        for at, event in view.events_of_all("node_fence_acknowledged")
+        if view.resolve(event.fields.get("node", "")) == node
+    ]
     sure = any(start.us <= at.us and (end is None or at.us <= end.us) for at in fences)
     return NodeDeath(max((last, *written), key=lambda at: at.us), node, end, evidence, sure=sure)

@@ -37,24 +37,38 @@ class DaemonStates(Struct):
             self.found.append(Interval(self.subject, self.state, self.since, at, fields, self.evidence + lines))
         self.state, self.since, self.evidence = "", None, ()
 
-    def describe_end(self, why: str, _to: str, _line: tuple[Evidence, ...]) -> tuple[dict[str, str], tuple[Evidence, ...]]:
+    def describe_end(
+        self, why: str, _to: str, _line: tuple[Evidence, ...]
+    ) -> tuple[dict[str, str], tuple[Evidence, ...]]:
         """What is said of the end of a state, and what is cited of it."""
         return {"closed_by": why}, ()
 
 
 def events_and_boot_ends(view: TimelineIndex, node: str, *kinds: str) -> Iterator[tuple[Instant | None, Event | None]]:
     """Events of the named kinds in order, and between them, without an event, the last sign of each boot that ended."""
-    ends = [(boot.next_start or boot.end, boot.end) for boot in view.boots_of(node) if boot.next_start is not None or boot.manner != "open"]
-    marks: list[tuple[int, int, Instant | None, Event | None]] = [(at.us, 1, at, event) for at, event in view.dated_events(node, *kinds)]
+    ends = [
+        (boot.next_start or boot.end, boot.end)
+        for boot in view.boots_of(node)
+        if boot.next_start is not None or boot.manner != "open"
+    ]
+    marks: list[tuple[int, int, Instant | None, Event | None]] = [
+        (at.us, 1, at, event) for at, event in view.dated_events(node, *kinds)
+    ]
     # what is logged in the moment of the next start is of the next boot; a boot's own last line is still its own
     marks += [(cut.us, 0 if cut is not end else 2, end, None) for cut, end in ends if cut is not None]
     return ((at, event) for _, _, at, event in sorted(marks, key=lambda mark: mark[:2]))
 
 
 _KINDS = (
-    "lrm_status_changed", "ha_watchdog_armed", "ha_watchdog_disarmed", "ha_disarmed_node", "ha_daemon_stopped", "lrm_fence_requested",
-    "ha_lock_lost", "lrm_exit_without_lock",
-)  # fmt: skip
+    "lrm_status_changed",
+    "ha_watchdog_armed",
+    "ha_watchdog_disarmed",
+    "ha_disarmed_node",
+    "ha_daemon_stopped",
+    "lrm_fence_requested",
+    "ha_lock_lost",
+    "lrm_exit_without_lock",
+)
 
 
 class _LrmReader(DaemonStates):
@@ -64,7 +78,9 @@ class _LrmReader(DaemonStates):
     armed_since: Instant | None = None
     armed_by: tuple[Evidence, ...] = ()
 
-    def describe_end(self, why: str, to: str, line: tuple[Evidence, ...]) -> tuple[dict[str, str], tuple[Evidence, ...]]:
+    def describe_end(
+        self, why: str, to: str, line: tuple[Evidence, ...]
+    ) -> tuple[dict[str, str], tuple[Evidence, ...]]:
         """Of a lost lock also whether it was got back, and whether the watchdog ran meanwhile."""
         fields = {"closed_by": why, "to": to}
         if self.state == "lost_agent_lock":
@@ -79,7 +95,9 @@ class _LrmReader(DaemonStates):
     def disarm(self, at: Instant | None, why: str, evidence: tuple[Evidence, ...] = ()) -> None:
         """The watchdog is released, or gone with the boot."""
         if self.armed:
-            self.found.append(Interval(self.subject, "armed", self.armed_since, at, {"closed_by": why}, self.armed_by + evidence[:1]))
+            self.found.append(
+                Interval(self.subject, "armed", self.armed_since, at, {"closed_by": why}, self.armed_by + evidence[:1])
+            )
         self.armed, self.armed_since, self.armed_by = False, None, ()
 
     def read(self, at: Instant, event: Event) -> bool:
@@ -185,7 +203,9 @@ def near_resets(view: TimelineIndex, node: str) -> Iterator[Interval]:
             if alive is None or alive.us - since.us < 60 * SECOND:
                 outcome, why = "unknown", "the log ends before anything tells"
         fields = {"outcome": outcome, "why": why, "client": " ".join(sorted(clients - {""}))}
-        yield Interval(f"node:{node}", "watchdog_expiring", since, end, fields, first_lines((event for _, event in near), 4))
+        yield Interval(
+            f"node:{node}", "watchdog_expiring", since, end, fields, first_lines((event for _, event in near), 4)
+        )
     quoted = [event for event in view.events_of(node, *_RESETS) if event.at is None]
     if quoted and not any(view.dated_events(node, *_RESETS)):  # a dated line may tell of the same reset
         fields = {"outcome": "quoted", "why": "the lines carry no time", "client": ""}

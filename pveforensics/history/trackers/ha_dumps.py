@@ -21,7 +21,14 @@ DEAD = "old timestamp - dead?"
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """`guest:<sid>@<n>` error, unplaced and stuck (with the node that HA waits for), `ha:<n>` dead, silent and armed, `node:<n>` last_word."""
-    return (*_services(view), *_waiting(view), *_queued(view), *_dead_in_status(view), *_dead_in_files(view), *_last_signs_of_life(view))
+    return (
+        *_services(view),
+        *_waiting(view),
+        *_queued(view),
+        *_dead_in_status(view),
+        *_dead_in_files(view),
+        *_last_signs_of_life(view),
+    )
 
 
 # --- services ----------------------------------------------------------------------------------------
@@ -42,7 +49,9 @@ def _services(view: TimelineIndex) -> Iterator[Interval]:
 
 def _waiting(view: TimelineIndex) -> Iterator[Interval]:
     """In `fence` or `freeze` by the manager's log: no other state followed, and the service's node is still away as the logs end."""
-    homes = {name: view.resolve(node) for name, dump in configured_guests(view).items() if (node := dump.fields.get("node"))}
+    homes = {
+        name: view.resolve(node) for name, dump in configured_guests(view).items() if (node := dump.fields.get("node"))
+    }
     for dump in view.dumps("ha_status", "manager_status"):
         services = [row for row in dump.rows if row.get("type") == "service" and row.get("node")]
         homes.update({row.get("name") or row.get("sid", ""): view.resolve(row["node"]) for row in services})
@@ -53,14 +62,26 @@ def _waiting(view: TimelineIndex) -> Iterator[Interval]:
         node = homes.get(sid, "")
         # a fence takes two minutes and a restart rarely ten; what stands longer waits in vain
         if last.to in ("fence", "freeze") and node in away and end - last.at.us >= 15 * 60 * SECOND:
-            yield Interval(f"guest:{sid}@{node}", "stuck", last.at, None, {"guest": sid, "ha": last.to, "node": node}, last.evidence)
+            yield Interval(
+                f"guest:{sid}@{node}",
+                "stuck",
+                last.at,
+                None,
+                {"guest": sid, "ha": last.to, "node": node},
+                last.evidence,
+            )
 
 
 def _queued(view: TimelineIndex) -> Iterator[Interval]:
     """By `ha-manager status` with quorum: a service that waits for a master while the last one is dead, or there was none yet."""
     quorate = (dump for dump in view.dumps("ha_status") if dump.fields.get("quorate") == "yes")
     # in a session in which somebody looks again and again the last word counts
-    last = {row["name"]: (dump, row) for dump in quorate for row in dump.rows if row.get("type") == "service" and row.get("name")}
+    last = {
+        row["name"]: (dump, row)
+        for dump in quorate
+        for row in dump.rows
+        if row.get("type") == "service" and row.get("name")
+    }
     for sid, (dump, row) in last.items():
         is_without_master = DEAD in dump.fields.get("master_status", "") or not dump.fields.get("master")
         if is_without_master and row.get("status") == "queued":
@@ -89,7 +110,9 @@ def _dead_in_status(view: TimelineIndex) -> Iterator[Interval]:
             if writes:
                 continue
             startup, lines = _switched_off(view, node)
-            state = "dead" if lines or _counts_as_online(view, dump, node, since) else "silent"  # which the node itself may be as well
+            state = (
+                "dead" if lines or _counts_as_online(view, dump, node, since) else "silent"
+            )  # which the node itself may be as well
             fields = {"age_s": "", "source": dump.kind, "startup": startup}
             yield Interval(f"ha:{node}", state, since or dump.at, None, fields, (*lines_of_rows(dump, row), *lines))
 
@@ -100,7 +123,10 @@ def _dead_in_files(view: TimelineIndex) -> Iterator[Interval]:
     if not dated:
         return
     manager = max(dated, key=lambda each: each[0])[1]
-    said_at = row_time(view, view.resolve(manager.fields.get("master_node", "")), manager.fields.get("timestamp", "")) or manager.at
+    said_at = (
+        row_time(view, view.resolve(manager.fields.get("master_node", "")), manager.fields.get("timestamp", ""))
+        or manager.at
+    )
     for status in view.dumps("lrm_status"):
         last = row_time(view, status.node, status.fields.get("timestamp", "")) or status.at
         age = said_at.seconds_since(last) if said_at is not None and last is not None else 0
@@ -108,14 +134,20 @@ def _dead_in_files(view: TimelineIndex) -> Iterator[Interval]:
         if status.node and is_same_copy and _node_state(manager, status.node) == "online" and age > DEAD_AFTER_S:
             startup, lines = _switched_off(view, status.node)
             fields = {"age_s": f"{age:.0f}", "source": "lrm_status", "startup": startup}
-            yield Interval(f"ha:{status.node}", "dead", last, None, fields, (*status.evidence, *manager.evidence, *lines))
+            yield Interval(
+                f"ha:{status.node}", "dead", last, None, fields, (*status.evidence, *manager.evidence, *lines)
+            )
 
 
 def _switched_off(view: TimelineIndex, node: str) -> tuple[str, tuple[Evidence, ...]]:
     """Whether somebody disabled or masked the agent's unit, and the line that shows it."""
     for dump in view.snapshots_of(node, "unit_status"):
         for row in dump.rows:
-            if row["unit"] == "pve-ha-lrm.service" and row["active"] != "active" and row.get("startup") in ("disabled", "masked"):
+            if (
+                row["unit"] == "pve-ha-lrm.service"
+                and row["active"] != "active"
+                and row.get("startup") in ("disabled", "masked")
+            ):
                 return row["startup"], lines_of_rows(dump, row)
     return "", ()
 
@@ -124,19 +156,27 @@ def _counts_as_online(view: TimelineIndex, status: Snapshot, node: str, since: I
     """Whether the manager still counted on the node: by its own state, its log, the services that it left there, or the node's own files."""
     if states := [state for dump in view.dumps("manager_status") if (state := _node_state(dump, node))]:
         return "online" in states
-    changes = [each for each in view.events_of_all("crm_node_state_changed") if view.resolve(each[1].fields.get("node", "")) == node]
+    changes = [
+        each
+        for each in view.events_of_all("crm_node_state_changed")
+        if view.resolve(each[1].fields.get("node", "")) == node
+    ]
     if changes:
         return max(changes, key=lambda change: change[0].us)[1].fields.get("to") == "online"
     if node in (view.resolve(status.node), view.resolve(status.fields.get("master", ""))):
         return True  # with quorum the node itself has shown it, or it is the manager's
-    statuses = {row["status"] for row in status.rows if row["type"] == "service" and view.resolve(row.get("node", "")) == node}
+    statuses = {
+        row["status"] for row in status.rows if row["type"] == "service" and view.resolve(row.get("node", "")) == node
+    }
     last = view.last_sign(node)
     wrote_since = last is not None and since is not None and last.seconds_since(since) > DEAD_AFTER_S
     return wrote_since or (bool(statuses) and not {"fence", "recovery"} & statuses)
 
 
 def _node_state(manager: Snapshot, node: str) -> str:
-    return next((row.get("status", "") for row in manager.rows if row.get("type") == "node" and row.get("name") == node), "")
+    return next(
+        (row.get("status", "") for row in manager.rows if row.get("type") == "node" and row.get("name") == node), ""
+    )
 
 
 # --- last signs of life ------------------------------------------------------------------------------
@@ -148,7 +188,11 @@ def _last_signs_of_life(view: TimelineIndex) -> Iterator[Interval]:
     newest = {(word.fields["source"], word.node): word for _, word in sorted(dated, key=lambda each: each[0])}
     for (source, node), word in newest.items():
         # the watchdog is opened before the state `active` is entered and closed as it is left (src/PVE/HA/LRM.pm)
-        if word.fields.get("lrm") == "active" and word.start is not None and watchdog_armed_at(view, node, word.start) is None:
+        if (
+            word.fields.get("lrm") == "active"
+            and word.start is not None
+            and watchdog_armed_at(view, node, word.start) is None
+        ):
             yield Interval(f"ha:{node}", "armed", word.start, word.start, {"closed_by": "last_word"}, word.evidence)
         if source != "metrics" or not {("lrm_status", node), ("clusterlog", node)} & newest.keys():
             yield word

@@ -43,10 +43,14 @@ def _burdens(view: TimelineIndex, node: str) -> Iterator[Interval]:
             continue
         if (found := _weigh_samples(before)) is not None:
             start, fields = found
-            yield Interval(f"node:{node}", "burdened", start, max(life.end, start), fields, distinct_lines(before[-1][2]))
+            yield Interval(
+                f"node:{node}", "burdened", start, max(life.end, start), fields, distinct_lines(before[-1][2])
+            )
 
 
-def _dated_rows(view: TimelineIndex, node: str, rows: Sequence[Mapping[str, str]]) -> Iterator[tuple[Instant, Mapping[str, str]]]:
+def _dated_rows(
+    view: TimelineIndex, node: str, rows: Sequence[Mapping[str, str]]
+) -> Iterator[tuple[Instant, Mapping[str, str]]]:
     """The rows with their moments. `top` prints no day: what it recorded up to the end of a boot is of the day of that end."""
     yield from ((at, row) for row in rows if row["at"] and (at := row_time(view, node, row["at"])) is not None)
     undated = [row for row in rows if "up" in row]
@@ -85,7 +89,9 @@ def _weigh_samples(samples: Sequence[Sample]) -> tuple[Instant, Mapping[str, str
     return (samples[-1][0], {"how": "none", **fields}) if idle and not waits and used < _CALM_MEMORY else None
 
 
-def _weigh_free_memory(samples: Sequence[Sample], last: Mapping[str, str], *, waits: bool) -> tuple[Instant, Mapping[str, str]] | None:
+def _weigh_free_memory(
+    samples: Sequence[Sample], last: Mapping[str, str], *, waits: bool
+) -> tuple[Instant, Mapping[str, str]] | None:
     """The same where only the free memory was recorded (`vmstat`): it ran out if hardly any is left, more was swapped, and all waits for that."""
     free = [(float(row["left"]), at, float(row["swapped"])) for at, row, _ in samples if "left" in row]
     most = max(free, default=(0.0,))[0]

@@ -58,7 +58,9 @@ class _LinkReader(Struct):
         subject = f"link:{self.node}/{self.view.resolve(number)}/{link}"
         self.down.setdefault((number, link), Interval(subject, "down", at, None, fields, event.evidence[:1]))
 
-    def comes_up(self, keys: Iterable[tuple[str, str]], at: Instant | None, why: str, evidence: tuple[Evidence, ...] = ()) -> None:
+    def comes_up(
+        self, keys: Iterable[tuple[str, str]], at: Instant | None, why: str, evidence: tuple[Evidence, ...] = ()
+    ) -> None:
         """These links, as far as they were down, are not any more."""
         for key in list(keys):
             if key in self.down:
@@ -81,7 +83,11 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
         begun = runs[0].start if runs else None
         if runs and (begun is None or begun.us <= at.us):
             starting = begun is not None and at.us - begun.us <= 60 * SECOND
-            starting = starting or set_up.any_between(at.us - 10 * SECOND, at.us) or boots.any_between(at.us - 120 * SECOND, at.us)
+            starting = (
+                starting
+                or set_up.any_between(at.us - 10 * SECOND, at.us)
+                or boots.any_between(at.us - 120 * SECOND, at.us)
+            )
             links.read(at, event, starting=starting)
     links.comes_up(links.down, runs[0].end if runs else None, "stopped" if runs and runs[0].end is not None else "")
     return tuple(sorted(links.done, key=lambda outage: outage.start.us if outage.start else 0))

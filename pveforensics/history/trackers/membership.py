@@ -24,9 +24,13 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     for node, runs in ((node, corosync_runs(view, node)) for node in view.nodes):
         for run, after in zip(runs, (*runs[1:], None), strict=False):
             subject, fields = f"service:corosync@{node}", {"unit": "corosync", "ended": run.ended}
-            found.append(Interval(subject, "running", run.start, run.end, {**fields, "version": run.version}, run.evidence))
+            found.append(
+                Interval(subject, "running", run.start, run.end, {**fields, "version": run.version}, run.evidence)
+            )
             if run.end is not None:
-                found.append(Interval(subject, "down", run.end, after.seen if after else None, fields, run.evidence[-1:]))
+                found.append(
+                    Interval(subject, "down", run.end, after.seen if after else None, fields, run.evidence[-1:])
+                )
     return (*found, *unreachable_nodes(view), *_missed_in_dumps(view), *_missed_by_votes(view), *_quorate_apart(view))
 
 
@@ -35,7 +39,11 @@ def _quorate_apart(view: TimelineIndex) -> Iterator[Interval]:
     # with these flags one node after the other may be quorate alone, as during a round of reboots
     quorate = (dump for dump in view.dumps("quorum_status") if dump.fields.get("quorate") == "yes")
     apart = (dump for dump in quorate if {"2Node", "Qdevice"}.isdisjoint(dump.fields.get("flags", "").split()))
-    dumps = [(dump.at, {row["nodeid"] for row in dump.rows if row.get("nodeid", "0") != "0"}, dump) for dump in apart if dump.at]
+    dumps = [
+        (dump.at, {row["nodeid"] for row in dump.rows if row.get("nodeid", "0") != "0"}, dump)
+        for dump in apart
+        if dump.at
+    ]
     dumps.sort(key=lambda each: whole_number(each[2].fields.get("expected_votes")))
     reported: set[tuple[str, str]] = set()
     for (at, here, dump), (other_at, there, other) in combinations(dumps, 2):
@@ -45,7 +53,10 @@ def _quorate_apart(view: TimelineIndex) -> Iterator[Interval]:
         if (dump.node, other.node) not in reported:
             reported.add((dump.node, other.node))
             own = {"votes": dump.fields.get("total", ""), "expected": dump.fields.get("expected_votes", "")}
-            others = {"other_votes": other.fields.get("total", ""), "other_expected": other.fields.get("expected_votes", "")}
+            others = {
+                "other_votes": other.fields.get("total", ""),
+                "other_expected": other.fields.get("expected_votes", ""),
+            }
             fields = {"other": other.node, **own, **others}
             yield Interval(f"node:{dump.node}", "quorate_apart", at, None, fields, (*dump.evidence, *other.evidence))
 
@@ -57,7 +68,11 @@ def _missed_in_dumps(view: TimelineIndex) -> Iterable[Interval]:
         if dump.fields.get("quorate") == "no":
             continue  # without quorum a node misses all others, wherever the fault is
         missed = [(row.get("name", ""), lines_of_rows(dump, row)) for row in dump.rows if row.get("online") == "no"]
-        services = (row for row in dump.rows if row.get("type") == "service" and "fence" in (row.get("status"), row.get("state")))
+        services = (
+            row
+            for row in dump.rows
+            if row.get("type") == "service" and "fence" in (row.get("status"), row.get("state"))
+        )
         missed += [(row.get("node", ""), lines_of_rows(dump, row)) for row in services]
         lacking = whole_number(dump.fields.get("expected_votes")) - whole_number(dump.fields.get("total"))
         if dump.kind == "quorum_status" and dump.rows and lacking > 0:  # a part of the output may lack the list
@@ -65,7 +80,9 @@ def _missed_in_dumps(view: TimelineIndex) -> Iterable[Interval]:
             away = [member.name for member in view.cluster.members if member.nodeid and str(member.nodeid) not in there]
             nameless = [member.name for member in view.cluster.members if not member.nodeid]
             # the vote of a QDevice may lack as well, and a node that is there may be one of those whose id is not known
-            are_known = there <= {str(member.nodeid) for member in view.cluster.members} and "Qdevice" not in dump.fields.get("flags", "")
+            are_known = there <= {
+                str(member.nodeid) for member in view.cluster.members
+            } and "Qdevice" not in dump.fields.get("flags", "")
             away += nameless if are_known and len(away) + len(nameless) == lacking else []
             missed += [(name, lines_of_rows(dump, *dump.rows)) for name in away]
         for node, lines in ((view.resolve(who), lines) for who, lines in missed if who):
@@ -82,10 +99,14 @@ def _missed_by_votes(view: TimelineIndex) -> Iterator[Interval]:
         lacks_device = there["0"]["votes"] == "0" if "0" in there else "Qdevice" in last.fields.get("flags", "")
         if last.fields.get("quorate") != "yes" or not 0 < votes < expected or lacks_device:
             continue
-        names = {row["nodeid"]: row["name"] for dump in dumps for row in dump.rows if row.get("nodeid") and row.get("name")}
+        names = {
+            row["nodeid"]: row["name"] for dump in dumps for row in dump.rows if row.get("nodeid") and row.get("name")
+        }
         away = [name for number, name in names.items() if number not in there]
         if len(away) == expected - votes:
-            yield from (Interval(f"node:{view.resolve(name)}", "missed", last.at, None, {}, last.evidence) for name in away)
+            yield from (
+                Interval(f"node:{view.resolve(name)}", "missed", last.at, None, {}, last.evidence) for name in away
+            )
         else:
             counted = {"votes": str(votes), "expected": str(expected), "needed": last.fields.get("quorum", "")}
             fields = {**counted, "count": str(expected - votes)}
@@ -103,7 +124,9 @@ def nodes_never_back(view: TimelineIndex) -> Mapping[str, int]:
         in_company = max((ring.at.us for ring in own if len(ring.members) > 1), default=0)
         for before, ring in pairwise(own):
             if ring.members == (node,) and ring.at.us < in_company:
-                lost = (name for name in before.members if name not in view.naming.in_bundle and last[name] < ring.at.us)
+                lost = (
+                    name for name in before.members if name not in view.naming.in_bundle and last[name] < ring.at.us
+                )
                 gone |= dict.fromkeys(lost, ring.at.us)
     return gone
 
@@ -126,7 +149,11 @@ def unreachable_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
     for group in groups:
         manners = {loss.fields["manner"] for loss in group}
         manner = next((each for each in ("clean", "vanished") if each in manners), "unknown")
-        fields = {**group[0].fields, "manner": manner, "seen_by": " ".join(sorted({loss.fields["seen_by"] for loss in group}))}
+        fields = {
+            **group[0].fields,
+            "manner": manner,
+            "seen_by": " ".join(sorted({loss.fields["seen_by"] for loss in group})),
+        }
         lines = distinct_lines(*(line for loss in group for line in loss.evidence))[:6]
         end = last_end([loss.end for loss in group])
         meanwhile, end = _what_it_did(view, replace(group[0], end=end))
@@ -142,9 +169,16 @@ def _what_it_did(view: TimelineIndex, loss: Interval) -> tuple[str, Instant | No
             return "ran_on" if loss.end is None or loss.end.us <= run.end.us else "", loss.end
     # who missed it may have gone down before it came back
     rings = (ring for node in view.nodes for ring in ring_memberships(view, node) if runs and loss.node in ring.members)
-    back = min((ring.at for ring in rings if loss.start and ring.at.us > loss.start.us), key=lambda at: at.us, default=None)
+    back = min(
+        (ring.at for ring in rings if loss.start and ring.at.us > loss.start.us), key=lambda at: at.us, default=None
+    )
     for run in (run for run in runs if run.fields["logged"] == "no"):
-        if run.start and loss.start and loss.start.us - 60 * SECOND <= run.start.us and (back is None or run.start.us < back.us):
+        if (
+            run.start
+            and loss.start
+            and loss.start.us - 60 * SECOND <= run.start.us
+            and (back is None or run.start.us < back.us)
+        ):
             return "restarted", back
     return "", loss.end
 
@@ -157,9 +191,15 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> boo
     if at is None:
         return False
     off = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == "clean"]
-    off += [(each.start, each.end) for each in unreachable_nodes(view) if each.node == node and each.fields["manner"] == "clean"]
+    off += [
+        (each.start, each.end)
+        for each in unreachable_nodes(view)
+        if each.node == node and each.fields["manner"] == "clean"
+    ]
     ended = ((end.us, back) for end, back in off if end is not None and end.us <= at.us)
-    return is_stopping(view, node, at) or any(back is None or at.us <= max(back.us, end_us + _SAID_LATE_US) for end_us, back in ended)
+    return is_stopping(view, node, at) or any(
+        back is None or at.us <= max(back.us, end_us + _SAID_LATE_US) for end_us, back in ended
+    )
 
 
 def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -> Iterator[tuple[Instant, Interval]]:
@@ -180,4 +220,7 @@ def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -
                 manner = "vanished"
             is_gone = ring.at.us >= nodes_never_back(view).get(lost, FOREVER_US)
             fields = {"manner": manner, "seen_by": node, "side": "quorate" if is_gone else side}
-            yield ring.at, Interval(f"node:{lost}", "unreachable", ring.at, None if is_gone else back, fields, ring.evidence[:3])
+            yield (
+                ring.at,
+                Interval(f"node:{lost}", "unreachable", ring.at, None if is_gone else back, fields, ring.evidence[:3]),
+            )

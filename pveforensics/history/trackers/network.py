@@ -59,15 +59,21 @@ def _may_be_told_twice(view: TimelineIndex, trouble: Interval, troubles: Iterabl
         return False
     reporters = set(trouble.fields["reporters"].split())
     may_be = set(view.nodes).difference(view.numbered, reporters)
-    return bool(may_be) and any(each.node in reporters and each.fields["shape"] == trouble.fields["shape"] for each in troubles)
+    return bool(may_be) and any(
+        each.node in reporters and each.fields["shape"] == trouble.fields["shape"] for each in troubles
+    )
 
 
 def _known_losses(view: TimelineIndex, windows: Iterable[Interval]) -> KnownLosses:
     """What attribution knows beside the signs: who belongs to the cluster, who lost quorum or its device, who has a log."""
     listed = {name for node in view.nodes for ring in ring_memberships(view, node)[:200] for name in ring.members}
     names = tuple(member.name for member in view.cluster.members) or tuple(sorted({*view.nodes, *listed}))
-    lost = [(each.node, each.start) for each in windows if each.start is not None and each.fields.get("opened_by") == "lost"]
-    device = [(each.node, each.start) for each in windows if each.start is not None and each.subject.startswith("qdevice:")]
+    lost = [
+        (each.node, each.start) for each in windows if each.start is not None and each.fields.get("opened_by") == "lost"
+    ]
+    device = [
+        (each.node, each.start) for each in windows if each.start is not None and each.subject.startswith("qdevice:")
+    ]
     return KnownLosses(names, frozenset(view.nodes), sort_times_by_name(lost), sort_times_by_name(device))
 
 
@@ -86,7 +92,10 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
             for node in culprit.nodes:
                 # signs that name nodes belong to those they name; others to all of the burst
                 alone = len(culprit.nodes) == 1
-                named = ((sign, (sign.about,) if sign.about else {name for two in sign.pairs for name in two}) for sign in part)
+                named = (
+                    (sign, (sign.about,) if sign.about else {name for two in sign.pairs for name in two})
+                    for sign in part
+                )
                 concern = [sign for sign, names in named if node in names or not names or (alone and not sign.about)]
                 if not concern:
                     continue
@@ -120,26 +129,35 @@ def _interval(view: TimelineIndex, known_losses: KnownLosses, episode: _NetworkE
     ends = [sign.until for sign in signs if sign.until is not None]
     end = max(ends, key=lambda at: at.us) if len(ends) == len(signs) else None
     # a node that went down has no network trouble any more
-    went_down = [boot.end for boot in view.boots_of(node) if boot.manner in ("clean", "unclean") and boot.end is not None]
+    went_down = [
+        boot.end for boot in view.boots_of(node) if boot.manner in ("clean", "unclean") and boot.end is not None
+    ]
     end = next((gone for gone in went_down if start.us < gone.us and (end is None or gone.us < end.us)), end)
     last = 1 << 62 if end is None else end.us + 2 * SECOND
     flaps = max(Counter(sign.mark for sign in signs if sign.kind == "link").values(), default=0)
     drops = sum(sign.count for sign in signs if sign.mark == "nic_link_down")
     peers = (name for sign in signs for two in sign.pairs if node in two for name in two if name != node)
     fields = {
-        "reporters": _sorted_names(sign.reporter for sign in signs), "peers": _sorted_names(view.without_doubles(peers)),
+        "reporters": _sorted_names(sign.reporter for sign in signs),
+        "peers": _sorted_names(view.without_doubles(peers)),
         "links": _sorted_names(sign.link for sign in signs if sign.link),
         "numbers": join_names(sorted({sign.link.rpartition("/")[2] for sign in signs if sign.link})),
         "token_losses": str(sum(sign.count for sign in signs if sign.kind == "token_lost")),
         "token_warnings": str(sum(sign.count for sign in signs if sign.kind == "token_warning")),
         "memberships": str(len({sign.mark for sign in signs if sign.kind in ("left", "reformed")})),
-        "retransmits": str(sum(sign.count for sign in signs if sign.kind == "storm")), "flaps": str(flaps),
+        "retransmits": str(sum(sign.count for sign in signs if sign.kind == "storm")),
+        "flaps": str(flaps),
         "redundancy": _redundancy(signs),
-        "quorum": "lost" if any(moments.any_between(start.us - SECOND, last) for moments in known_losses.lost_quorum.values()) else "kept",
-        "shape": _describe_trouble(episode, flaps), "drops": str(drops), "times": f"{drops} times" if drops > 1 else "",
-        "explained_by": episode.explained, "decided": "yes" if all(culprit.decided for culprit in episode.culprits) else "no",
+        "quorum": "lost"
+        if any(moments.any_between(start.us - SECOND, last) for moments in known_losses.lost_quorum.values())
+        else "kept",
+        "shape": _describe_trouble(episode, flaps),
+        "drops": str(drops),
+        "times": f"{drops} times" if drops > 1 else "",
+        "explained_by": episode.explained,
+        "decided": "yes" if all(culprit.decided for culprit in episode.culprits) else "no",
         "nic": next((sign.card for sign in signs if sign.card and sign.reporter == node), ""),
-    }  # fmt: skip
+    }
     return Interval(f"node:{node}", "network_trouble", start, end, fields, _evidence(signs))
 
 
@@ -160,10 +178,25 @@ def _describe_trouble(episode: _NetworkEpisode, flaps: int) -> str:
         return "flapping"
     if len({sign.mark for sign in episode.signs if sign.kind == "left" and sign.pairs}) >= 6:
         return "churn"
-    if _redundancy(episode.signs) == "held" and not any(sign.kind in ("left", "token_lost", "reformed") for sign in episode.signs):
+    if _redundancy(episode.signs) == "held" and not any(
+        sign.kind in ("left", "token_lost", "reformed") for sign in episode.signs
+    ):
         return "link"
     shapes = [culprit.shape for culprit in episode.culprits]
-    order = ("outage", "isolated", "partition", "asymmetric", "link", "mtu", "storm", "auth", "nic", "receive", "pause", "token")
+    order = (
+        "outage",
+        "isolated",
+        "partition",
+        "asymmetric",
+        "link",
+        "mtu",
+        "storm",
+        "auth",
+        "nic",
+        "receive",
+        "pause",
+        "token",
+    )
     return next((shape for shape in order if shape in shapes), "token")
 
 
@@ -193,7 +226,9 @@ def _devices(windows: Iterable[Interval], troubles: list[Interval]) -> Iterator[
             continue
         begun = [each for each in own if each.start is not None and each.start.us - 3 * SECOND <= at.us]
         if not any(each.end is None or at.us <= each.end.us + 20 * SECOND for each in begun):
-            yield Interval(f"node:{lost.node}", "network_trouble", at, lost.end, {"reporters": lost.node, **fields}, lost.evidence)
+            yield Interval(
+                f"node:{lost.node}", "network_trouble", at, lost.end, {"reporters": lost.node, **fields}, lost.evidence
+            )
 
 
 class KnownLosses(Struct, frozen=True):
@@ -217,7 +252,11 @@ def find_culprit(signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit
     """Whom the signs of one burst point to."""
     if explained := {sign.about for sign in signs if sign.about}:
         return _blame(explained, "link")
-    if "mtu" in (kinds := {sign.kind for sign in signs}) and kinds <= {"mtu", "storm", "token_warning"}:  # large packets are what is lost
+    if "mtu" in (kinds := {sign.kind for sign in signs}) and kinds <= {
+        "mtu",
+        "storm",
+        "token_warning",
+    }:  # large packets are what is lost
         return _blame({sign.reporter for sign in signs}, "mtu")
     pairs = {two for sign in signs for two in sign.pairs}
     pausers = {sign.reporter for sign in signs if sign.kind == "pause"}

@@ -28,15 +28,31 @@ _PORT = re.compile(r"(?P<card>en(?:p\d+|s\d+|o\d+)(?:s\d+)?)f\d+(?:np\d+)?(?:d\d
 """An interface that is a function of a card, as udev names it (systemd.net-naming-scheme(7))."""
 
 NOTHING_TOLD = {
-    "peers": "", "links": "", "numbers": "", "token_losses": "0", "token_warnings": "0", "memberships": "0", "retransmits": "0", "flaps": "0",
-    "redundancy": "unknown", "quorum": "unknown", "explained_by": "", "decided": "no", "nic": "", "drops": "0",
-}  # fmt: skip
+    "peers": "",
+    "links": "",
+    "numbers": "",
+    "token_losses": "0",
+    "token_warnings": "0",
+    "memberships": "0",
+    "retransmits": "0",
+    "flaps": "0",
+    "redundancy": "unknown",
+    "quorum": "unknown",
+    "explained_by": "",
+    "decided": "no",
+    "nic": "",
+    "drops": "0",
+}
 """Fields of a `network_trouble` of which nothing but a card or a quoted line tells."""
 
 
-def network_trouble(node: str, start: Instant | None, end: Instant | None, lines: tuple[Evidence, ...], **details: str) -> Interval:
+def network_trouble(
+    node: str, start: Instant | None, end: Instant | None, lines: tuple[Evidence, ...], **details: str
+) -> Interval:
     """Trouble of which the node's own lines tell no more than this."""
-    return Interval(f"node:{node}", "network_trouble", start, end, {**NOTHING_TOLD, "reporters": node, **details}, lines)
+    return Interval(
+        f"node:{node}", "network_trouble", start, end, {**NOTHING_TOLD, "reporters": node, **details}, lines
+    )
 
 
 @for_every_node
@@ -48,7 +64,10 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
 def _names_of_cards(view: TimelineIndex, node: str) -> dict[str, str]:
     """Interfaces by their card's address: some lines give the address alone; some give nothing, and are of the one card that others name."""
-    named = [(event.fields.get("pci"), _interface_of(event)) for event in view.events_of(node, *HANGS, UNBOUND, LOST, "nic_closed")]
+    named = [
+        (event.fields.get("pci"), _interface_of(event))
+        for event in view.events_of(node, *HANGS, UNBOUND, LOST, "nic_closed")
+    ]
     every = sorted({name for _, name in named if name})
     return {"": every[0] if len(every) == 1 else "", **{pci: name for pci, name in named if pci and name}}
 
@@ -79,7 +98,11 @@ def _hung(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Inte
             continue
         # drivers reset their cards while they set them up, and one that lost its carrier with packets still waiting: the cable's doing
         is_first = event.kind == "net.nic_reset" and known is None
-        if is_first and at is not None and (unplugged.any_between(at.us - 10 * SECOND, at.us) or is_starting(view, node, at)):
+        if (
+            is_first
+            and at is not None
+            and (unplugged.any_between(at.us - 10 * SECOND, at.us) or is_starting(view, node, at))
+        ):
             continue
         episode = episodes.add(at, event, *key, {**card, "how": HANGS[event.kind]})
         fields = episode.fields
@@ -157,7 +180,9 @@ def _unused_cards(view: TimelineIndex, node: str) -> frozenset[str]:
     settings = (text for row in rows for key, text in row.items() if key[0] != "_" and key != "iface")
     mentioned = {word.partition(".")[0] for text in settings for word in text.split()}
     mentioned |= {name for row in rows if (name := row["iface"].partition(".")[0]) != row["iface"]}
-    return frozenset(row["iface"] for row in rows if row["iface"] not in mentioned and not {"address", "method"} & row.keys())
+    return frozenset(
+        row["iface"] for row in rows if row["iface"] not in mentioned and not {"address", "method"} & row.keys()
+    )
 
 
 @remembered
@@ -170,12 +195,20 @@ def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
     ]
     ends = {upid: at for at, upid, kind in tasks if kind == "task.end"}
     # a card needs some seconds for its new link, and its driver's line may be late
-    return tuple((at - SECOND, ends.get(upid, at + 60 * SECOND) + 10 * SECOND) for at, upid, kind in tasks if kind == "task.start")
+    return tuple(
+        (at - SECOND, ends.get(upid, at + 60 * SECOND) + 10 * SECOND)
+        for at, upid, kind in tasks
+        if kind == "task.start"
+    )
 
 
 def _cut_off(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Ports of one card that lose their links together, again and again, while the other cards keep theirs."""
-    lost = (each for each in view.dated_events(node, LOST) if not is_starting(view, node, each[0]) and not is_stopping(view, node, each[0]))
+    lost = (
+        each
+        for each in view.dated_events(node, LOST)
+        if not is_starting(view, node, each[0]) and not is_stopping(view, node, each[0])
+    )
     occasions = list(group_neighbours(lost, lambda group, loss: loss[0].us - group[0][0].us <= 10 * SECOND))
     shared: dict[str, list[list[tuple[Instant, Event]]]] = defaultdict(list)
     for occasion in occasions:
@@ -206,13 +239,23 @@ def _flapping(view: TimelineIndex, node: str) -> Iterator[Interval]:
     alone = [event for event in undated if not explain_lost_link(view, node, event)]
     if alone:  # one such line is enough: nothing is left that could carry a packet
         yield network_trouble(
-            node, None, None, first_lines(alone, 4), shape="nic", nic=alone[0].fields.get("bond", ""), drops="1", times=""
+            node,
+            None,
+            None,
+            first_lines(alone, 4),
+            shape="nic",
+            nic=alone[0].fields.get("bond", ""),
+            drops="1",
+            times="",
         )
         return
     # of months since the boot a single loss is no news, in some lines that somebody picked it is
     links = view.events_of(node, LOST, BACK)
     whole = {source.path for source in view.timeline.sources if source.lines > 200} if links else set()
-    is_long = any(((up := uptime_us(event)) is not None and up <= CARDS_START_US) or event.evidence[0].path in whole for event in links)
+    is_long = any(
+        ((up := uptime_us(event)) is not None and up <= CARDS_START_US) or event.evidence[0].path in whole
+        for event in links
+    )
     for kind in (LOST, "bridge_port_down"):  # the driver's word goes before that of the bridge, which follows it
         cards: dict[str, list[Event]] = defaultdict(list)
         for event in view.events_of(node, kind):

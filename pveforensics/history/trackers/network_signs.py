@@ -18,7 +18,11 @@ from pveforensics.timebase import SECOND, Instant
 
 Pair = tuple[str, str]
 
-_SIGN_OF_LINE = {event: sign for sign, events in read_table(__file__, "network_signs.toml")["lines"].items() for event in events.split()}
+_SIGN_OF_LINE = {
+    event: sign
+    for sign, events in read_table(__file__, "network_signs.toml")["lines"].items()
+    for event in events.split()
+}
 _SIGN_OF_LINE |= dict.fromkeys((*HANGS, UNBOUND), "nic")
 _LEAVE_US = 60 * SECOND
 
@@ -92,7 +96,9 @@ class HarmlessCauses(Struct, frozen=True):
         """True in the last minute of an orderly shutdown if no log says when corosync stopped in it: a log may begin right behind that."""
         if boot.end is None or not 0 <= boot.end.us - at.us <= _LEAVE_US:
             return False
-        return boot.node not in self.leaves or not self.leaves[boot.node].any_between(boot.end.us - _LEAVE_US, boot.end.us)
+        return boot.node not in self.leaves or not self.leaves[boot.node].any_between(
+            boot.end.us - _LEAVE_US, boot.end.us
+        )
 
     def why_late(self, at: Instant) -> str:
         """`planned_stop` or `startup` if some node left in order or started then: tokens are late for a moment whenever one comes or goes."""
@@ -109,7 +115,11 @@ def find_harmless_causes(view: TimelineIndex) -> HarmlessCauses:
     """The explanations at hand, from the logs of all nodes."""
     runs = [run for node in view.nodes for run in corosync_runs(view, node)]
     removed = [(view.resolve(event.fields["node"]), at) for at, event in view.events_of_all("change.node_removed")]
-    leaves = [*removed, *orderly_leaves(view), *((run.node, run.end) for run in runs if run.ended == "clean" and run.end is not None)]
+    leaves = [
+        *removed,
+        *orderly_leaves(view),
+        *((run.node, run.end) for run in runs if run.ended == "clean" and run.end is not None),
+    ]
     return HarmlessCauses(
         view,
         sort_times_by_name(leaves),
@@ -125,14 +135,18 @@ def find_network_signs(view: TimelineIndex) -> tuple[NetworkSign, ...]:
     calm = find_harmless_causes(view)
     readers = (_signs_of_links, _signs_of_rings, _signs_of_lines, _storms)
     # what a node says only if it lost others by a fault
-    failures = SortedTimes.build(at for at, _ in view.events_of_all("totem_token_lost", "totem_leave_not_received", "corosync_quorum_lost"))
+    failures = SortedTimes.build(
+        at for at, _ in view.events_of_all("totem_token_lost", "totem_leave_not_received", "corosync_quorum_lost")
+    )
     cut = {node for node in view.nodes if view.is_cut(node)}
     signs = (sign for node in view.nodes for read in readers for sign in read(calm, node))
     # the ends that lines of a cut log lack may have told of an orderly leave
     certain = (
         each
         for each in signs
-        if each.reporter not in cut or not each.pairs or failures.any_between(each.at.us - _LEAVE_US, each.at.us + _LEAVE_US)
+        if each.reporter not in cut
+        or not each.pairs
+        or failures.any_between(each.at.us - _LEAVE_US, each.at.us + _LEAVE_US)
     )
     return tuple(sorted(certain, key=lambda sign: sign.at.us))
 
@@ -145,9 +159,18 @@ def _signs_of_links(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
         pair = node_pair(node, other)
         gone = next(((why, end) for end in (other, node) if (why := calm.why_gone(end, outage.start))), ("", ""))
         yield NetworkSign(
-            outage.start, outage.end, node, "link", frozenset({pair}), f"{pair[0]}-{pair[1]}/{link}", f"{node}>{other}/{link}",
-            explained=gone[0], about=gone[1], last_link=outage.fields.get("last_link") == "yes", evidence=outage.evidence,
-        )  # fmt: skip
+            outage.start,
+            outage.end,
+            node,
+            "link",
+            frozenset({pair}),
+            f"{pair[0]}-{pair[1]}/{link}",
+            f"{node}>{other}/{link}",
+            explained=gone[0],
+            about=gone[1],
+            last_link=outage.fields.get("last_link") == "yes",
+            evidence=outage.evidence,
+        )
 
 
 def _was_away_before(view: TimelineIndex, node: str, peer: str, outage: Interval) -> bool:
@@ -170,12 +193,22 @@ def _signs_of_rings(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             pairs = frozenset(node_pair(name, lost) for name in {node, *others})
             why = calm.why_gone(lost, ring.at)
             yield NetworkSign(
-                ring.at, back, node, "left", pairs, mark=ring.id, explained=why, about=lost if why else "", last_link=True,
+                ring.at,
+                back,
+                node,
+                "left",
+                pairs,
+                mark=ring.id,
+                explained=why,
+                about=lost if why else "",
+                last_link=True,
                 evidence=ring.evidence[:3],
-            )  # fmt: skip
+            )
         if ring.id and not ring.departed and not ring.joined and ring.members == before:
             why = calm.why_late(ring.at)
-            yield NetworkSign(ring.at, ring.at, node, "reformed", mark=ring.id, explained=why, evidence=ring.evidence[:1])
+            yield NetworkSign(
+                ring.at, ring.at, node, "reformed", mark=ring.id, explained=why, evidence=ring.evidence[:1]
+            )
         before = ring.members
 
 
@@ -198,9 +231,19 @@ def _signs_of_lines(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
         peer = fields.get("node") if event.kind == "knet_mtu_misconfigured" else None
         pairs = frozenset({node_pair(node, calm.view.resolve(peer))} if peer else ())
         yield NetworkSign(
-            at, event.last or at, node, kind, pairs, mark=event.kind, count=event.count, explained=explained, ms=fields.get("ms", ""),
-            limit=fields.get("limit", ""), card=card, evidence=event.evidence[:2],
-        )  # fmt: skip
+            at,
+            event.last or at,
+            node,
+            kind,
+            pairs,
+            mark=event.kind,
+            count=event.count,
+            explained=explained,
+            ms=fields.get("ms", ""),
+            limit=fields.get("limit", ""),
+            card=card,
+            evidence=event.evidence[:2],
+        )
 
 
 def _storms(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
@@ -213,7 +256,9 @@ def _storms(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             why = calm.why_late(start) if end.us - start.us <= _LEAVE_US else ""
             events = [event for _, _, event in group]
             count = sum(event.count for event in events)
-            yield NetworkSign(start, end, node, "storm", count=count, explained=why, evidence=first_lines(events[:2], 2))
+            yield NetworkSign(
+                start, end, node, "storm", count=count, explained=why, evidence=first_lines(events[:2], 2)
+            )
 
 
 def _most_lines(group: list[tuple[Instant, Instant, Event]], width: int) -> int:

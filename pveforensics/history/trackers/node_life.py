@@ -13,7 +13,13 @@ from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import BootEnd, NodeLife, how_life_ended
 from pveforensics.history.trackers.boot_marks import boot_starts
-from pveforensics.history.trackers.boot_records import BootStart, end_in_wtmp, recorded_boots, runs_by_uptime, wtmp_records
+from pveforensics.history.trackers.boot_records import (
+    BootStart,
+    end_in_wtmp,
+    recorded_boots,
+    runs_by_uptime,
+    wtmp_records,
+)
 from pveforensics.history.trackers.episodes import FOREVER_US
 from pveforensics.history.trackers.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
@@ -23,8 +29,13 @@ from pveforensics.sources.logs.coverage import HOLE_US
 from pveforensics.timebase import SECOND, Instant
 
 _TRIGGERS = {
-    "power button": "button", "its UPS": "ups", "the kernel, for heat": "heat", UPDATES: "updates", SCHEDULE: "schedule", CRON: "cron",
-}  # fmt: skip
+    "power button": "button",
+    "its UPS": "ups",
+    "the kernel, for heat": "heat",
+    UPDATES: "updates",
+    SCHEDULE: "schedule",
+    CRON: "cron",
+}
 LogLine = tuple[Instant, str]
 """When some log of a node holds a line, and the id of its boot if the line states it."""
 
@@ -34,7 +45,18 @@ def find_boots(view: TimelineIndex) -> tuple[Boot, ...]:
     found = []
     for life, ending in (each for node in view.nodes for each in lives_with_ends(view, node)):
         lines = distinct_lines(*life.opening.evidence[:1], *ending.evidence)
-        found.append(Boot(life.node, life.start, life.end, ending.manner, ending.why, life.next_at, life.opening.boot_id, evidence=lines))
+        found.append(
+            Boot(
+                life.node,
+                life.start,
+                life.end,
+                ending.manner,
+                ending.why,
+                life.next_at,
+                life.opening.boot_id,
+                evidence=lines,
+            )
+        )
     return tuple(found)
 
 
@@ -46,7 +68,11 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         found += (interval for life, ending in lives for interval in _intervals(view, life, ending))
         found += _log_gaps(view, node, [life for life, _ in lives])
     without = (node for node in view.naming.nodes if node not in view.naming.in_bundle)
-    return (*found, *(Interval(f"node:{node}", "no_log", None, None, {"logs": "none"}) for node in without), *runs_by_uptime(view))
+    return (
+        *found,
+        *(Interval(f"node:{node}", "no_log", None, None, {"logs": "none"}) for node in without),
+        *runs_by_uptime(view),
+    )
 
 
 @remembered
@@ -55,7 +81,10 @@ def lives_with_ends(view: TimelineIndex, node: str) -> tuple[tuple[NodeLife, Boo
     lines = [(at, event.boot) for event in view.events_of(node) for at in line_times_of(event)]
     lines += ((c.end, "") for c in view.coverage_of(node))
     lines.sort(key=lambda line: line[0].us)
-    signs = sorted((*(at for at, _ in lines), *(c.start for c in view.coverage_of(node))), key=attrgetter("us", "error_us", "basis"))
+    signs = sorted(
+        (*(at for at, _ in lines), *(c.start for c in view.coverage_of(node))),
+        key=attrgetter("us", "error_us", "basis"),
+    )
     found = []
     for opening, following in itertools.pairwise((None, *boot_starts(view, node, signs), None)):
         life = _life(view, node, signs, _last_sign(view, node, lines, opening, following), opening, following)
@@ -65,12 +94,19 @@ def lives_with_ends(view: TimelineIndex, node: str) -> tuple[tuple[NodeLife, Boo
 
 
 def _life(
-    view: TimelineIndex, node: str, signs: list[Instant], last: Instant | None, opening: BootStart | None, following: BootStart | None
+    view: TimelineIndex,
+    node: str,
+    signs: list[Instant],
+    last: Instant | None,
+    opening: BootStart | None,
+    following: BootStart | None,
 ) -> NodeLife | None:
     """The life between two beginnings; None if no line and no record tells of it."""
     if opening is not None:
         # of a boot that followed at an unknown time no line is here
-        return None if opening.at is None and following is None else NodeLife(node, opening.at, last, opening, following)
+        return (
+            None if opening.at is None and following is None else NodeLife(node, opening.at, last, opening, following)
+        )
     back = following.at if following is not None else None
     if last is None and end_in_wtmp(view, node, back) is None:
         return None
@@ -98,9 +134,14 @@ def _last_sign(
     floor_us = floor.us if floor is not None else -FOREVER_US
     rows = (row for row in recorded_boots(view, node) if floor_us - 300 * SECOND <= row.at.us < bound_us)
     moments += [row.last for row in rows if row.last is not None]
-    moments += [record.at for record in wtmp_records(view, node) if record.what == "shutdown" and record.at.us > floor_us]
+    moments += [
+        record.at for record in wtmp_records(view, node) if record.what == "shutdown" and record.at.us > floor_us
+    ]
     after = following.after if following is not None else None
-    last = max((at for at in (*moments, after) if at is not None and at.us < bound_us), default=after if opening is None else None)
+    last = max(
+        (at for at in (*moments, after) if at is not None and at.us < bound_us),
+        default=after if opening is None else None,
+    )
     return last if last is None or floor is None or last.us >= floor.us else floor
 
 
@@ -108,7 +149,9 @@ def _add_crash_record(
     view: TimelineIndex, node: str, signs: list[Instant], lives: list[tuple[NodeLife, BootEnd]]
 ) -> tuple[tuple[NodeLife, BootEnd], ...]:
     """A panic without a time, as consoles and screens show it, is of the boot that ended badly after such an uptime; of several, of any."""
-    record = next((event for event in view.events_of(node, "kernel_panic") if event.at is None and event.evidence), None)
+    record = next(
+        (event for event in view.events_of(node, "kernel_panic") if event.at is None and event.evidence), None
+    )
     uptime = uptime_us(record) if record is not None else None
     possible = []
     for index, (life, ending) in enumerate(lives if record is not None else ()):
@@ -116,11 +159,15 @@ def _add_crash_record(
             # of a boot whose beginning is in no log, the log shows how long it ran at least
             shown = life.end.us - (life.start or next(iter(signs), life.end)).us
             # a kernel runs before its log does, and a log may end before its kernel
-            if uptime is None or -900 * SECOND < uptime - shown < (900 * SECOND if life.start is not None else FOREVER_US):
+            if uptime is None or -900 * SECOND < uptime - shown < (
+                900 * SECOND if life.start is not None else FOREVER_US
+            ):
                 possible.append(index)
     for index in possible:
         life, ending = lives[index]
-        if record is not None and ending.manner == "unclean":  # else it may have been a shutdown that no log here would show
+        if (
+            record is not None and ending.manner == "unclean"
+        ):  # else it may have been a shutdown that no log here would show
             mark = "crash_record" if len(possible) == 1 else "undated_crash_record"
             lines = (*record.evidence[:1], *ending.evidence)[:5]
             lives[index] = life, replace(ending, unclean=(*ending.unclean, mark), evidence=lines)
@@ -150,9 +197,23 @@ def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator
     # other logs go on after the last line of this one for so long that a node that ran would have written
     ends_early = life.end is not None and last is not None and last.us - life.end.us > HOLE_US
     running_end = None if ending.manner == "open" and not ends_early else life.end
-    yield Interval(subject, "running", life.start, running_end, {"boot_id": opening.boot_id, "kernel": kernel}, opening.evidence[:1])
+    yield Interval(
+        subject,
+        "running",
+        life.start,
+        running_end,
+        {"boot_id": opening.boot_id, "kernel": kernel},
+        opening.evidence[:1],
+    )
     following = life.next.evidence[:1] if life.next is not None else ()
-    yield Interval(subject, "ended", life.end, life.next_at, _fields(view, life, ending), distinct_lines(*ending.evidence, *following))
+    yield Interval(
+        subject,
+        "ended",
+        life.end,
+        life.next_at,
+        _fields(view, life, ending),
+        distinct_lines(*ending.evidence, *following),
+    )
     if ending.asked is not None:
         yield Interval(subject, "stopping", ending.asked, life.end, {"by": ending.by}, ending.evidence[:1])
 
@@ -160,19 +221,31 @@ def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator
 def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str, str]:
     armed = watchdog_armed_at(view, life.node, life.end) if life.end is not None else None
     return {
-        "manner": ending.manner, "by": ending.by, "who": ending.who, "trigger": _TRIGGERS.get(ending.who, ""),
-        "silent_ups": _silent_ups(view, life) if ending.who == "its UPS" else "", "cut": "yes" if ending.cut else "", "why": ending.why,
-        "gap_s": f"{life.next_at.seconds_since(life.end):.0f}" if life.next_at is not None and life.end is not None else "",
-        "markers": " ".join(ending.markers), "unclean_markers": " ".join(ending.unclean),
-        "armed": {True: "yes", False: "no", None: "unknown"}[armed], "expired": "yes" if ending.expired else "no",
-        "restarted_by": life.next.by if life.next is not None else "", "followed": "yes" if life.next is not None else "no",
-    }  # fmt: skip
+        "manner": ending.manner,
+        "by": ending.by,
+        "who": ending.who,
+        "trigger": _TRIGGERS.get(ending.who, ""),
+        "silent_ups": _silent_ups(view, life) if ending.who == "its UPS" else "",
+        "cut": "yes" if ending.cut else "",
+        "why": ending.why,
+        "gap_s": f"{life.next_at.seconds_since(life.end):.0f}"
+        if life.next_at is not None and life.end is not None
+        else "",
+        "markers": " ".join(ending.markers),
+        "unclean_markers": " ".join(ending.unclean),
+        "armed": {True: "yes", False: "no", None: "unknown"}[armed],
+        "expired": "yes" if ending.expired else "no",
+        "restarted_by": life.next.by if life.next is not None else "",
+        "followed": "yes" if life.next is not None else "no",
+    }
 
 
 def _silent_ups(view: TimelineIndex, life: NodeLife) -> str:
     """The UPS that the node could not ask any more when its program shut it down; `the UPS` where it has no name."""
     lost, end_us = "", life.end.us if life.end is not None else 0
-    for _, event in view.events_between(life.node, end_us - 1800 * SECOND, end_us, "ups_contact_lost", "ups_shutdown_started"):
+    for _, event in view.events_between(
+        life.node, end_us - 1800 * SECOND, end_us, "ups_contact_lost", "ups_shutdown_started"
+    ):
         if event.kind == "ups_shutdown_started":
             break
         lost = first_field(event, "ups", "ups2", "ups3", "ups4") or lost or "the UPS"
@@ -183,7 +256,9 @@ def _log_gaps(view: TimelineIndex, node: str, lives: list[NodeLife]) -> Iterator
     """Long spans in which no whole log holds a line, but for those between a boot's last line and the next one's first."""
     ended = [(life.end.us, life.next_at.us) for life in lives if life.end is not None and life.next_at is not None]
     pauses = sorted(end.us - start.us for (_, start), (end, _) in itertools.pairwise(view.whole_coverage(node)))
-    usual_us = pauses[len(pauses) // 2] if len(pauses) > 4 else 0  # of a log that holds few lines, as one of warnings alone
+    usual_us = (
+        pauses[len(pauses) // 2] if len(pauses) > 4 else 0
+    )  # of a log that holds few lines, as one of warnings alone
     for (_, start), (end, _) in itertools.pairwise(view.whole_coverage(node)):
         was_off = any(last - 60 * SECOND <= start.us and end.us <= first + 300 * SECOND for last, first in ended)
         if end.us - start.us > max(HOLE_US, 4 * usual_us) and not was_off:

@@ -14,18 +14,26 @@ REFUSED, SET = "knet_mtu_misconfigured", "change.mtu"
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """`node:<n>` mtu_refused, from corosync's first word of it until a card is set to a smaller size or the node is restarted."""
-    smaller = [(at, event) for at, event in view.dated_events(node, SET) if int(event.fields["new"]) < int(event.fields["old"])]
+    smaller = [
+        (at, event) for at, event in view.dated_events(node, SET) if int(event.fields["new"]) < int(event.fields["old"])
+    ]
 
     def end_after(at: Instant) -> tuple[Instant, tuple[Event, ...]] | None:
         down = boot_end_after(view, node, at)
-        ends = [*((moment, (event,)) for moment, event in smaller if moment.us > at.us), *([(down, ())] if down is not None else [])]
+        ends = [
+            *((moment, (event,)) for moment, event in smaller if moment.us > at.us),
+            *([(down, ())] if down is not None else []),
+        ]
         return min(ends, key=lambda end: end[0].us, default=None)
 
     refused = [(at, event, end_after(at)) for at, event in view.dated_events(node, REFUSED)]
     for group in group_neighbours(refused, lambda group, sign: sign[2] == group[0][2]):
         end, mended = group[0][2] or (None, ())
         events = [event for _, event, _ in group]
-        fields = {"mtu": events[0].fields["kernel_mtu"], "peers": " ".join(sorted({_address(view, event) for event in events} - {""}))}
+        fields = {
+            "mtu": events[0].fields["kernel_mtu"],
+            "peers": " ".join(sorted({_address(view, event) for event in events} - {""})),
+        }
         yield Interval(f"node:{node}", "mtu_refused", group[0][0], end, fields, first_lines((*events[:4], *mended), 5))
 
 

@@ -20,7 +20,11 @@ from pveforensics.timebase import SECOND, Instant
 def find_partitions(view: TimelineIndex, intervals: Iterable[Interval]) -> tuple[Partition, ...]:
     """The partitions by time; changes that lie within two seconds of each other are one. Needs the quorum windows."""
     lost = [interval for interval in intervals if interval.state == "inquorate"]
-    windows = {node: SortedSpans.build(i for i in lost if i.node == node) for node in view.nodes if view.events_of(node, *LOST, *GAINED)}
+    windows = {
+        node: SortedSpans.build(i for i in lost if i.node == node)
+        for node in view.nodes
+        if view.events_of(node, *LOST, *GAINED)
+    }
     changes: list[tuple[Instant, str, RingMembership | None]] = []  # from when on a node was in which ring, or in none
     for node in view.nodes:
         changes += ((ring.at, node, ring) for ring in ring_memberships(view, node))
@@ -82,23 +86,37 @@ def tie_breakers_of(view: TimelineIndex) -> frozenset[str] | None:
 _EDGE_US = 5 * SECOND
 
 
-def find_contradictions(view: TimelineIndex, intervals: Iterable[Interval], partitions: Iterable[Partition]) -> tuple[Interval, ...]:
+def find_contradictions(
+    view: TimelineIndex, intervals: Iterable[Interval], partitions: Iterable[Partition]
+) -> tuple[Interval, ...]:
     """`node:<n>` quorum_contradiction, with what a log or dump has `shown`, what was `computed`, and `by` what."""
     dumps = [(dump.node, (at, at), not says, dump.evidence[:1]) for dump, says, at in dumps_that_contradict(view)]
-    disputes = (_contradiction(node, span, quorate=computed, by="dump", evidence=lines) for node, span, computed, lines in dumps)
+    disputes = (
+        _contradiction(node, span, quorate=computed, by="dump", evidence=lines) for node, span, computed, lines in dumps
+    )
     return (*_within_partitions(view, tuple(intervals), tuple(partitions)), *disputes, *_within_dumps(view))[:200]
 
 
-def _within_partitions(view: TimelineIndex, intervals: tuple[Interval, ...], partitions: tuple[Partition, ...]) -> Iterator[Interval]:
+def _within_partitions(
+    view: TimelineIndex, intervals: tuple[Interval, ...], partitions: tuple[Partition, ...]
+) -> Iterator[Interval]:
     """Groups whose own lines say another thing of quorum than their votes.
 
     corosync.conf is that of the day of collection: it is held against a log only after a ring of exactly its members was seen.
     """
     names = {member.name for member in view.cluster.members}
-    rings = [ring.at.us for node in view.nodes for ring in ring_memberships(view, node) if names and set(ring.members) == names]
+    rings = [
+        ring.at.us
+        for node in view.nodes
+        for ring in ring_memberships(view, node)
+        if names and set(ring.members) == names
+    ]
     if not view.timeline.clusters or not rings:
         return
-    lost = {node: SortedSpans.build(i for i in intervals if i.subject == f"node:{node}" and i.state == "inquorate") for node in view.nodes}
+    lost = {
+        node: SortedSpans.build(i for i in intervals if i.subject == f"node:{node}" and i.state == "inquorate")
+        for node in view.nodes
+    }
     open_end = max((sign.us for node in view.nodes if (sign := view.last_sign(node)) is not None), default=0)
     for part in partitions:
         until = part.end.us if part.end is not None else open_end
@@ -117,9 +135,15 @@ def _within_partitions(view: TimelineIndex, intervals: tuple[Interval, ...], par
                 # after a start, or while corosync is down, more than votes is missing
                 by_votes_alone = all(window is None or window.fields.get("opened_by") == "lost" for window in windows)
                 if speaks and by_votes_alone and all((window is not None) == by_votes.quorate for window in windows):
-                    near = [ring.evidence[:2] for ring in ring_memberships(view, node) if abs(ring.at.us - part.start.us) <= _EDGE_US]
+                    near = [
+                        ring.evidence[:2]
+                        for ring in ring_memberships(view, node)
+                        if abs(ring.at.us - part.start.us) <= _EDGE_US
+                    ]
                     evidence = next((w.evidence for w in windows if w is not None), ()) or (near[-1] if near else ())
-                    yield _contradiction(node, (part.start, part.end), quorate=not by_votes.quorate, by="votes", evidence=evidence)
+                    yield _contradiction(
+                        node, (part.start, part.end), quorate=not by_votes.quorate, by="votes", evidence=evidence
+                    )
 
 
 def _within_dumps(view: TimelineIndex) -> Iterator[Interval]:
@@ -130,8 +154,15 @@ def _within_dumps(view: TimelineIndex) -> Iterator[Interval]:
             continue
         total, quorum, expected = (number_in_dump(dump, key) for key in ("total", "quorum", "expected_votes"))
         flags = dump.fields.get("flags", "").split()
-        if total is not None and quorum and (total >= quorum) != says and not {"AutoTieBreaker", "WaitForAll", "2Node"} & set(flags):
-            yield _contradiction(dump.node, (dump.at, dump.at), quorate=says, by="its own votes", evidence=dump.evidence[:1])
+        if (
+            total is not None
+            and quorum
+            and (total >= quorum) != says
+            and not {"AutoTieBreaker", "WaitForAll", "2Node"} & set(flags)
+        ):
+            yield _contradiction(
+                dump.node, (dump.at, dump.at), quorate=says, by="its own votes", evidence=dump.evidence[:1]
+            )
         known = view.cluster.expected_votes
         version = number_in_dump(dump, "config_version")
         same = view.timeline.clusters and version is not None and version == view.cluster.config_version
@@ -162,17 +193,24 @@ def find_beliefs(view: TimelineIndex, intervals: Iterable[Interval]) -> tuple[Be
     return tuple(found)
 
 
-def _beliefs_of_node(view: TimelineIndex, node: str, lost: SortedSpans, lrm: SortedSpans, master: SortedSpans) -> list[Belief]:
+def _beliefs_of_node(
+    view: TimelineIndex, node: str, lost: SortedSpans, lrm: SortedSpans, master: SortedSpans
+) -> list[Belief]:
     """One from each change of what bears on them to the next."""
     rings = [ring for ring in ring_memberships(view, node) if ring.members]
     ends = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
     began = [ring.at.us for ring in rings]
     speaks = bool(view.events_of(node, *LOST, *GAINED)) or bool(lost.all)
     changes = [*(ring.at for ring in rings), *ends.at]
-    changes += [edge for kind in (lost, lrm, master) for span in kind.all for edge in (span.start, span.end) if edge is not None]
+    changes += [
+        edge for kind in (lost, lrm, master) for span in kind.all for edge in (span.start, span.end) if edge is not None
+    ]
     edges = sorted({edge.us: edge for edge in changes}.values(), key=lambda edge: edge.us)[:5_000]
     # the lines of one change are not written all at once: what it brings shows after the last of them
-    steps = [(step[0], step[-1].us) for step in group_neighbours(edges, lambda step, edge: edge.us - step[-1].us < SECOND // 2)]
+    steps = [
+        (step[0], step[-1].us)
+        for step in group_neighbours(edges, lambda step, edge: edge.us - step[-1].us < SECOND // 2)
+    ]
     found: list[Belief] = []
     for (start, us), (end, _) in pairwise([(None, -1), *steps, (None, -1)]) if edges else ():
         index = bisect_right(began, us)

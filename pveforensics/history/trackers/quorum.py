@@ -18,12 +18,24 @@ from pveforensics.timebase import SECOND, Instant
 LOST = ("corosync_quorum_lost", "pmxcfs_quorum_lost")
 GAINED = ("corosync_quorum_gained", "pmxcfs_quorum_gained")
 _LOSSES = (
-    "corosync_quorum_lost", "totem_token_lost", "totem_leave_not_received", "knet_link_down", "knet_no_active_links", "ha_lock_lost", "watchdog_expired",
-)  # fmt: skip
+    "corosync_quorum_lost",
+    "totem_token_lost",
+    "totem_leave_not_received",
+    "knet_link_down",
+    "knet_no_active_links",
+    "ha_lock_lost",
+    "watchdog_expired",
+)
 """What stands beside a real loss of quorum and not beside an orderly stop of the node."""
 _STARTS = (
-    "ha_daemon_started", "watchdog_driver", "pmxcfs_started", "boot_started", "boot_systemd_started", "crm_status_changed", "lrm_status_changed",
-)  # fmt: skip
+    "ha_daemon_started",
+    "watchdog_driver",
+    "pmxcfs_started",
+    "boot_started",
+    "boot_systemd_started",
+    "crm_status_changed",
+    "lrm_status_changed",
+)
 _LAG_US = 2 * SECOND
 _STOP_US = 10 * SECOND
 _LAST = 1 << 62
@@ -56,9 +68,13 @@ class _QuorumChange(Struct, frozen=True):
 
 
 _OPENED_BY = {
-    "start": "start", "crash": "corosync_down", "pmxcfs_lost_corosync": "corosync_down", "corosync_quorum_lost": "lost",
-    "pmxcfs_quorum_lost": "lost", "crm_waits": "ha",
-}  # fmt: skip
+    "start": "start",
+    "crash": "corosync_down",
+    "pmxcfs_lost_corosync": "corosync_down",
+    "corosync_quorum_lost": "lost",
+    "pmxcfs_quorum_lost": "lost",
+    "crm_waits": "ha",
+}
 """Changes after which a node has no quorum, and what is said to have opened the window."""
 
 _CLOSED_BY = {"clean": "stopped", "boot_end": "end_of_boot", "unit_started": "restarted"}
@@ -125,7 +141,9 @@ class _QuorumReader(Struct):
     def _close(self, change: _QuorumChange, why: str) -> None:
         if self.window is not None:
             evidence = tuple(dict.fromkeys(self.window.evidence + change.evidence[:2]))
-            self.done.append(replace(self.window, end=change.at, fields={**self.window.fields, "closed_by": why}, evidence=evidence))
+            self.done.append(
+                replace(self.window, end=change.at, fields={**self.window.fields, "closed_by": why}, evidence=evidence)
+            )
         self.window, self.quorate, self.begun = None, False, True
 
 
@@ -162,12 +180,18 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
     for boot in view.boots_of(node):
         end = boot.end or boot.next_start
         if boot.manner != "open" and end is not None:
-            yield _QuorumChange(_reset_after(view, node, end, boot.next_start) or end, "boot_end", boot.evidence[:1], seq=_LAST)
+            yield _QuorumChange(
+                _reset_after(view, node, end, boot.next_start) or end, "boot_end", boot.evidence[:1], seq=_LAST
+            )
     for at, event in view.dated_events(node, "corosync_quorum_lost", "corosync_quorum_gained"):
         yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
-    for at, event in view.dated_events(node, "ha_lock_acquired"):  # pmxcfs gives none without quorum, whatever an excerpt leaves out
+    for at, event in view.dated_events(
+        node, "ha_lock_acquired"
+    ):  # pmxcfs gives none without quorum, whatever an excerpt leaves out
         yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
-    yield from _from_pmxcfs(view, node, SortedTimes.build(run.end for run in runs if run.ended == "clean" and run.end is not None))
+    yield from _from_pmxcfs(
+        view, node, SortedTimes.build(run.end for run in runs if run.ended == "clean" and run.end is not None)
+    )
     if not runs and not any({"pmxcfs", "corosync"} & log.programs for log in view.coverage_of(node)):
         # a slave waits if it sees no quorum, or has no HA service left (CRM.pm `work`)
         for at, event in view.dated_events(node, "crm_status_changed"):
@@ -178,7 +202,13 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
                 yield _QuorumChange(at, "crm_goes_on", event.evidence, seq=event.seq)
     for ring in ring_memberships(view, node):
         if ring.by_corosync:
-            yield _QuorumChange(ring.settled or ring.at, "shrunk" if ring.departed else "members", ring.evidence[:2], ring.members, _LAST)
+            yield _QuorumChange(
+                ring.settled or ring.at,
+                "shrunk" if ring.departed else "members",
+                ring.evidence[:2],
+                ring.members,
+                _LAST,
+            )
 
 
 def _reset_after(view: TimelineIndex, node: str, end: Instant, next_start: Instant | None) -> Instant | None:
@@ -201,7 +231,9 @@ def _reset_after(view: TimelineIndex, node: str, end: Instant, next_start: Insta
 
 def _from_pmxcfs(view: TimelineIndex, node: str, stops: SortedTimes) -> Iterator[_QuorumChange]:
     """Pmxcfs' words; it also says `lost` as its corosync stops, and `has quorum` as it starts itself."""
-    clean_ends = SortedTimes.build(boot.end for boot in view.boots_of(node) if boot.manner == "clean" and boot.end is not None)
+    clean_ends = SortedTimes.build(
+        boot.end for boot in view.boots_of(node) if boot.manner == "clean" and boot.end is not None
+    )
     corosync_is_logged = any(event.at is not None for event in corosync_of(view, node))
     # the ends that lines of a cut log lack may have told that corosync was stopped: then something else must tell of a loss
     losses = SortedTimes.build(at for at, _ in view.dated_events(node, *_LOSSES)) if view.is_cut(node) else None
@@ -216,7 +248,9 @@ def _from_pmxcfs(view: TimelineIndex, node: str, stops: SortedTimes) -> Iterator
             goes_down = clean_ends.any_between(at.us - _STOP_US, at.us + 120 * SECOND)
             if stops.any_between(at.us - _STOP_US, at.us + _STOP_US) or (without_corosync and corosync_is_logged):
                 continue
-            if (goes_down and without_corosync) or (losses is not None and not losses.any_between(at.us - _SILENT_US, at.us + _SILENT_US)):
+            if (goes_down and without_corosync) or (
+                losses is not None and not losses.any_between(at.us - _SILENT_US, at.us + _SILENT_US)
+            ):
                 continue
             what = "pmxcfs_lost_corosync" if without_corosync else what
         elif what == "pmxcfs_quorum_gained":
@@ -238,7 +272,9 @@ def _add_dumps(view: TimelineIndex, node: str, windows: list[Interval], changes:
         if quorate is False and index is not None and window is not None:
             found[index] = replace(window, evidence=window.evidence + dump.evidence[:1])
         elif quorate is True and index is not None and window is not None and window.end is None:
-            found[index] = replace(window, end=at if window.start is not None else None, fields={**window.fields, "closed_by": "dump"})
+            found[index] = replace(
+                window, end=at if window.start is not None else None, fields={**window.fields, "closed_by": "dump"}
+            )
         elif (
             quorate is False
             and not _log_tells_state(view, node, changes, at)
@@ -249,7 +285,12 @@ def _add_dumps(view: TimelineIndex, node: str, windows: list[Interval], changes:
                 for row in (dump.rows if dump.kind != "ha_status" else ())  # which lists agents and guests
                 if (who := row.get("nodeid") or row.get("name")) and who not in _NO_NODE and row.get("online") != "no"
             }
-            fields = {"opened_by": "dump", "closed_by": "", "members": " ".join(sorted(members)), **_votes_in_dump(dump)}
+            fields = {
+                "opened_by": "dump",
+                "closed_by": "",
+                "members": " ".join(sorted(members)),
+                **_votes_in_dump(dump),
+            }
             start = at if any(change.what in GAINED for change in changes) else None
             found.append(Interval(f"node:{node}", "inquorate", start, None, fields, dump.evidence[:1]))
     return found
@@ -276,7 +317,9 @@ def dumps_that_contradict(view: TimelineIndex) -> Iterator[tuple[Snapshot, bool,
 
 def _log_tells_state(view: TimelineIndex, node: str, changes: Iterable[_QuorumChange], at: Instant | None) -> bool:
     """True if the log tells the state at the dump's moment: any word of it before, if it goes on until then, or any at all if the dump has no time."""
-    if at is not None and not any(each.start.us <= at.us <= each.end.us + _SILENT_US for each in view.coverage_of(node)):
+    if at is not None and not any(
+        each.start.us <= at.us <= each.end.us + _SILENT_US for each in view.coverage_of(node)
+    ):
         return False
     return any(change.what in (*LOST, *GAINED, "start") and (at is None or change.at.us <= at.us) for change in changes)
 
@@ -289,28 +332,44 @@ def quorum_in_dump(dump: Snapshot) -> bool | None:
 def _is_inside(window: Interval, at: Instant) -> bool:
     """True if the moment lies in the interval, with a second to spare."""
     slack = SECOND + at.error_us
-    return (window.start is None or window.start.us - slack <= at.us) and (window.end is None or at.us <= window.end.us + slack)
+    return (window.start is None or window.start.us - slack <= at.us) and (
+        window.end is None or at.us <= window.end.us + slack
+    )
 
 
 def _forced_quorum(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Quorum that came without a node, until more are there again: somebody lowered the expected votes (`pvecm expected`)."""
     rings = [ring for ring in ring_memberships(view, node) if ring.by_corosync]
     for window in windows_without_quorum(view, node):
-        if window.end is None or window.start is None or window.fields["closed_by"] != "gained" or window.fields["opened_by"] != "lost":
+        if (
+            window.end is None
+            or window.start is None
+            or window.fields["closed_by"] != "gained"
+            or window.fields["opened_by"] != "lost"
+        ):
             continue
         before = [ring for ring in rings if ring.at.us <= window.end.us + _LAG_US]
         members = before[-1].members if before else ()
         could_be = quorum_by_votes(view.cluster, members)
         if not members or could_be.quorate is not False or not could_be.firm:
             continue
-        grown = next((ring.at for ring in rings if ring.at.us > window.end.us + _LAG_US and len(ring.members) > len(members)), None)
+        grown = next(
+            (ring.at for ring in rings if ring.at.us > window.end.us + _LAG_US and len(ring.members) > len(members)),
+            None,
+        )
         fields = {"votes": window.fields["votes"], "needed": window.fields["needed"], "members": join_names(members)}
         yield Interval(f"node:{node}", "quorum_forced", window.end, grown, fields, window.evidence[-3:])
 
 
 def _qdevice(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """From the first word of a lost quorum device to the last; what follows within two tries belongs together."""
-    kinds = ("qdevice_lost", "qdevice_server_timeout", "qdevice_connect_failed", "qdevice_disconnected", "qdevice_tls_failure")
+    kinds = (
+        "qdevice_lost",
+        "qdevice_server_timeout",
+        "qdevice_connect_failed",
+        "qdevice_disconnected",
+        "qdevice_tls_failure",
+    )
     stops = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
 
     def belongs(group: list[tuple[Instant, Event]], item: tuple[Instant, Event]) -> bool:

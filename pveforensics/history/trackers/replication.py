@@ -15,20 +15,34 @@ from pveforensics.timebase import SECOND, Instant
 
 FAILED = "replication.job_failed"
 REFUSED = (
-    "replication.config_error", "replication.clock_problem", "replication.location_conflict", "replication.target_full",
+    "replication.config_error",
+    "replication.clock_problem",
+    "replication.location_conflict",
+    "replication.target_full",
     "replication.divergence",
-)  # fmt: skip
+)
 """What a daemon's line says in place of FAILED where the reason has a signature of its own; in a job's own log the end follows."""
 
 RUN = (
-    "replication.run_start", "replication.run_guest", "replication.run_volumes", "replication.snapshot_create", "replication.sync_full",
-    "replication.sync_incremental", "replication.remote_output", "replication.run_ok",
-)  # fmt: skip
+    "replication.run_start",
+    "replication.run_guest",
+    "replication.run_volumes",
+    "replication.snapshot_create",
+    "replication.sync_full",
+    "replication.sync_incremental",
+    "replication.remote_output",
+    "replication.run_ok",
+)
 
 QUIET_US = 3600 * SECOND
 """A job that failed is tried again after 5 to 30 minutes (pve-guest-common:src/PVE/ReplicationState.pm); after an hour of silence it worked."""
 
-_REASONS = ("replication.remote_output", "replication.target_full", "replication.target_conflict", "replication.divergence")
+_REASONS = (
+    "replication.remote_output",
+    "replication.target_full",
+    "replication.target_conflict",
+    "replication.divergence",
+)
 _TARGET = re.compile(r"HostKeyAlias=(?P<node>[\w-]+)")
 _STARTS_S = 120.0
 """So long after its start a node may still refuse a connection."""
@@ -83,7 +97,9 @@ def _with_own_reason(failed: Interval, reasons: Mapping[str, tuple[Instant, str,
     at, cause, reason, line = known
     if at.us < failed.start.us - SECOND or (failed.end is not None and at.us > failed.end.us + QUIET_US):
         return failed
-    return replace(failed, fields={**failed.fields, "error": reason, "cause": cause}, evidence=(line, *failed.evidence[:4]))
+    return replace(
+        failed, fields={**failed.fields, "error": reason, "cause": cause}, evidence=(line, *failed.evidence[:4])
+    )
 
 
 def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -99,8 +115,12 @@ def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for (_, jobid), lines in runs.items():
         (first, opening), (last, event) = lines[0], lines[-1]
         # a job's log is begun anew by each run, so of a failure that the daemon told later this one is the run
-        if any(line.kind in (FAILED, "replication.run_ok") for _, line in lines) or (first and failed.get(jobid, -1) >= first.us):
+        if any(line.kind in (FAILED, "replication.run_ok") for _, line in lines) or (
+            first and failed.get(jobid, -1) >= first.us
+        ):
             continue
         died = "yes" if boot_end_after(view, node, last) else ""
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], "last": event.kind.partition(".")[2], "died": died}
-        yield Interval(f"job:{jobid}@{node}", "unfinished", first, None, fields, (*opening.evidence[:1], *event.evidence[:1]))
+        yield Interval(
+            f"job:{jobid}@{node}", "unfinished", first, None, fields, (*opening.evidence[:1], *event.evidence[:1])
+        )

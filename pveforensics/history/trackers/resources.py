@@ -17,7 +17,9 @@ PRESSURE_US = 900 * SECOND
 """The journal gives its caches up every few minutes while memory is short, and once or twice on a healthy node as well."""
 _PRESSED = 3
 
-_GUEST = re.compile(r"/(?:qemu\.slice/(?P<vm>\d+)\.scope|(?:lxc|lxc\.payload|lxc\.payload\.|lxc/ns)[./](?P<ct>\d+)(?:/|$))")
+_GUEST = re.compile(
+    r"/(?:qemu\.slice/(?P<vm>\d+)\.scope|(?:lxc|lxc\.payload|lxc\.payload\.|lxc/ns)[./](?P<ct>\d+)(?:/|$))"
+)
 _UNIT = re.compile(r"/system\.slice/(?:[\w\\-]+\.slice/)?(?P<unit>[\w@.\\-]+?)\.service")
 _SHARE = re.compile(r"(?<![\w.])/(?:mnt|media)/")
 _PATH = re.compile(r"(?<![\w.])(?P<path>/[A-Za-z][\w./@+-]*)")
@@ -31,9 +33,15 @@ _Shortage = dict[str, Event]
 def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
     """`memory:<process>@<n>` exhausted (`scope` group: a container's own limit), `memory:node@<n>` short, `filesystem:<place>@<n>` full."""
     # what systemd alone says of a unit that is no virtual machine counts for nothing: it may have met a limit of its own
-    shortages = [each for each in _shortages(view, node) if set(each) != {"service.oom_killed"} or _ran_out(node, each).fields["guest"]]
+    shortages = [
+        each
+        for each in _shortages(view, node)
+        if set(each) != {"service.oom_killed"} or _ran_out(node, each).fields["guest"]
+    ]
     exhausted = [_name_task(view, node, _ran_out(node, shortage)) for shortage in shortages]
-    limited = {each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]}
+    limited = {
+        each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]
+    }
     return (*(_name_group(each, limited) for each in exhausted), *_short(view, node), *_full(view, node))
 
 
@@ -42,7 +50,9 @@ def _name_task(view: TimelineIndex, node: str, shortage: Interval) -> Interval:
     if not shortage.fields["comm"].startswith("task UPID"):
         return shortage
     kind = next((task.type for task in tasks_of_node(view, node) if task.pid == shortage.fields["pid"]), "")
-    return replace(shortage, fields={**shortage.fields, "comm": f"a {PURPOSES[kind]} task" if kind in PURPOSES else "a task"})
+    return replace(
+        shortage, fields={**shortage.fields, "comm": f"a {PURPOSES[kind]} task" if kind in PURPOSES else "a task"}
+    )
 
 
 def _name_group(shortage: Interval, limited: Mapping[str, Interval]) -> Interval:
@@ -68,7 +78,9 @@ def _short(view: TimelineIndex, node: str) -> list[Interval]:
         # daemons that were slow for longer than this before a kill waited for something else: a storage that is away
         return bool(stretch.fields["killed"]) and stretch.count > _PRESSED and last - first <= 3 * 3600 * SECOND
 
-    return _stretches(view, node, "memory_pressure", slowed_all) or _stretches(view, node, "pvestatd_slow", led_to_a_kill)
+    return _stretches(view, node, "memory_pressure", slowed_all) or _stretches(
+        view, node, "pvestatd_slow", led_to_a_kill
+    )
 
 
 def _stretches(view: TimelineIndex, node: str, sign: str, is_grave: Callable[[Episode], bool]) -> list[Interval]:
@@ -93,7 +105,9 @@ def _edges(stretch: Episode) -> tuple[int, int]:
 def _shortages(view: TimelineIndex, node: str) -> list[_Shortage]:
     found: list[_Shortage] = []
     # who asked for memory, whose group it was, what was killed, and what systemd says of the unit it was in
-    for _, event in events_of_kinds(view, node, "host.oom_invoked", "host.oom_detail", "oom_kill", "service.oom_killed"):
+    for _, event in events_of_kinds(
+        view, node, "host.oom_invoked", "host.oom_detail", "oom_kill", "service.oom_killed"
+    ):
         shortage = next((each for each in reversed(found[-4:]) if _is_of_shortage(event, each)), None)
         if shortage is None:
             found.append({event.kind: event})
@@ -110,14 +124,20 @@ def _is_of_shortage(event: Event, shortage: _Shortage) -> bool:
     first = next(iter(shortage.values())).at
     # the kernel prints who asked, whose group it was and whom it killed in one go
     same_time = event.at is first if event.at is None or first is None else abs(event.at.us - first.us) <= 5 * SECOND
-    if event.kind in shortage or not same_time or (event.kind == "host.oom_invoked" and set(shortage) != {"service.oom_killed"}):
+    if (
+        event.kind in shortage
+        or not same_time
+        or (event.kind == "host.oom_invoked" and set(shortage) != {"service.oom_killed"})
+    ):
         return False
     killed = shortage.get("oom_kill") if event.kind == "host.oom_detail" else None
     return killed is None or killed.fields.get("pid") == event.fields.get("pid")
 
 
 def _ran_out(node: str, shortage: _Shortage) -> Interval:
-    kill, detail, asked, ended = (shortage.get(kind) for kind in ("oom_kill", "host.oom_detail", "host.oom_invoked", "service.oom_killed"))
+    kill, detail, asked, ended = (
+        shortage.get(kind) for kind in ("oom_kill", "host.oom_detail", "host.oom_invoked", "service.oom_killed")
+    )
     about = detail.fields if detail else {}
     group, unit = _GUEST.search(about.get("memcg", "")), _UNIT.search(about.get("memcg", ""))
     # the unit in which systemd runs a virtual machine; it has no memory limit of its own
@@ -126,13 +146,21 @@ def _ran_out(node: str, shortage: _Shortage) -> Interval:
     guest = f"vm:{scope['vm']}" if scope and comm in ("", "kvm") else ""
     if group is not None:
         guest = f"vm:{group['vm']}" if group["vm"] else f"ct:{group['ct']}"
-    limited = about.get("constraint") == "CONSTRAINT_MEMCG" or (kill and kill.fields.get("scope", "").startswith("Memory cgroup"))
-    is_mapped = kill and kill.evidence and re.search(r"\bUID:1\d{5}\b", kill.evidence[0].text)  # a user of an unprivileged container
+    limited = about.get("constraint") == "CONSTRAINT_MEMCG" or (
+        kill and kill.fields.get("scope", "").startswith("Memory cgroup")
+    )
+    is_mapped = (
+        kill and kill.evidence and re.search(r"\bUID:1\d{5}\b", kill.evidence[0].text)
+    )  # a user of an unprivileged container
     named = {
-        "comm": comm, "pid": next((pid for each in (kill, detail) if each and (pid := each.fields.get("pid"))), ""),
-        "scope": "group" if limited else "host", "guest": guest, "place": "container" if is_mapped else "service",
-        "unit": unit["unit"] if unit else "", "asked": asked.fields.get("process", "") if asked else "",
-    }  # fmt: skip
+        "comm": comm,
+        "pid": next((pid for each in (kill, detail) if each and (pid := each.fields.get("pid"))), ""),
+        "scope": "group" if limited else "host",
+        "guest": guest,
+        "place": "container" if is_mapped else "service",
+        "unit": unit["unit"] if unit else "",
+        "asked": asked.fields.get("process", "") if asked else "",
+    }
     lines = tuple(line for event in (kill, detail, asked, ended) if event is not None for line in event.evidence[:1])
     first = kill or next(iter(shortage.values()))
     end = (kill.last if kill else None) or first.at
@@ -148,7 +176,9 @@ def _full(view: TimelineIndex, node: str) -> list[Interval]:
             continue
         # the folder at the top of the path that the line names; `root` if it names none
         found = _PATH.search(text.partition("]: ")[2] or text)
-        folder = "/" + found["path"].split("/")[1] if found and not found["path"].startswith("/usr/share/perl") else "root"
+        folder = (
+            "/" + found["path"].split("/")[1] if found and not found["path"].startswith("/usr/share/perl") else "root"
+        )
         if event.program.lower() == "pmxcfs" and not found:
             folder = "/var"
         episodes.add(at, event, f"filesystem:{folder}@{node}", "full", {"path": folder})

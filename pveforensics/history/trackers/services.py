@@ -42,18 +42,39 @@ def unit_of(unit: str, description: str = "") -> str:
 _PROGRAM = re.compile(r"^/usr/s?bin/([\w-]+)$")
 
 _SAME_ALWAYS = {
-    "service.restart_gave_up": "start_limit", "service.timeout": "hang", "service.start_failed": "failed", "service.dependency_failed": "failed",
-}  # fmt: skip
+    "service.restart_gave_up": "start_limit",
+    "service.timeout": "hang",
+    "service.start_failed": "failed",
+    "service.dependency_failed": "failed",
+}
 FAILURES = (
-    *_SAME_ALWAYS, "service.exited", "service.failed", "service_failed", "service_state", "process.segfault", "process.trap",
-    "service.daemon_error", "pmxcfs_start_failed",
-)  # fmt: skip
-RETURNS = ("service.started", "service.daemon_start", "ha_daemon_started", "pmxcfs_cluster_connect", "pmxcfs_quorum_gained")
+    *_SAME_ALWAYS,
+    "service.exited",
+    "service.failed",
+    "service_failed",
+    "service_state",
+    "process.segfault",
+    "process.trap",
+    "service.daemon_error",
+    "pmxcfs_start_failed",
+)
+RETURNS = (
+    "service.started",
+    "service.daemon_start",
+    "ha_daemon_started",
+    "pmxcfs_cluster_connect",
+    "pmxcfs_quorum_gained",
+)
 
 _CRASHES = frozenset({"SEGV", "ABRT", "BUS", "ILL", "FPE", "TRAP", "SYS", "QUIT"})
 RESULTS = {
-    "timeout": "hang", "watchdog": "hang", "start-limit-hit": "start_limit", "signal": "crash", "core-dump": "crash", "oom-kill": "crash",
-}  # fmt: skip
+    "timeout": "hang",
+    "watchdog": "hang",
+    "start-limit-hit": "start_limit",
+    "signal": "crash",
+    "core-dump": "crash",
+    "oom-kill": "crash",
+}
 """What systemd's result of a unit means; every other one is `failed`."""
 
 _PREFIX = re.compile(r"^.*?(?:\[\w+\] crit: |ERROR: |start failed - )")
@@ -80,7 +101,9 @@ def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
     """Programs of Proxmox VE that cannot load their own Perl modules, as after an upgrade that was not finished."""
     episodes = NodeEpisodes(view, node, 3600 * SECOND)  # an hour in which a program was not tried again, or came up
     for at, event in events_of_kinds(view, node, "service.module_broken"):
-        named = _PROGRAM.match(event.fields.get("file", ""))  # a line that lost its head may name the program as the file in which it began
+        named = _PROGRAM.match(
+            event.fields.get("file", "")
+        )  # a line that lost its head may name the program as the file in which it began
         name = event.program.lower() or (named[1] if named else "")
         fields = {"program": name, "file": event.fields.get("file", ""), "why": ""}
         episode = episodes.add(at, event, f"modules:{name or 'program'}@{node}", "broken", fields)
@@ -92,7 +115,11 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Units that failed, until they started, were alive (wrote a line), had run `again` as they failed once more, or the boot ended."""
     outages: dict[str, Episode] = {}
     back: dict[str, Instant] = {}
-    stopping = ((at, event.fields) for at, event in view.dated_events(node, "service.stopped") if event.fields.get("what") == "Stopping")
+    stopping = (
+        (at, event.fields)
+        for at, event in view.dated_events(node, "service.stopped")
+        if event.fields.get("what") == "Stopping"
+    )
     stops = sort_times_by_name((unit_of(fields.get("unit", ""), fields.get("desc", "")), at) for at, fields in stopping)
     for at, event in events_of_kinds(view, node, *FAILURES, *RETURNS):
         if event.kind in RETURNS:
@@ -100,7 +127,12 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
             if event.kind == "service.started":
                 unit = unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
             outage = outages.get(unit)
-            if outage is None or unit in back or (at is None) != (outage.start is None) or _boot_ended_between(view, node, outage, at):
+            if (
+                outage is None
+                or unit in back
+                or (at is None) != (outage.start is None)
+                or _boot_ended_between(view, node, outage, at)
+            ):
                 continue
             outage.fields["restarted"] = "yes"
             if at is not None:
@@ -108,13 +140,27 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
         elif (failure := _failure(event)) is not None and failure.unit and not is_stopping(view, node, at):
             unit = failure.unit
             # systemd kills what has not stopped 90 s after it was told to (DefaultTimeoutStopSec)
-            if failure.soft and at is not None and unit in stops and stops[unit].any_between(at.us - 100 * SECOND, at.us):
+            if (
+                failure.soft
+                and at is not None
+                and unit in stops
+                and stops[unit].any_between(at.us - 100 * SECOND, at.us)
+            ):
                 continue
-            if unit in outages and (over := _outage_before(view, node, outages[unit], back.pop(unit, None), at, event)) is not None:
+            if (
+                unit in outages
+                and (over := _outage_before(view, node, outages[unit], back.pop(unit, None), at, event)) is not None
+            ):
                 yield over
                 del outages[unit]
             if unit not in outages:
-                fields = {"unit": unit, "ended": failure.ended, "restarted": "no", "restarts": "0", "own": "yes" if unit in OWN else ""}
+                fields = {
+                    "unit": unit,
+                    "ended": failure.ended,
+                    "restarted": "no",
+                    "restarts": "0",
+                    "own": "yes" if unit in OWN else "",
+                }
                 outages[unit] = Episode(f"service:{unit}@{node}", "down", at, at, fields={**fields, "reason": ""})
             fields = outages[unit].fields
             # systemd's result for what was killed is `signal`, which adds nothing to it
@@ -152,7 +198,10 @@ def _error_of_helper(view: TimelineIndex, node: str, at: Instant | None) -> Even
     """What a program missed that a unit runs first explains a failure that follows so soon; lines of one second may stand the other way round."""
     if at is None:
         return next(reversed(view.events_of(node, "service.helper_error")), None)
-    return next((event for _, event in reversed(view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error"))), None)
+    return next(
+        (event for _, event in reversed(view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error"))),
+        None,
+    )
 
 
 def _own_words(event: Event) -> str:
@@ -173,7 +222,11 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     """A unit that nobody saw start again was down to the end of its boot, unless its program wrote another line."""
     end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
     program = "pmxcfs" if unit == "pve-cluster" else unit
-    spoke = (event.at for event in view.events_of_program(node, program) if event.at is not None and event.kind not in FAILURES)
+    spoke = (
+        event.at
+        for event in view.events_of_program(node, program)
+        if event.at is not None and event.kind not in FAILURES
+    )
     alive = next((at for at in spoke if last is not None and at.us > last.us + 2 * SECOND), None)
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
@@ -189,14 +242,24 @@ def _failure(event: Event) -> _UnitFailure | None:
     match event.kind:
         case "process.segfault" | "process.trap":
             return _UnitFailure(unit_of(UNITS["processes"].get(process, process)), "crash")
-        case "service.exited" if fields.get("which", "").lower() != "control" or fields.get("name") == "KILL":  # of a reload or a pre-start
+        case "service.exited" if (
+            fields.get("which", "").lower() != "control" or fields.get("name") == "KILL"
+        ):  # of a reload or a pre-start
             return _exited(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
         case "service_failed" if event.signature == "pmxcfs.unit_killed":
             number, _, name = fields.get("status", "").partition("/")
-            return _exited("pve-cluster", fields["code"], number, name) if fields.get("code") else _UnitFailure("pve-cluster", "hang")
+            return (
+                _exited("pve-cluster", fields["code"], number, name)
+                if fields.get("code")
+                else _UnitFailure("pve-cluster", "hang")
+            )
         case "service_state":
             result = fields.get("result") or ("signal" if "code=killed" in text or "code=dumped" in text else "")
-            return _UnitFailure("watchdog-mux", RESULTS.get(result, "failed")) if result and "status=15/TERM" not in text else None
+            return (
+                _UnitFailure("watchdog-mux", RESULTS.get(result, "failed"))
+                if result and "status=15/TERM" not in text
+                else None
+            )
         case "service.failed":
             ended = RESULTS.get(fields.get("result", ""), "failed")
             return _UnitFailure(unit, ended, soft=ended in ("failed", "crash"))
@@ -221,9 +284,14 @@ def _exited(unit: str, code: str, number: str, name: str) -> _UnitFailure | None
 
 
 SIGNS = (
-    "pmxcfs_cpg_failed", "pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data_divergence", "pmxcfs_db_error",
-    "ha_cluster_fs_unavailable", "ha_round_skipped",
-)  # fmt: skip
+    "pmxcfs_cpg_failed",
+    "pmxcfs_internal_error",
+    "pmxcfs_version_error",
+    "pmxcfs_data_divergence",
+    "pmxcfs_db_error",
+    "ha_cluster_fs_unavailable",
+    "ha_round_skipped",
+)
 ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data_divergence", "pmxcfs_db_error"})
 """One such line is enough; the others come singly whenever a ring is formed anew."""
 
@@ -250,7 +318,9 @@ def _blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
             if at is not None and event.fields.get("domain") != "status":
                 episodes.end((subject, "blocked", "stuck"), at, "synced")
         elif how := _how_it_fails(view, node, at, event):
-            episode = episodes.add(at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how)
+            episode = episodes.add(
+                at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how
+            )
             if event.kind in ALONE:
                 episode.fields["sign"] = event.kind
             # behind these it joins the others again only when it is restarted (pve-cluster:src/pmxcfs/dfsm.c, dfsm_restartable)
@@ -267,12 +337,19 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
         return ""
     if event.kind == REFUSED:
         # what clients get from a pmxcfs that does not run (pve-cluster:src/PVE/IPCC.xs)
-        return "refused" if event.fields.get("error") in {"Connection refused", "Transport endpoint is not connected"} else ""
+        return (
+            "refused"
+            if event.fields.get("error") in {"Connection refused", "Transport endpoint is not connected"}
+            else ""
+        )
     if at is None:
         return ""
     windows = view.remember(("inquorate spans", node), lambda: SortedSpans.build(windows_without_quorum(view, node)))
     if windows.at(at.us) is not None or windows.at(at.us - SETTLES_US) is not None:
         return ""
     runs = corosync_runs(view, node)
-    ran = any((run.start is None or run.start.us + SETTLES_US <= at.us) and (run.end is None or at.us < run.end.us) for run in runs)
+    ran = any(
+        (run.start is None or run.start.us + SETTLES_US <= at.us) and (run.end is None or at.us < run.end.us)
+        for run in runs
+    )
     return "stuck" if ran or not runs else ""

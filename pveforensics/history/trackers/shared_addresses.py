@@ -21,7 +21,9 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     signs = group_by_key((event.fields["addr"], (at, event)) for at, event in view.events_of_all(REFUSED, CHANGED))
     known = {*view.nodes, *(member.name for member in view.cluster.members)}
     users = ((view.resolve(address), address, seen) for address, seen in signs.items())
-    return tuple(shared for node, address, seen in users if node in known for shared in _shared(view, node, address, seen))
+    return tuple(
+        shared for node, address, seen in users if node in known for shared in _shared(view, node, address, seen)
+    )
 
 
 def _shared(view: TimelineIndex, node: str, address: str, signs: list[Sign]) -> Iterator[Interval]:

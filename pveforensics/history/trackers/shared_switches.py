@@ -3,7 +3,14 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.history.by_node import first_field, first_lines, group_neighbours, last_end, remembered, sort_times_by_name
+from pveforensics.history.by_node import (
+    first_field,
+    first_lines,
+    group_neighbours,
+    last_end,
+    remembered,
+    sort_times_by_name,
+)
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network_cards import BACK, LOST, explain_lost_link
@@ -18,7 +25,10 @@ Loss = tuple[Instant, str, Event]
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """`node:<n>` switch_lost, for each node that lost its links with the others."""
     losses = [
-        (at, node, event) for node in view.nodes for at, event in view.dated_events(node, LOST) if not explain_lost_link(view, node, event)
+        (at, node, event)
+        for node in view.nodes
+        for at, event in view.dated_events(node, LOST)
+        if not explain_lost_link(view, node, event)
     ]
     losses.sort(key=lambda loss: loss[0].us)
     groups = group_neighbours(losses, lambda group, loss: loss[0].us - group[0][0].us <= _TOGETHER_US)

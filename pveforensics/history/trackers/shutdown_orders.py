@@ -9,7 +9,11 @@ from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.model import Event
 from pveforensics.timebase import SECOND, Instant
 
-UPDATES, SCHEDULE, CRON = "its automatic updates (unattended-upgrades)", "a schedule (`shutdown` with a time)", "a job of cron"
+UPDATES, SCHEDULE, CRON = (
+    "its automatic updates (unattended-upgrades)",
+    "a schedule (`shutdown` with a time)",
+    "a job of cron",
+)
 
 Order = tuple[Instant, str, Event]
 
@@ -30,16 +34,28 @@ def name_order(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> BootEnd:
 @remembered
 def _orders(view: TimelineIndex, node: str) -> list[Order]:
     """All orders for a node with the moment for which they were given, in order."""
-    schedules = ((row_time(view, node, event.fields["time"]), event) for event in view.events_of(node, "shutdown_scheduled"))
-    web = ((at, event) for at, event in view.events_of_all("web.node_command") if view.resolve(event.fields["target"]) == node)
+    schedules = (
+        (row_time(view, node, event.fields["time"]), event) for event in view.events_of(node, "shutdown_scheduled")
+    )
+    web = (
+        (at, event)
+        for at, event in view.events_of_all("web.node_command")
+        if view.resolve(event.fields["target"]) == node
+    )
     # a timer may also only tell somebody: the one that shuts the node down does so at once
     obeyed = view.times_of(node, "clean_poweroff_requested", "clean_reboot_requested")
-    timers = (each for each in view.dated_events(node, "ups_timer_ended") if obeyed.any_between(each[0].us, each[0].us + 5 * SECOND))
+    timers = (
+        each
+        for each in view.dated_events(node, "ups_timer_ended")
+        if obeyed.any_between(each[0].us, each[0].us + 5 * SECOND)
+    )
     found = [
         *((at, "its UPS", event) for at, event in timers),
         *((at, UPDATES if "by" in event.fields else SCHEDULE, event) for at, event in schedules if at is not None),
         *((at, f"{event.fields['user']} (sudo)", event) for at, event in view.dated_events(node, "shutdown_typed")),
         *((at, CRON, event) for at, event in view.dated_events(node, "shutdown_by_cron")),
-        *((at, f"{event.fields['user']} (web interface or API)", event) for at, event in web),  # that of any node can ask for it
+        *(
+            (at, f"{event.fields['user']} (web interface or API)", event) for at, event in web
+        ),  # that of any node can ask for it
     ]
     return sorted(found, key=lambda order: order[0].us)

@@ -18,9 +18,15 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         about = re.search(r"/pve(?:2-|-)(?:node|storage)[^/]*/(?P<node>[^/:]+)", event.fields.get("file", ""))
         back = int(event.fields.get("t2", 0)) - int(event.fields.get("t1", 0))
         # two values within a minute come from two writers, not from a clock; pmxcfs writes those of all nodes, each by the clock of its own
-        if back > 60 and about and (view.resolve(about["node"]) == node or f" {about['node']} pmxcfs" in event.evidence[0].text):
+        if (
+            back > 60
+            and about
+            and (view.resolve(about["node"]) == node or f" {about['node']} pmxcfs" in event.evidence[0].text)
+        ):
             found.append((back, event))
     if found:
         back = max(seconds for seconds, _ in found)
         fields = {"seconds": str(back), "duration": duration_words(back)}
-        yield Interval(f"clock:{node}", "set_back", found[0][1].at, None, fields, first_lines((event for _, event in found), 4))
+        yield Interval(
+            f"clock:{node}", "set_back", found[0][1].at, None, fields, first_lines((event for _, event in found), 4)
+        )

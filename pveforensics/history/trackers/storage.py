@@ -8,7 +8,14 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.episodes import FOREVER_US, Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.trackers.episodes import (
+    FOREVER_US,
+    Episode,
+    NodeEpisodes,
+    events_of_kinds,
+    is_starting,
+    is_stopping,
+)
 from pveforensics.history.trackers.storage_signs import (
     STORAGE_EVENTS,
     WAITS,
@@ -23,14 +30,21 @@ from pveforensics.timebase import SECOND
 QUIET_US = 300 * SECOND
 """pvestatd asks every 10 s and repeats itself while a storage is away; after so long a silence it was back."""
 
-TELLS_ITS_END = frozenset({"nfs", "iscsi", "iscsidirect", "multipath", "zfs", "zfspool", "lvm", "lvmthin", "raid", "fc", "lun"})
+TELLS_ITS_END = frozenset(
+    {"nfs", "iscsi", "iscsidirect", "multipath", "zfs", "zfspool", "lvm", "lvmthin", "raid", "fc", "lun"}
+)
 """Kinds of which the kernel or a daemon says when they are back; their silence proves nothing."""
 
 SURE_SOURCES = frozenset({"kernel", "zed"})
 """They say what failed; pvestatd only misses it."""
 
 _TARGETS = ("iscsi", "iscsidirect")
-_NAMED_BY = {"server": ("server", "portal", "monhost"), "pool": ("pool",), "vg": ("vgname",), "thin": ("thinpool", "vgname")}
+_NAMED_BY = {
+    "server": ("server", "portal", "monhost"),
+    "pool": ("pool",),
+    "vg": ("vgname",),
+    "thin": ("thinpool", "vgname"),
+}
 """Keys of a storage that name what a sign is about."""
 
 
@@ -60,7 +74,9 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign.state:
             fields["phase"] = "starting" if is_starting(view, node, at) else ""
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
-            outage.fields["phase"] = outage.fields["phase"] and fields["phase"]  # what goes on after the start is no matter of it
+            outage.fields["phase"] = (
+                outage.fields["phase"] and fields["phase"]
+            )  # what goes on after the start is no matter of it
             _add_knowledge(outage, sign)
             continue
         for state in ("offline", "slow", "degraded"):
@@ -93,11 +109,26 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
     content = {word for keys in known for word in keys.get("content", "").split(",")} - {""}
     return {
         "storage": ids[0] if len(ids) == 1 else sign.name,
-        "kind": known[0]["type"] if known and sign.kind != "multipath" and sign.by not in ("session", "volume") else sign.kind,
-        "source": sign.source, "pool": sign.name, "ids": " ".join(ids), "also": ", ".join(ids) if len(ids) > 1 else "",
-        "holds": "guests" if content & {"images", "rootdir"} else "backups" if "backup" in content else "images" if content else "",
-        "how": sign.how, "devices": sign.devices, "phase": "", "blocked": "", "brief": "no",
-    }  # fmt: skip
+        "kind": known[0]["type"]
+        if known and sign.kind != "multipath" and sign.by not in ("session", "volume")
+        else sign.kind,
+        "source": sign.source,
+        "pool": sign.name,
+        "ids": " ".join(ids),
+        "also": ", ".join(ids) if len(ids) > 1 else "",
+        "holds": "guests"
+        if content & {"images", "rootdir"}
+        else "backups"
+        if "backup" in content
+        else "images"
+        if content
+        else "",
+        "how": sign.how,
+        "devices": sign.devices,
+        "phase": "",
+        "blocked": "",
+        "brief": "no",
+    }
 
 
 def _ids_of_storages(view: TimelineIndex, node: str, sign: StorageSign) -> list[str]:
@@ -115,16 +146,27 @@ def _ids_of_storages(view: TimelineIndex, node: str, sign: StorageSign) -> list[
         return possible if len(possible) == 1 else []
     if sign.kind == "multipath":  # nothing names the volume group on it: only a single one on shared disks can be meant
         groups = [name for name, keys in used.items() if keys["type"] == "lvm" and keys.get("shared") == "1"]
-        maps = view.remember(("maps", node), lambda: {event.fields["map"] for event in view.events_of(node, "storage.paths_remaining")})
+        maps = view.remember(
+            ("maps", node), lambda: {event.fields["map"] for event in view.events_of(node, "storage.paths_remaining")}
+        )
         return groups if len(groups) == len(maps) == 1 else []
     if sign.by == "volume":  # who names a volume calls it like the group of volumes on it
-        rows = (row for dump in view.snapshots_of(node, "raid_volumes") for row in dump.rows if f"volume {row['volume']}" == sign.name)
+        rows = (
+            row
+            for dump in view.snapshots_of(node, "raid_volumes")
+            for row in dump.rows
+            if f"volume {row['volume']}" == sign.name
+        )
         sign = sign._replace(name=next((row["name"] for row in rows), ""), by="vg")
     if sign.by == "session":  # a number that nothing explains: only a single target can be meant
         named = [name for name, keys in used.items() if keys["type"] in _TARGETS]
         named = named if len(named) == 1 else []
     else:
-        named = [name for name, keys in used.items() if any(_means_storage(keys.get(key, ""), sign) for key in _NAMED_BY.get(sign.by, ()))]
+        named = [
+            name
+            for name, keys in used.items()
+            if any(_means_storage(keys.get(key, ""), sign) for key in _NAMED_BY.get(sign.by, ()))
+        ]
     if len(named) == 1 and used[named[0]]["type"] in _TARGETS:  # disks lie in the group of volumes on the target
         groups = [name for name, keys in used.items() if keys.get("base", "").startswith(f"{named[0]}:")]
         return groups if len(groups) == 1 else named
@@ -167,7 +209,9 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
     until = outage.end.us if outage.end is not None else outage.start.us + QUIET_US
     # the kernel reports a dead server minutes after the first process began to wait; pvestatd tells how long it was held up once it goes on
     near = view.events_between(node, outage.start.us - 120 * SECOND, until + 15 * SECOND, *WAITS, "task.end")
-    blocked = set(islice(filter(None, (_what_waited(event) for _, event in near)), 200))  # a handful of words sums up a thousand lines
+    blocked = set(
+        islice(filter(None, (_what_waited(event) for _, event in near)), 200)
+    )  # a handful of words sums up a thousand lines
     # so long a guest's disk may stand still without an error (the time that Linux gives a SCSI command)
     brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= 30 * SECOND else "no"
     return replace(outage, fields={**outage.fields, "blocked": ", ".join(sorted(blocked)), "brief": brief})

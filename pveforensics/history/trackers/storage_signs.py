@@ -40,12 +40,34 @@ WAITS: Mapping[str, str] = _TABLE["waits"]
 """What waits for storage, by the event that shows it."""
 
 STORAGE_EVENTS = (
-    *_NAMED, "storage.nfs_stale", "host.disk_full", "storage.mount_failed", "storage.dataset_missing", "storage.zfs_error",
-    "storage.pbs_error", "storage.rbd_error", "storage.iscsi_down", "storage.iscsi_lost", "storage.iscsi_up", "storage.all_paths_down",
-    "storage.paths_remaining", "storage.zed_event", "zfs_deadman", "storage.raid_degraded", "storage.path_failed", "storage.thin_full",
-    "storage.thin_metadata_full", "storage.thin_filling", "storage.thin_damaged", "storage.lvm_disk_missing", "storage.vg_twice",
-    "storage.full", "cfs_lock_error", "command.failed", "hung_task",
-)  # fmt: skip
+    *_NAMED,
+    "storage.nfs_stale",
+    "host.disk_full",
+    "storage.mount_failed",
+    "storage.dataset_missing",
+    "storage.zfs_error",
+    "storage.pbs_error",
+    "storage.rbd_error",
+    "storage.iscsi_down",
+    "storage.iscsi_lost",
+    "storage.iscsi_up",
+    "storage.all_paths_down",
+    "storage.paths_remaining",
+    "storage.zed_event",
+    "zfs_deadman",
+    "storage.raid_degraded",
+    "storage.path_failed",
+    "storage.thin_full",
+    "storage.thin_metadata_full",
+    "storage.thin_filling",
+    "storage.thin_damaged",
+    "storage.lvm_disk_missing",
+    "storage.vg_twice",
+    "storage.full",
+    "cfs_lock_error",
+    "command.failed",
+    "hung_task",
+)
 """The kinds of events whose lines may say something of a storage."""
 
 _MOUNT = re.compile(r"(?://(?P<smb>[\w.-]+)/|(?P<nfs>[\w.-]+|\[[0-9a-f:]+\]):/|/mnt/pve/(?P<id>[A-Za-z][\w.-]*))")
@@ -73,7 +95,9 @@ def _read_server(event: Event) -> StorageSign | None:
     fields, reason = event.fields, event.fields.get("reason", "")
     text = event.evidence[0].text if event.evidence else ""
     match event.kind:
-        case "storage.nfs_stale" | "host.disk_full" if found := _SHARE.search(text):  # a line that names a file on a share
+        case "storage.nfs_stale" | "host.disk_full" if found := _SHARE.search(
+            text
+        ):  # a line that names a file on a share
             kind, state = ("", "full") if event.kind == "host.disk_full" else ("nfs", "offline")
             return StorageSign(found["id"].rstrip("."), "id", kind, state)
         case "storage.mount_failed" if (fields.get("what") or "mount") == "mount" and (found := _MOUNT.search(reason)):
@@ -91,7 +115,9 @@ def _read_server(event: Event) -> StorageSign | None:
             session = first_field(event, "conn", "session").partition(":")[0]
             state = "" if event.kind == "storage.iscsi_up" else "offline"
             return StorageSign(f"iscsi-session{session}", "session", "iscsi", state, "kernel") if session else None
-        case "cfs_lock_error" if found := _NOT_ONLINE.search(reason):  # the lock could not be used because the storage itself is away
+        case "cfs_lock_error" if found := _NOT_ONLINE.search(
+            reason
+        ):  # the lock could not be used because the storage itself is away
             return StorageSign(found["id"], "id", "", "offline")
         case "command.failed" if reason == "got timeout":
             tool = meaning_of("tool", fields.get("command", ""))
@@ -108,20 +134,30 @@ def _read_device(event: Event) -> StorageSign | None:
     match event.kind:
         case "storage.dataset_missing" | "storage.zfs_error":
             line = event.evidence[0].text if event.evidence else ""
-            found = _NO_POOL.search(line) if any(word in line for word in ("pool I/O is currently suspended", "no such pool")) else None
+            found = (
+                _NO_POOL.search(line)
+                if any(word in line for word in ("pool I/O is currently suspended", "no such pool"))
+                else None
+            )
             how = "suspended" if "suspended" in line else "missing"
             return StorageSign(found["pool"], "pool", "zfs", "offline", how=how) if found else None
         case "storage.all_paths_down" | "storage.paths_remaining":
-            return StorageSign(fields.get("map", ""), "device", "multipath", "offline" if fields.get("count") in (None, "0") else "")
+            return StorageSign(
+                fields.get("map", ""), "device", "multipath", "offline" if fields.get("count") in (None, "0") else ""
+            )
         case "storage.path_failed":
             name = first_field(event, "map", "map2")
             sign = StorageSign(name, "device", "multipath", "degraded", devices=first_field(event, "path", "path2"))
-            return sign if name and not name[0].isdigit() else None  # the kernel names some maps by a number only, which no other line does
+            return (
+                sign if name and not name[0].isdigit() else None
+            )  # the kernel names some maps by a number only, which no other line does
         case "storage.raid_degraded" if fields.get("what") == "OFFLINE" and "/" in fields.get("disk", ""):
             return _lost_volume(fields["disk"], "kernel")
         case "storage.raid_degraded" if not fields.get("left") or fields["left"] != fields.get("of"):
             array, disk = first_field(event, "array", "array2") or "RAID", first_field(event, "disk", "disk2")
-            return StorageSign(array.rpartition("/")[2], "array", "raid", "degraded", "kernel", devices=disk.rpartition("/")[2])
+            return StorageSign(
+                array.rpartition("/")[2], "array", "raid", "degraded", "kernel", devices=disk.rpartition("/")[2]
+            )
         case "storage.lvm_disk_missing" | "storage.vg_twice" | "storage.full":
             how = {"storage.lvm_disk_missing": "incomplete", "storage.vg_twice": "twice"}.get(event.kind, "full")
             name = first_field(event, "vg", "vg2", "vg3", "volume").partition("/")[0]
@@ -168,7 +204,9 @@ def _read_thin_pool(event: Event) -> StorageSign | None:
     name = first_field(event, "dev", "pool") or "LVM"
     if found := _THIN_POOL.fullmatch(name):
         name = f"{found['vg']}/{found['lv']}".replace("--", "-")
-    return StorageSign(name, "thin", "lvmthin", "" if mode == "write" else "offline", "kernel" if mode else "daemon", how)
+    return StorageSign(
+        name, "thin", "lvmthin", "" if mode == "write" else "offline", "kernel" if mode else "daemon", how
+    )
 
 
 Report = tuple[StorageSign, tuple[Evidence, ...]]
@@ -185,13 +223,20 @@ _ACTIVE, _HEALTH = 4, 8
 def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
     """A sign for each storage that a dump of the node shows to be in trouble, with its lines."""
     # in a session that mends a pool the last word counts
-    pools = {(dump.evidence[0].path, dump.fields.get("pool")): dump for dump in view.snapshots_of(node, "zpool_status", "zpool_list")}
+    pools = {
+        (dump.evidence[0].path, dump.fields.get("pool")): dump
+        for dump in view.snapshots_of(node, "zpool_status", "zpool_list")
+    }
     for dump in pools.values():
         yield from _pool_of_dump(dump)
     for dump in view.snapshots_of(node, "pvesm_status"):
         for row in dump.rows:
             # a volume group that is given out whole has no room left, and lacks none
-            full = _is_full(row.get("available", ""), row.get("total", "")) and row.get("status") == "active" and row.get("type") != "lvm"
+            full = (
+                _is_full(row.get("available", ""), row.get("total", ""))
+                and row.get("status") == "active"
+                and row.get("type") != "lvm"
+            )
             if row.get("storage") and (full or row.get("status") == "inactive"):
                 sign = StorageSign(row["storage"], "id", row.get("type", ""), "full" if full else "offline", "dump")
                 yield sign, lines_of_rows(dump, row)
@@ -204,13 +249,19 @@ def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
         yield StorageSign(dump.fields["vg"], "vg", "lvm", "offline", "dump", dump.fields["how"]), dump.evidence
     for dump in view.snapshots_of(node, "btrfs"):
         if how := dump.fields["how"]:
-            yield StorageSign(dump.fields["name"], "array", "btrfs", "degraded", "dump", how.replace("missing", "")), dump.evidence
+            yield (
+                StorageSign(dump.fields["name"], "array", "btrfs", "degraded", "dump", how.replace("missing", "")),
+                dump.evidence,
+            )
     for dump in view.snapshots_of(node, "raid_volumes")[-1:]:
         for row in dump.rows:
             if row["state"] == "offline":
                 yield _lost_volume(row["volume"], "dump"), lines_of_rows(dump, row)
             elif row["state"]:
-                yield StorageSign(row["name"] or f"volume {row['volume']}", "array", "raid", "degraded", "dump"), lines_of_rows(dump, row)
+                yield (
+                    StorageSign(row["name"] or f"volume {row['volume']}", "array", "raid", "degraded", "dump"),
+                    lines_of_rows(dump, row),
+                )
     for dump in view.snapshots_of(node, "df"):
         for row in dump.rows:
             if (
@@ -218,10 +269,16 @@ def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
                 and row["mount"] != "/"
                 and not _FULL_BY_NATURE.match(f"{row['device']} {row['mount']}")
             ):
-                yield StorageSign(row["mount"].removeprefix("/mnt/pve/"), "id", "", "full", "dump"), lines_of_rows(dump, row)
+                yield (
+                    StorageSign(row["mount"].removeprefix("/mnt/pve/"), "id", "", "full", "dump"),
+                    lines_of_rows(dump, row),
+                )
     for dump in view.snapshots_of(node, "mdstat"):
         if dump.fields.get("left") != dump.fields.get("of"):
-            yield StorageSign(dump.fields["array"], "array", "raid", "degraded", "dump", devices=dump.fields["failed"]), dump.evidence
+            yield (
+                StorageSign(dump.fields["array"], "array", "raid", "degraded", "dump", devices=dump.fields["failed"]),
+                dump.evidence,
+            )
 
 
 def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
@@ -230,7 +287,9 @@ def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     yield from _slow_disk_of_dump(dump, parts)
     erring = [row for row in parts if {row.get(key, "0") for key in ("read", "write", "cksum")} != {"0"}]
     erring = erring if "ermanent errors" not in dump.fields.get("errors", "") else []
-    bad = [row for row in parts if row.get("state") in ("FAULTED", "UNAVAIL", "REMOVED", "OFFLINE", "DEGRADED")] or erring
+    bad = [
+        row for row in parts if row.get("state") in ("FAULTED", "UNAVAIL", "REMOVED", "OFFLINE", "DEGRADED")
+    ] or erring
     devices = ", ".join(f"{row.get('name')} {_state_of_device(row)}" for row in bad[:4])
     pool = StorageSign(dump.fields.get("pool", ""), "pool", "zfs", "degraded", "dump", devices=devices)
     lines = distinct_lines(*dump.evidence, *(evidence_of_row(dump, row) for row in bad[:4]))
@@ -258,11 +317,16 @@ def _is_full(available: str, size: str) -> bool:
 
 def _slow_disk_of_dump(dump: Snapshot, parts: Sequence[Mapping[str, str]]) -> Iterator[Report]:
     """The one disk of a pool that answered late again and again, by the column SLOW of `zpool status -s`."""
-    late = sorted(((count, index) for index, row in enumerate(parts) if (count := _amount(row.get("note", ""))) is not None), reverse=True)
+    late = sorted(
+        ((count, index) for index, row in enumerate(parts) if (count := _amount(row.get("note", ""))) is not None),
+        reverse=True,
+    )
     # all disks of a pool answer late behind a controller or under a load that none of them can carry
     if len(late) > 1 and late[0][0] >= 10 * max(late[1][0], 1):
         row = parts[late[0][1]]
-        sign = StorageSign(dump.fields.get("pool", ""), "pool", "zfs", "slow", "dump", "disk", _PARTITION.sub("", row["name"]))
+        sign = StorageSign(
+            dump.fields.get("pool", ""), "pool", "zfs", "slow", "dump", "disk", _PARTITION.sub("", row["name"])
+        )
         yield sign, distinct_lines(evidence_of_row(dump, row), *dump.evidence)
 
 
@@ -294,8 +358,13 @@ def _thin_pools_of_dump(dump: Snapshot) -> Iterator[Report]:
 def _thin_pools_of_states(volumes: Sequence[Snapshot]) -> Iterator[Report]:
     """Thin pools that are not active while other volumes of their group are. `lvscan` names no pool: it is what is off with all disks of guests."""
     for vg, members in group_by_key((volume.fields["vg"], volume) for volume in volumes).items():
-        disks, others = ([each for each in members if bool(_GUEST_DISK.match(each.fields["lv"])) is is_disk] for is_disk in (True, False))
-        if not any(each.fields["active"] == "yes" for each in others) or any(each.fields["active"] == "yes" for each in disks):
+        disks, others = (
+            [each for each in members if bool(_GUEST_DISK.match(each.fields["lv"])) is is_disk]
+            for is_disk in (True, False)
+        )
+        if not any(each.fields["active"] == "yes" for each in others) or any(
+            each.fields["active"] == "yes" for each in disks
+        ):
             continue
         for each in others:
             if each.fields["active"] == "no" and (each.fields["pool"] or disks):

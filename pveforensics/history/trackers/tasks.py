@@ -23,13 +23,22 @@ from pveforensics.sources.documents.dumps.task_text import is_vague, shorten_com
 from pveforensics.sources.task_types import CONSOLE_TASKS
 from pveforensics.timebase import DAY, SECOND, Instant
 
-NO_FAILURE = ("OK", "WARNINGS", "interrupted by signal", "received interrupt", "unexpected status", "stopped: unexpected status")
+NO_FAILURE = (
+    "OK",
+    "WARNINGS",
+    "interrupted by signal",
+    "received interrupt",
+    "unexpected status",
+    "stopped: unexpected status",
+)
 """How a task ends that did not fail: well, with warnings, by its user's hand, or in a way that says nothing."""
 
 _TYPES = read_table(__file__, "tasks.toml")
 SETTERS = {lock: frozenset(types.split()) for lock, types in _TYPES["locks"].items()}
 """Types of tasks that hold a lock by right."""
-PURPOSES, CHANGES = ({name: what for what, names in _TYPES[about].items() for name in names.split()} for about in ("purpose", "changes"))
+PURPOSES, CHANGES = (
+    {name: what for what, names in _TYPES[about].items() for name in names.split()} for about in ("purpose", "changes")
+)
 """What a task was for, and what it changed for good, by its type."""
 
 
@@ -77,12 +86,27 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
         if not guest and number.isdigit() and 3 <= len(number) <= 9:
             guest = name_guest(view, number, kind)
         begun, ticks = int(fields.get("starttime") or "0", 16), int(fields.get("pstart") or "0", 16)
-        upid = ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid")) if begun else ""
+        upid = (
+            ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid"))
+            if begun
+            else ""
+        )
         task = NodeTask(
-            node, kind, number, upid, fields.get("user", ""), fields.get("target", ""), guest,
-            _second(view, node, fields.get("starttime")) or start, begun - ticks / 100 if ticks else None, end,
-            status.strip(), fields.get("reason") or unwrap_reason(status), lines, fields.get("unfinished") == "yes",
-        )  # fmt: skip
+            node,
+            kind,
+            number,
+            upid,
+            fields.get("user", ""),
+            fields.get("target", ""),
+            guest,
+            _second(view, node, fields.get("starttime")) or start,
+            begun - ticks / 100 if ticks else None,
+            end,
+            status.strip(),
+            fields.get("reason") or unwrap_reason(status),
+            lines,
+            fields.get("unfinished") == "yes",
+        )
         # commands typed in one terminal have no UPID
         key = upid or " ".join((kind, number, *(line.path for line in lines[:1])))
         if key in tasks and tasks[key].status and status:
@@ -99,16 +123,34 @@ def _mentions_of_tasks(
     for event in view.events_of(node, "task.end"):
         yield event.fields, event.fields.get("status", ""), None, event.at, event.evidence[:1]
     for begun, refusal in _refused_tasks(view, node):
-        yield begun.fields, refusal.evidence[0].text.partition("]: ")[2], begun.at, refusal.at, (*refusal.evidence[:1], *begun.evidence[:1])
+        yield (
+            begun.fields,
+            refusal.evidence[0].text.partition("]: ")[2],
+            begun.at,
+            refusal.at,
+            (*refusal.evidence[:1], *begun.evidence[:1]),
+        )
     for dump in view.snapshots_of(node, "task_log"):
         result = dump.fields.get("result", "")
         lines = distinct_lines(*(lines_of_rows(dump, dump.fields) if dump.fields.get("text") else ()), *dump.evidence)
-        yield dump.fields, (dump.fields.get("error") or "?") if result == "error" else result.upper(), dump.at, None, lines
+        yield (
+            dump.fields,
+            (dump.fields.get("error") or "?") if result == "error" else result.upper(),
+            dump.at,
+            None,
+            lines,
+        )
     for dump in view.snapshots_of(node, "task_list"):
         for row in dump.rows:
             if row.get("node") in ("", node):
                 end = _second(view, node, row.get("end"))
-                yield row, (row.get("status") or "unexpected status") if end else "", None, end, lines_of_rows(dump, row)
+                yield (
+                    row,
+                    (row.get("status") or "unexpected status") if end else "",
+                    None,
+                    end,
+                    lines_of_rows(dump, row),
+                )
 
 
 @for_every_node
@@ -123,10 +165,16 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if not task.status or task.type in CONSOLE_TASKS or task.status.startswith(NO_FAILURE):
             continue
         guest, reason, lines, target = task.guest, task.reason, task.evidence, task.target
-        start, end = task.start, task.end if task.end is None or task.start is None or task.end.us >= task.start.us else task.start
+        start, end = (
+            task.start,
+            task.end if task.end is None or task.start is None or task.end.us >= task.start.us else task.start,
+        )
         if task.type == "vzdump" and start is not None:
             span = start.us - SECOND, (end.us if end is not None else when_overtaken(view, node, start.us)) + SECOND
-            jobs = (_STORAGE.search(event.fields["cmd"]) for _, event in view.events_between(node, *span, "backup.job_start"))
+            jobs = (
+                _STORAGE.search(event.fields["cmd"])
+                for _, event in view.events_between(node, *span, "backup.job_start")
+            )
             target = target or next((job[1] for job in jobs if job), "")
             # a backup of several guests ends with "job errors": which ones failed, when and why, stands in the lines before
             failed = view.events_between(node, *span, "backup.guest_failed")
@@ -141,11 +189,19 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             reason = _said_by_hook(view, node, task) or reason
         error, reason = shorten_command(task.status)[:300], "" if is_vague(reason) else reason.rstrip(".! ")[:300]
         fields = {
-            "type": task.type, "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"), "guest": guest,
-            "error": error, "told": error if reason in error else f"{error} ({reason})", "user": task.user, "target": target,
-            "reason": reason, "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
-        }  # fmt: skip
-        yield Interval(f"task:{task.type or 'task'}:{guest.partition(':')[2]}@{node}", "failed", start, end, fields, lines)
+            "type": task.type,
+            "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
+            "guest": guest,
+            "error": error,
+            "told": error if reason in error else f"{error} ({reason})",
+            "user": task.user,
+            "target": target,
+            "reason": reason,
+            "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
+        }
+        yield Interval(
+            f"task:{task.type or 'task'}:{guest.partition(':')[2]}@{node}", "failed", start, end, fields, lines
+        )
 
 
 _STORAGE = re.compile(r" --storage (\S+)")
@@ -154,7 +210,11 @@ _STORAGE = re.compile(r" --storage (\S+)")
 def _said_by_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:
     """What a hook of a container printed while this task started it; a line without a time may be of this start."""
     lines = _words_of_hooks(view, node).get(task.guest.partition(":")[2], [])
-    first = 0 if task.start is None else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else 1 << 62)
+    first = (
+        0
+        if task.start is None
+        else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else 1 << 62)
+    )
     for event in (*lines[first : first + 1], *lines[-1:]):
         if task.start is None or event.at is None or 0 <= event.at.seconds_since(task.start) <= 60:
             return event.fields["reason"]
@@ -176,7 +236,11 @@ def _second(view: TimelineIndex, node: str, digits: str | None) -> Instant | Non
 def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Event]]:
     """Tasks whose end no line tells, with what their own process said of why they fail."""
     ended = {event.fields.get("upid") for event in view.events_of(node, "task.end")}
-    running = {int(event.fields["pid"], 16): event for event in view.events_of(node, "task.start") if event.fields["upid"] not in ended}
+    running = {
+        int(event.fields["pid"], 16): event
+        for event in view.events_of(node, "task.start")
+        if event.fields["upid"] not in ended
+    }
     for event in view.events_of(node, *_REFUSALS) if running else ():
         found = _PROCESS.search(event.evidence[0].text) if event.evidence else None
         begun = running.get(int(found[1])) if found else None
@@ -191,8 +255,13 @@ _GUEST = re.compile(
 )
 
 _REFUSALS = (
-    "guest.start_refused", "guest.start_failed", "guest.device_missing", "guest.bridge_missing", "guest.snapshot_failed", "migration.failed",
-)  # fmt: skip
+    "guest.start_refused",
+    "guest.start_failed",
+    "guest.device_missing",
+    "guest.bridge_missing",
+    "guest.snapshot_failed",
+    "migration.failed",
+)
 _PROCESS = re.compile(r"\[(\d{1,10})\]: ")
 
 NEVER_US = 1 << 62
@@ -254,7 +323,9 @@ def _task_spans(view: TimelineIndex, node: str, vmid: str, lock: str) -> list[tu
     running: dict[str, int] = {}
     spans: list[tuple[int, int]] = []
     tells_guests = bool(view.events_of(node, "backup.guest_start"))
-    for moment, event in view.dated_events(node, "task.start", "task.end", "backup.guest_start", "backup.guest_end", "backup.guest_failed"):
+    for moment, event in view.dated_events(
+        node, "task.start", "task.end", "backup.guest_start", "backup.guest_end", "backup.guest_failed"
+    ):
         # a backup of many guests locks the one that it is at
         of_many = event.fields.get("type") == "vzdump" and not event.fields.get("tid")
         key = "" if of_many and tells_guests else _task_key(event, vmid, SETTERS.get(lock))
@@ -265,14 +336,20 @@ def _task_spans(view: TimelineIndex, node: str, vmid: str, lock: str) -> list[tu
     is_backup = lock in ("", "backup")
     spans += [(since, when_overtaken(view, node, since) if is_backup else NEVER_US) for since in running.values()]
     ends = view.ends_of_boots(node)
-    return sorted((since, min(end, boot_end.us if (boot_end := ends.after(since - 1)) else end)) for since, end in spans)
+    return sorted(
+        (since, min(end, boot_end.us if (boot_end := ends.after(since - 1)) else end)) for since, end in spans
+    )
 
 
 def _task_key(event: Event, vmid: str, types: frozenset[str] | None) -> str:
     """What a line is about, if it is about a task that may hold the lock of the guest; else empty."""
     fields = event.fields
     if event.kind.startswith("backup."):
-        return f"backup {fields.get('vmid')}" if (types is None or "vzdump" in types) and (not vmid or fields.get("vmid") == vmid) else ""
+        return (
+            f"backup {fields.get('vmid')}"
+            if (types is None or "vzdump" in types) and (not vmid or fields.get("vmid") == vmid)
+            else ""
+        )
     kind, about = fields.get("type", ""), fields.get("tid", "")
     fits = (types is None or kind in types) and (not vmid or about in ("", vmid))
     return fields.get("upid", "") if fits else ""

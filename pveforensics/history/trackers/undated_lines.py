@@ -24,7 +24,13 @@ def time_by_neighbour(text: str, near: Evidence, common: Instant, names: Mapping
     In a log of several nodes it may be another's by its `names`: that tells nothing.
     """
     own, other = (read[1] if (read := _reader.read(each)) is not None else None for each in (text, near.text))
-    if own is None or other is None or own.stamp is None or other.stamp is None or names.get(own.host.lower(), near.node) != near.node:
+    if (
+        own is None
+        or other is None
+        or own.stamp is None
+        or other.stamp is None
+        or names.get(own.host.lower(), near.node) != near.node
+    ):
         return None
     apart = time_between(comparable_time(own.stamp), comparable_time(other.stamp))
     return common.plus(-apart / SECOND) if apart is not None and -SECOND <= apart <= 40 * 86_400 * SECOND else None
@@ -54,15 +60,24 @@ def times_around_separator(view: TimelineIndex, node: str, evidence: Evidence) -
     around = _narrow_by_runs(spans, before, after)
     # of a boot between two separators no line may be known: then its run stands for it
     first = known[index - 1][0] if index > 0 else None
-    separators = {line.line for event in view.events_of(node, "boot_separator") for line in event.evidence if line.path == evidence.path}
-    for _ in range(sum(first is not None and first < direction * line < direction * evidence.line for line in separators)):
+    separators = {
+        line.line
+        for event in view.events_of(node, "boot_separator")
+        for line in event.evidence
+        if line.path == evidence.path
+    }
+    for _ in range(
+        sum(first is not None and first < direction * line < direction * evidence.line for line in separators)
+    ):
         if around[1] is None or around[1] == after:
             break
         around = _narrow_by_runs(spans, around[1], after)
     return around
 
 
-def _narrow_by_runs(spans: Sequence[Coverage], before: Instant | None, after: Instant | None) -> tuple[Instant | None, Instant | None]:
+def _narrow_by_runs(
+    spans: Sequence[Coverage], before: Instant | None, after: Instant | None
+) -> tuple[Instant | None, Instant | None]:
     """The two moments, brought nearer by the edges of coverage between them: a separator ends one run, and another begins behind it."""
     for span in spans:
         if (after is None or span.end.us < after.us) and (before is None or span.start.us <= before.us < span.end.us):

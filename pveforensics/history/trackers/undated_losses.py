@@ -14,14 +14,24 @@ from pveforensics.model import Event, Interval
 _LOSSES = ("totem_token_lost", "totem_leave_not_received", "knet_link_down")
 _EXPIRED = frozenset({"watchdog_expired", "watchdog_client_died"})
 _BOOTS = frozenset({"boot_started", "boot_separator"})
-_ORDERLY = frozenset({"corosync_started", "corosync_shutdown", "corosync_stopping", "corosync_stopped", "corosync_node_shutdown_announced"})
+_ORDERLY = frozenset(
+    {
+        "corosync_started",
+        "corosync_shutdown",
+        "corosync_stopping",
+        "corosync_stopped",
+        "corosync_node_shutdown_announced",
+    }
+)
 """Lines after which a lost link or token is the noise of a start or of an orderly stop."""
 
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """`node:<n>` inquorate and network_trouble without edges, for nodes of whose corosync no dated line is at hand; and expired_undated."""
-    quoted = sorted((e for e in view.events_of(node) if e.at is None and e.evidence), key=lambda e: (e.evidence[0].path, e.seq))
+    quoted = sorted(
+        (e for e in view.events_of(node) if e.at is None and e.evidence), key=lambda e: (e.evidence[0].path, e.seq)
+    )
     files = [list(lines) for _, lines in groupby(quoted, key=lambda event: event.evidence[0].path)]
     for lines in files:
         # watchdogs that expired right before a boot, by the order of the lines in a file that has no dates
@@ -31,7 +41,9 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     if view.is_cut(node) or any(event.at is not None for event in corosync_of(view, node)):
         return
     # dated lines may already open a window for the node, such as one that starts without quorum
-    dated = any(view.dated_events(node, *LOST, *GAINED)) or any(each.state == "inquorate" for each in windows_without_quorum(view, node))
+    dated = any(view.dated_events(node, *LOST, *GAINED)) or any(
+        each.state == "inquorate" for each in windows_without_quorum(view, node)
+    )
     for lines in files:
         if not dated:
             yield from _quorum(node, lines)
@@ -47,7 +59,14 @@ def _quorum(node: str, quoted: list[Event]) -> Iterator[Interval]:
     if not losses:
         return
     back = [event for event in quoted if event.kind in GAINED and event.seq > losses[-1].seq]
-    fields = {"opened_by": "quote", "closed_by": "gained" if back else "", "members": "", "votes": "", "expected": "", "needed": ""}
+    fields = {
+        "opened_by": "quote",
+        "closed_by": "gained" if back else "",
+        "members": "",
+        "votes": "",
+        "expected": "",
+        "needed": "",
+    }
     yield Interval(f"node:{node}", "inquorate", None, None, fields, first_lines((*losses, *back), 6))
 
 
@@ -55,12 +74,18 @@ def _network(view: TimelineIndex, node: str, quoted: list[Event]) -> Iterator[In
     """The peers that the quotes name as lost, unless a start or an orderly stop stands beside them."""
     calm = [(event.seq, event.evidence[0].line) for event in quoted if event.kind in _ORDERLY]
     lost = [event for event in quoted if event.kind in _LOSSES]
-    losses = [event for event in lost if not any(seq <= event.seq and abs(event.evidence[0].line - line) <= 40 for seq, line in calm)]
+    losses = [
+        event
+        for event in lost
+        if not any(seq <= event.seq and abs(event.evidence[0].line - line) <= 40 for seq, line in calm)
+    ]
     storm = [event for event in quoted if event.kind == "totem_retransmit"]
     signs = losses or (storm if sum(event.count for event in storm) >= 5 else [])
     if not signs:
         return
-    peers = sorted({view.resolve(word) for event in losses for word in first_field(event, "failed", "node").split()} - {node})
+    peers = sorted(
+        {view.resolve(word) for event in losses for word in first_field(event, "failed", "node").split()} - {node}
+    )
     tokens = sum(event.count for event in losses if event.kind == "totem_token_lost")
     counted = {"token_losses": str(tokens), "retransmits": str(sum(event.count for event in storm))}
     about = {"reporters": node, **counted, "shape": "unknown" if losses else "storm"}

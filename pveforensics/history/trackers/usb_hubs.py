@@ -23,7 +23,14 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for hub, losses in losses_by_hub(view, node).items():
         ports = sorted({event.fields["port"] for _, event in losses})
         fields = {"hub": hub, "ports": join_names(ports, 8), "number": str(len(ports)), "count": str(len(losses))}
-        yield Interval(f"hub:{hub}@{node}", "suspect", losses[0][0], losses[-1][0], fields, first_lines((event for _, event in losses), 8))
+        yield Interval(
+            f"hub:{hub}@{node}",
+            "suspect",
+            losses[0][0],
+            losses[-1][0],
+            fields,
+            first_lines((event for _, event in losses), 8),
+        )
 
 
 @remembered
@@ -35,7 +42,9 @@ def losses_by_hub(view: TimelineIndex, node: str) -> dict[str, list[Loss]]:
     returned = ((at, event) for at, event in gone if back[event.fields["port"]].any_between(at.us, at.us + 5 * SECOND))
     lost = [loss for loss in returned if not is_starting(view, node, loss[0]) and not is_stopping(view, node, loss[0])]
     occasions = group_neighbours(lost, lambda group, loss: loss[0].us - group[-1][0].us <= 2 * SECOND)
-    by_hub = group_by_key((loss[1].fields["port"].rpartition(".")[0], loss) for loss, *others in occasions if not others)
+    by_hub = group_by_key(
+        (loss[1].fields["port"].rpartition(".")[0], loss) for loss, *others in occasions if not others
+    )
     return {
         hub: losses
         for hub, losses in by_hub.items()

@@ -12,8 +12,11 @@ MOST_CARDS = 5
 OPEN_LINES = 3
 _ROLES = {
     **dict.fromkeys(("replication_divergence", "ha_replication_mismatch", "replication_failure"), "data at risk"),
-    "misconfiguration": "the risk", "planned_shutdown": "on purpose", "near_miss": "nearly", "evidence_gap": "not in the logs",
-}  # fmt: skip
+    "misconfiguration": "the risk",
+    "planned_shutdown": "on purpose",
+    "near_miss": "nearly",
+    "evidence_gap": "not in the logs",
+}
 
 
 class LogLine:
@@ -28,7 +31,14 @@ class LogLine:
 class Card:
     """One finding as the page shows it; `others` are equal findings that it stands for."""
 
-    def __init__(self, view: IncidentView, letter: str, group: Sequence[schema.Finding], lines: Sequence[LogLine], open_lines: int) -> None:
+    def __init__(
+        self,
+        view: IncidentView,
+        letter: str,
+        group: Sequence[schema.Finding],
+        lines: Sequence[LogLine],
+        open_lines: int,
+    ) -> None:
         self.letter, self.role = letter, _role(view, group[0])
         self.finding, *self.others = group
         self.lines, self.folded = lines[:open_lines], lines[open_lines:]
@@ -44,7 +54,9 @@ def make_cards(doc: schema.Document, view: IncidentView | None) -> tuple[Card, .
         by_rule.setdefault(finding.rule or finding.id, []).append(finding)
     groups, root = list(by_rule.values()), view.incident.root if view.incident else view.head.id
     if len(groups) > MOST_CARDS:
-        heavy = sorted(groups, key=lambda group: (group[0].id == root, weigh_finding(group[0])), reverse=True)[:MOST_CARDS]
+        heavy = sorted(groups, key=lambda group: (group[0].id == root, weigh_finding(group[0])), reverse=True)[
+            :MOST_CARDS
+        ]
         groups = [group for group in groups if group in heavy]
     elif len(groups) < MOST_CARDS and all(each.class_ != "misconfiguration" for each in view.findings):
         groups += [[risk] for risk in find_risks(doc, view)[:1]]
@@ -64,7 +76,11 @@ def _role(view: IncidentView, finding: schema.Finding) -> str:
         return _ROLES[finding.class_]
     if view.incident is not None and finding.id == view.incident.root and len(view.findings) > 1:
         return "the cause"
-    if is_failure(finding) and finding.end is None and finding.class_ in ("ha_failure", "stuck_lock", "storage_failure", "service_failure"):
+    if (
+        is_failure(finding)
+        and finding.end is None
+        and finding.class_ in ("ha_failure", "stuck_lock", "storage_failure", "service_failure")
+    ):
         return "still so"
     return "the effect" if sum(map(is_failure, view.findings)) > 1 else "what happened"
 

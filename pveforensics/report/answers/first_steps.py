@@ -17,15 +17,25 @@ _MINUTES = re.compile(r"(?<=\d\d-\d\d \d\d):\d\d:\d\d")
 """What follows the hour of a moment in a command: the same trouble begins some seconds later on the next node."""
 
 
-def choose_first_steps(doc: schema.Document, lead: IncidentView | None) -> tuple[list[schema.AdvisedStep], schema.AdvisedStep | None]:
+def choose_first_steps(
+    doc: schema.Document, lead: IncidentView | None
+) -> tuple[list[schema.AdvisedStep], schema.AdvisedStep | None]:
     """The steps for the incident that leads, before them what would be lost elsewhere while somebody reads; and the reflex that would do harm."""
     told_of = lead.findings if lead else ()
     faults = [finding for finding in told_of if criticality_rank(finding.criticality) > 0]
     here = {finding.id for finding in faults or told_of}  # what was done on purpose asks for nothing beside a fault
     # Elsewhere only what is bad, or still lasts: what a moment's trouble of last week was is no step for tonight.
-    elsewhere = {each.id for each in doc.findings if criticality_rank(each.criticality) > (1 if each.end is None else 2)}
-    elsewhere |= {each.id for each in doc.findings if each.class_ == "planned_shutdown" and each.end is None}  # it is still to be ended
-    fitting = [step for step in doc.steps if not (here if step.haste not in _URGENT else here | elsewhere).isdisjoint(step.findings)]
+    elsewhere = {
+        each.id for each in doc.findings if criticality_rank(each.criticality) > (1 if each.end is None else 2)
+    }
+    elsewhere |= {
+        each.id for each in doc.findings if each.class_ == "planned_shutdown" and each.end is None
+    }  # it is still to be ended
+    fitting = [
+        step
+        for step in doc.steps
+        if not (here if step.haste not in _URGENT else here | elsewhere).isdisjoint(step.findings)
+    ]
     reflexes = [step for step in fitting if step.remedy.step == "hold" and not step.remedy.command]
     dont = next((step for step in reflexes if step.haste == "overwritten" or here.intersection(step.findings)), None)
     steps = _without_repeats([step for step in fitting if step not in reflexes], here)
@@ -39,14 +49,18 @@ def _plain(step: schema.AdvisedStep) -> schema.AdvisedStep:
         "`".join(part if k % 2 else plain_guests(part) for k, part in enumerate(each.split("`")))
         for each in (remedy.text, remedy.caution, remedy.expect)
     )
-    return replace(step, remedy=replace(remedy, text=text, caution=caution, expect=expect, node=plain_guests(remedy.node)))
+    return replace(
+        step, remedy=replace(remedy, text=text, caution=caution, expect=expect, node=plain_guests(remedy.node))
+    )
 
 
 def _without_repeats(steps: Sequence[schema.AdvisedStep], here: set[str]) -> list[schema.AdvisedStep]:
     """The first three that are worth the time: one look and one change for each finding, projects for another day last."""
     order = {haste: index for index, haste in enumerate((*_URGENT, "again"))}
     # By haste; of equals the leading incident's before the others'.
-    ranked = sorted(steps, key=lambda step: (step.remedy.step == "later", order.get(step.haste, 9), here.isdisjoint(step.findings)))
+    ranked = sorted(
+        steps, key=lambda step: (step.remedy.step == "later", order.get(step.haste, 9), here.isdisjoint(step.findings))
+    )
     chosen: list[schema.AdvisedStep] = []
     looks: set[str] = set()
     untold: set[str] = set()
@@ -56,7 +70,9 @@ def _without_repeats(steps: Sequence[schema.AdvisedStep], here: set[str]) -> lis
             untold.update(step.findings if is_look else ())
             continue
         # what hangs on the answer of a look that is not told helps nobody
-        if (is_look and looks.intersection(step.findings)) or (step.remedy.text.startswith("If ") and untold.issuperset(step.findings)):
+        if (is_look and looks.intersection(step.findings)) or (
+            step.remedy.text.startswith("If ") and untold.issuperset(step.findings)
+        ):
             continue
         looks.update(step.findings if is_look else ())
         chosen.append(step)
@@ -71,8 +87,14 @@ def _is_same_step(one: schema.Remedy, other: schema.Remedy) -> bool:
         return one.text == other.text or (one.text.startswith(_MEND) and other.text.startswith(_MEND))
     if _is_same_elsewhere(one, other):
         return True
-    is_part = one.step == other.step == "look" and other.command and (one.command in other.command or other.command in one.command)
-    return (is_part or one.command == other.command) and (one.node == other.node or "any node" in (one.node, other.node))
+    is_part = (
+        one.step == other.step == "look"
+        and other.command
+        and (one.command in other.command or other.command in one.command)
+    )
+    return (is_part or one.command == other.command) and (
+        one.node == other.node or "any node" in (one.node, other.node)
+    )
 
 
 def _is_same_elsewhere(one: schema.Remedy, other: schema.Remedy) -> bool:

@@ -65,7 +65,11 @@ def plain_text(sentence: Iterable[Phrase]) -> str:
 
 def in_utc(clock: WallClock, us: int, until: str = "") -> Sentence:
     """The same moment once more in brackets, where the clock on the wall is another one."""
-    return () if clock.is_utc or clock.time(us) == clock.utc(us) else (Phrase(f" ({clock.utc(us)}{until} UTC)", quiet=True),)
+    return (
+        ()
+        if clock.is_utc or clock.time(us) == clock.utc(us)
+        else (Phrase(f" ({clock.utc(us)}{until} UTC)", quiet=True),)
+    )
 
 
 def name_list(names: Sequence[str], *, among: int = 0, most: int = 3) -> str:
@@ -98,7 +102,9 @@ def _with_all_nodes(text: str, node: str, names: str) -> str:
 class SentenceMaker:
     """Writes the sentence about one incident."""
 
-    def __init__(self, doc: schema.Document, clock: WallClock, now: ClusterNow, view: IncidentView, times: int, *, dated: bool) -> None:
+    def __init__(
+        self, doc: schema.Document, clock: WallClock, now: ClusterNow, view: IncidentView, times: int, *, dated: bool
+    ) -> None:
         """`times` is how often the same happened in these logs; `dated` if the day belongs into the sentence."""
         self.doc, self.clock, self.now, self.view, self.times, self.dated = doc, clock, now, view, times, dated
         in_turn = " in turn" in view.head.headline.many
@@ -106,7 +112,9 @@ class SentenceMaker:
             ("got into ", "could not start ")
         )
         self.in_a_dump = span_of_logs(doc) is None  # which may be of any year
-        self.group = [each for each in view.findings if each.rule == view.head.rule] if view.head.headline.says else [view.head]
+        self.group = (
+            [each for each in view.findings if each.rule == view.head.rule] if view.head.headline.says else [view.head]
+        )
         named = {node for each in self.group for node in each.nodes}
         known = [node.name for node in doc.nodes if node.name in named]
         self.goes_on = is_still_so(view.head) if self.at_once else any(each.end is None for each in self.group)
@@ -122,8 +130,14 @@ class SentenceMaker:
             for link in view.incident.links:  # causes stand before their effects
                 own |= {link.effect} if link.cause in own else set()
             near = {link.cause for link in view.incident.links if link.effect == view.head.id} - own
-            reasons = [each for each in view.findings if each.id in near and each.headline.reason and not is_over(each, view.head)]
-            self.root = max(reasons, key=lambda each: (each.class_ != "planned_shutdown", each.start or ""), default=self.root)
+            reasons = [
+                each
+                for each in view.findings
+                if each.id in near and each.headline.reason and not is_over(each, view.head)
+            ]
+            self.root = max(
+                reasons, key=lambda each: (each.class_ != "planned_shutdown", each.start or ""), default=self.root
+            )
 
     def write(self) -> Sentence:
         """As much as thirty words hold, the least needed left out first."""
@@ -135,15 +149,25 @@ class SentenceMaker:
         away = (Phrase(come, strong=True),) if guests and self.are_away else ()
         ends: list[Sentence] = [(*away, *impact) for impact in impacts] if away else []
         if len(impacts) > 1 and any(guest.down_to is None for guest in guests):
-            ends = [(*away, *impacts[0]), impacts[0]]  # lost data and guests that are off are both told, before that the node is away
+            ends = [
+                (*away, *impacts[0]),
+                impacts[0],
+            ]  # lost data and guests that are off are both told, before that the node is away
         ends += [(*fault, *impacts[0]) for fault in self._known_faults(reason)]
         # how often it came back says more than that it is over for now
-        ends += [(*reason, *more, *impact) for more in (again, ()) for impact in (*impacts, *([()] if more and not guests else ()))]
+        ends += [
+            (*reason, *more, *impact)
+            for more in (again, ())
+            for impact in (*impacts, *([()] if more and not guests else ()))
+        ]
         # why it happened says more than that the node is back, and than for how long guests were off that run again
         ends += [] if any(guest.down_to is None or guest.data_age_s for guest in guests) else [reason]
         ends += [*((*again, *impact) for impact in impacts), reason, ()]
         # What the log itself says of one event, as far as there is room for it.
-        detail, spare = plain_guests(self.view.head.headline.detail).split(), MOST_WORDS - 1 - len(plain_text(begin).split())
+        detail, spare = (
+            plain_guests(self.view.head.headline.detail).split(),
+            MOST_WORDS - 1 - len(plain_text(begin).split()),
+        )
         # fewer than three words of a log line tell nothing
         if not reason and impacts == [()] and detail and len(self.group) == 1 and spare >= 3:
             ends.insert(0, (Phrase(f": {' '.join(detail[:spare])}{'…' if len(detail) > spare else ''}"),))
@@ -169,7 +193,9 @@ class SentenceMaker:
         subject = name_list(subjects, most=2) if head.headline.subject else name_list(self.nodes, among=every)
         several = len(subjects or self.nodes) > 1 or (subject.startswith(("vm:", "ct:")) and " and " in subject)
         says = head.headline.many if several and head.headline.many else head.headline.says
-        if len(subjects) == 1 and len(self.nodes) > 1 and head.nodes:  # one storage that several nodes missed: all of them are named
+        if (
+            len(subjects) == 1 and len(self.nodes) > 1 and head.nodes
+        ):  # one storage that several nodes missed: all of them are named
             says = _with_all_nodes(says, head.nodes[0], name_list(self.nodes, among=every))
         if head.class_ not in _MOMENTS and all(each.start and each.end for each in self.group):
             lasted = any((time_us(each.end) or 0) > (time_us(each.start) or 0) for each in self.group)
@@ -215,8 +241,14 @@ class SentenceMaker:
     def _between(self, one: str, first: int, other: str, last: int) -> Sentence:
         is_one_day = self.clock.same_day(first, last)
         on = f"on {self.clock.day(first, year=self.in_a_dump)} " if self.dated and is_one_day else ""
-        begin, end = (("" if is_one_day else f"{self.clock.day(us, year=self.in_a_dump)} ") + self.clock.time(us) for us in (first, last))
-        return (Phrase(f" {on}{one} {begin} {other} {end}", strong=True), *in_utc(self.clock, first, f" {other} {self.clock.utc(last)}"))
+        begin, end = (
+            ("" if is_one_day else f"{self.clock.day(us, year=self.in_a_dump)} ") + self.clock.time(us)
+            for us in (first, last)
+        )
+        return (
+            Phrase(f" {on}{one} {begin} {other} {end}", strong=True),
+            *in_utc(self.clock, first, f" {other} {self.clock.utc(last)}"),
+        )
 
     def _reason(self) -> Sentence:
         """The reason, where one is known well enough to say it."""
@@ -234,7 +266,10 @@ class SentenceMaker:
             is_own = bool(alike & set(self.nodes))  # the same trouble, told of each part of the cluster
             because, sure = root.headline.reason if is_own else _reason_of(root, self.nodes), max(root.confidence, sure)
             # What somebody did while another thing was amiss already.
-            straw = next((each for each in self.view.findings if self.view.incident and each.id == self.view.incident.trigger), root)
+            straw = next(
+                (each for each in self.view.findings if self.view.incident and each.id == self.view.incident.trigger),
+                root,
+            )
             if straw.class_ == "planned_shutdown" != root.class_ and straw.headline.reason:
                 because = f"{_reason_of(straw, self.nodes)} while {because}"
         if not because or sure < PROBABLE:
@@ -242,16 +277,26 @@ class SentenceMaker:
             if head.class_ == "storage_failure" and equal == ["network", "storage_stall"]:
                 return (Phrase(" because it or the network to it failed"),)
             is_told = is_known or head.headline.detail
-            return (Phrase(" for a reason that is not in these logs"),) if head.class_ == "node_lost" and not is_told else ()
+            return (
+                (Phrase(" for a reason that is not in these logs"),)
+                if head.class_ == "node_lost" and not is_told
+                else ()
+            )
         if len(self.nodes) > 1 and not head.headline.subject:
-            because = re.sub(r"^it (was|is) ", lambda found: {"was": "they were ", "is": "they are "}[found[1]], because)
+            because = re.sub(
+                r"^it (was|is) ", lambda found: {"was": "they were ", "is": "they are "}[found[1]], because
+            )
             because = re.sub(r"\bits\b", "their", re.sub(r"^it\b", "they", because))
         return (Phrase(f" {'' if sure >= SURE else 'probably '}because {because}"),)
 
     def _failed_part(self) -> str:
         """What of the hardware failed, by the first finding around that names it: a BMC has a clock of its own."""
         near = known_times(self.view.head.start, self.view.head.end)
-        grave = (each for each in self.doc.findings if each.class_ == "hardware_error" and criticality_rank(each.criticality) >= _HIGH)
+        grave = (
+            each
+            for each in self.doc.findings
+            if each.class_ == "hardware_error" and criticality_rank(each.criticality) >= _HIGH
+        )
         parts = [
             (at, each.headline.reason)
             for each in grave
@@ -265,7 +310,11 @@ class SentenceMaker:
         """That it is a known fault, or that its reason is one, with the reason and, where that can be, without."""
         if own := self.view.head.headline.known:
             return [(*reason, Phrase(f", {own}")), (Phrase(f", {own}"),)]
-        return [(*reason, Phrase(f", {self.root.headline.known}"))] if reason and self.root and self.root.headline.known else []
+        return (
+            [(*reason, Phrase(f", {self.root.headline.known}"))]
+            if reason and self.root and self.root.headline.known
+            else []
+        )
 
     def _impacts(self) -> list[Sentence]:
         """Whom it hit and how it is now, the fullest form first."""
@@ -276,7 +325,11 @@ class SentenceMaker:
             one, length = len(guests) == 1, _time_off(guests)
             if self.at_once and guests and all(guest.down_to is None for guest in guests):
                 return [(Phrase("; "), Phrase(f"{'it is' if one else 'they are'} still off", strong=True)), ()]
-            return [(Phrase(f"; {'it was' if one else 'they were'} off for {length}"),), ()] if length and self.at_once else [()]
+            return (
+                [(Phrase(f"; {'it was' if one else 'they were'} off for {length}"),), ()]
+                if length and self.at_once
+                else [()]
+            )
         off = [guest for guest in guests if guest.down_to is None]
         back = [guest for guest in guests if guest.down_to is not None]
         old = [guest for guest in back if guest.data_age_s]
@@ -285,7 +338,9 @@ class SentenceMaker:
             age = duration_range(min(ages), max(ages)) if old else ""
             aged = f"{_guests(old)} {'runs' if len(old) == 1 else 'run'} on data {age} old" if old else ""
             still = f"{_guests(off)} {'is' if len(off) == 1 else 'are'} still off" if off else ""
-            impacts = [f"{aged}, {still}", aged] if old and off else [aged or still]  # what was written since is lost: that goes first
+            impacts = (
+                [f"{aged}, {still}", aged] if old and off else [aged or still]
+            )  # what was written since is lost: that goes first
             return [(Phrase("; "), Phrase(each, strong=True)) for each in impacts]
         state = self._node_state()
         if not back:
@@ -299,7 +354,10 @@ class SentenceMaker:
         short: Sentence = (Phrase(f"; {names} "), Phrase(now, strong=True))
         long = (Phrase(f"; {names}"), Phrase(lasted, strong=True))
         if {guest.node_after for guest in back} == {guest.node_before for guest in back}:
-            short = (Phrase(f"; {names} "), Phrase("was off" if hit == 1 else "were off", strong=True))  # where they run is no news
+            short = (
+                Phrase(f"; {names} "),
+                Phrase("was off" if hit == 1 else "were off", strong=True),
+            )  # where they run is no news
         # for how long they were off says more than their names, which stand below
         counted = [(Phrase(f"; {count_words(hit, 'guest')}"), Phrase(lasted, strong=True))] if hit > 1 else []
         return [full, long, *counted, short] if length else [full, short]
@@ -307,7 +365,11 @@ class SentenceMaker:
     def _node_state(self) -> str:
         """How the nodes are when the logs end, where that is news."""
         head, one = self.view.head, len(self.nodes) == 1
-        if not self.nodes or (head.end is None and head.class_ not in _MOMENTS and not self.is_event) or head.class_ == "task_failure":
+        if (
+            not self.nodes
+            or (head.end is None and head.class_ not in _MOMENTS and not self.is_event)
+            or head.class_ == "task_failure"
+        ):
             return ""
         states = {node: self.now.nodes.get(node, "unknown") for node in self.nodes}
         off, cut = ([node for node, state in states.items() if state == wanted] for wanted in ("off", "no quorum"))
@@ -326,7 +388,11 @@ class SentenceMaker:
             is_told = one and not head.headline.subject and head.class_ in {*ENDS_OF_NODES, "network_failure"}
             return "whether it is back is not known" if is_told else ""
         who = "it" if one else "both" if len(self.nodes) == 2 else "all"
-        again = f"{'has' if one else 'have'} quorum again" if head.class_ == "quorum_loss" else f"{'is' if one else 'are'} back"
+        again = (
+            f"{'has' if one else 'have'} quorum again"
+            if head.class_ == "quorum_loss"
+            else f"{'is' if one else 'are'} back"
+        )
         return f"{who} {again}" if head.class_ in {*ENDS_OF_NODES, "quorum_loss"} and not is_still_so(head) else ""
 
 

@@ -5,21 +5,39 @@ from collections.abc import Iterable, Sequence
 from pveforensics.case import schema
 from pveforensics.report.phrases import criticality_rank, known_times, time_us
 
-NO_FAILURE = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})  # classes that are told but are no failure
+NO_FAILURE = frozenset(
+    {"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"}
+)  # classes that are told but are no failure
 ENDS_OF_NODES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
 
 _TROUBLE_OF_CLUSTERS = frozenset({"fencing", "quorum_loss", "network_failure", "node_lost", "ha_failure", "near_miss"})
 
-_SIDE_EFFECTS = frozenset({"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"})
+_SIDE_EFFECTS = frozenset(
+    {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
+)
 """Classes of what fails for as long as a node is away, and goes on by itself when it is back."""
 
 _MEDIUM, _SETTLED_US = criticality_rank("medium"), 600_000_000
 
 _WEIGHTS = {
-    "fencing": 96, "unclean_boot": 90, "kernel_crash": 88, "node_lost": 80, "ha_failure": 78, "replication_divergence": 74,
-    "resource_exhaustion": 72, "storage_failure": 70, "ha_replication_mismatch": 62, "hardware_error": 60, "quorum_loss": 58,
-    "replication_failure": 46, "service_failure": 44, "network_failure": 40, "stuck_lock": 38, "clock_jump": 34, "task_failure": 30,
-}  # fmt: skip
+    "fencing": 96,
+    "unclean_boot": 90,
+    "kernel_crash": 88,
+    "node_lost": 80,
+    "ha_failure": 78,
+    "replication_divergence": 74,
+    "resource_exhaustion": 72,
+    "storage_failure": 70,
+    "ha_replication_mismatch": 62,
+    "hardware_error": 60,
+    "quorum_loss": 58,
+    "replication_failure": 46,
+    "service_failure": 44,
+    "network_failure": 40,
+    "stuck_lock": 38,
+    "clock_jump": 34,
+    "task_failure": 30,
+}
 """How much each class hurts by itself; a finding that goes on, or that hit guests, weighs more."""
 
 _STILL, _GUESTS, _LONG, _MINOR, _PLANNED = 30, 12, 14, 25, 25
@@ -34,11 +52,15 @@ class IncidentView:
         # Those that were off by it, but not on purpose.
         self.guests = [each for each in incident.impact.guests if each.planned is not True] if incident else []
         failures = list(filter(is_failure, findings)) or findings[:1]
-        ends_of_nodes = {node: each.start or "" for each in failures if each.class_ in ENDS_OF_NODES for node in each.nodes}
+        ends_of_nodes = {
+            node: each.start or "" for each in failures if each.class_ in ENDS_OF_NODES for node in each.nodes
+        }
 
         def weigh(finding: schema.Finding) -> int:
             # what a node saw until it went down has no end that it could see
-            unseen = bool(finding.nodes) and all(ends_of_nodes.get(node, "") > (finding.start or "") for node in finding.nodes)
+            unseen = bool(finding.nodes) and all(
+                ends_of_nodes.get(node, "") > (finding.start or "") for node in finding.nodes
+            )
             return weigh_finding(finding, hit_guests=bool(self.guests), may_be_over=unseen)
 
         weights = {finding.id: weigh(finding) for finding in failures}
@@ -65,7 +87,9 @@ def weigh_finding(finding: schema.Finding, *, hit_guests: bool = False, may_be_o
         weight += (0 if may_be_over else _STILL) if end is None else _LONG if end - start >= 60_000_000 else 0
     if finding.best_cause and finding.best_cause.cause == "planned" and end is not None:
         weight -= _PLANNED  # somebody meant it, and it is over
-    stands_still = finding.class_ == "storage_failure" and finding.criticality == "catastrophic"  # with all guests whose disks lie on it
+    stands_still = (
+        finding.class_ == "storage_failure" and finding.criticality == "catastrophic"
+    )  # with all guests whose disks lie on it
     weight += _GUESTS * (hit_guests or bool(finding.guests) or stands_still)
     return max(1, weight // 8, weight - _MINOR * max(0, 3 - criticality_rank(finding.criticality)))
 
@@ -85,7 +109,9 @@ def view_incidents(doc: schema.Document) -> tuple[IncidentView, ...]:
     return tuple(sorted(views, key=lambda each: (each.start is None, each.start or 0)))
 
 
-def _is_planned_work(incident: schema.Incident, findings: Sequence[schema.Finding], failures: Sequence[schema.Finding]) -> bool:
+def _is_planned_work(
+    incident: schema.Incident, findings: Sequence[schema.Finding], failures: Sequence[schema.Finding]
+) -> bool:
     """True if all that failed came of a stop on purpose, harmed no guest, began before the node was back and was over soon after."""
     stops = {finding.id: finding for finding in findings if finding.class_ == "planned_shutdown"}
     own = {finding.id for finding in failures}
@@ -107,12 +133,18 @@ def find_weakness(doc: schema.Document) -> IncidentView | None:
     """What is told where nothing failed: the gravest fault of the configuration that has a sentence of its own."""
     faults = [each for each in doc.findings if each.class_ == "misconfiguration" and each.headline.says]
     worst = max(faults, key=lambda each: criticality_rank(each.criticality), default=None)
-    return IncidentView(None, (worst,)) if worst and criticality_rank(worst.criticality) >= criticality_rank("medium") else None
+    return (
+        IncidentView(None, (worst,))
+        if worst and criticality_rank(worst.criticality) >= criticality_rank("medium")
+        else None
+    )
 
 
 def find_risks(doc: schema.Document, view: IncidentView | None) -> tuple[schema.Finding, ...]:
     """Settings that may repeat the incident, its own first: those of the cluster's network are no risk to a disk."""
-    risks = [each for each in doc.findings if each.class_ == "misconfiguration" and criticality_rank(each.criticality) > 1]
+    risks = [
+        each for each in doc.findings if each.class_ == "misconfiguration" and criticality_rank(each.criticality) > 1
+    ]
     if view is None:
         return tuple(risks)
     own = {each.id for each in view.findings}
@@ -124,7 +156,11 @@ def find_risks(doc: schema.Document, view: IncidentView | None) -> tuple[schema.
 def lead_incident(views: Iterable[IncidentView]) -> IncidentView | None:
     """The one that the first sentence tells: the worst, and if the same came back later, the last of them."""
     every = tuple(views)
-    worst = max(every, key=lambda each: (each.weight, criticality_rank(each.head.criticality), each.start or each.end or 0), default=None)
+    worst = max(
+        every,
+        key=lambda each: (each.weight, criticality_rank(each.head.criticality), each.start or each.end or 0),
+        default=None,
+    )
     if worst is None:
         return None
     # With or without guests on the node it is the same trouble; what has not ended weighs more than that.

@@ -37,6 +37,8 @@ def group_by_kind(views: Sequence[IncidentView], lead: IncidentView | None) -> t
     for view in views:
         own = again and lead is not None and view.key == lead.key  # what came back on one node is a story by itself
         groups.setdefault(f"{view.head.rule or view.head.id}{' again' if own else ''}", []).append(view)
-    ranked = sorted(groups.values(), key=lambda group: (lead in group, max(view.weight for view in group), len(group)), reverse=True)
+    ranked = sorted(
+        groups.values(), key=lambda group: (lead in group, max(view.weight for view in group), len(group)), reverse=True
+    )
     kinds = tuple(IncidentKind(group, lead) for group in ranked[:MOST_KINDS])
     return kinds, sum(map(len, ranked[MOST_KINDS:]))

@@ -38,13 +38,19 @@ class Moment:
         first, names = signs[0], tuple(dict.fromkeys(sign.name for sign in signs))
         one, many, rest, more = first.verbs
         self.at, self.rank, self.subject, self.evidence = first.at, first.rank, first.name, first.evidence
-        self.short = " ".join(filter(None, (name_list(names, among=len(doc.nodes), most=2), one if len(names) == 1 else many, rest)))
+        self.short = " ".join(
+            filter(None, (name_list(names, among=len(doc.nodes), most=2), one if len(names) == 1 else many, rest))
+        )
         self.long = begin_with_nodes(f"{self.short}{more}.")
-        self.finding = next((each.id for each in view.findings if first.evidence and first.evidence in each.evidence), view.head.id)
+        self.finding = next(
+            (each.id for each in view.findings if first.evidence and first.evidence in each.evidence), view.head.id
+        )
 
 
 _TABLE = read_table(__file__, "moments.toml")
-_STARTS, _ENDS = ({state: (rank, tuple(verbs)) for state, (rank, *verbs) in _TABLE[edge].items()} for edge in ("starts", "ends"))
+_STARTS, _ENDS = (
+    {state: (rank, tuple(verbs)) for state, (rank, *verbs) in _TABLE[edge].items()} for edge in ("starts", "ends")
+)
 
 _TOLD_BY_STATES = frozenset({"network_failure", "quorum_loss", "fencing", "unclean_boot", "node_lost", "near_miss"})
 
@@ -104,7 +110,11 @@ def _of_guests(doc: schema.Document, view: IncidentView) -> Iterator[_Sign]:
         end = time_us(hit.down_to)
         if end is not None:
             where = f"on {hit.node_after}" if hit.node_after else "again"
-            off = (each.evidence for each in doc.intervals if each.subject == f"guest:{hit.guest}" and each.end == hit.down_to)
+            off = (
+                each.evidence
+                for each in doc.intervals
+                if each.subject == f"guest:{hit.guest}" and each.end == hit.down_to
+            )
             line = next((lines[-1] for lines in off if lines), "")
             yield _Sign(end, guest_name(hit.guest, hit.name), ("runs", "run", where, ""), f"guest-{where}", 0, line)
 
@@ -116,18 +126,35 @@ def _of_findings(doc: schema.Document, view: IncidentView) -> Iterator[_Sign]:
         """One storage or service that several nodes missed in the same round."""
         # each node looks at its storages in rounds of its own
         near = abs((time_us(one.start) or 0) - (time_us(other.start) or 0)) <= 60_000_000
-        return near and bool(one.headline.subject) and (one.rule, one.headline.subject) == (other.rule, other.headline.subject)
+        return (
+            near
+            and bool(one.headline.subject)
+            and (one.rule, one.headline.subject) == (other.rule, other.headline.subject)
+        )
 
-    failed = (each for each in view.findings if is_failure(each) and each.class_ not in _TOLD_BY_STATES and time_us(each.start) is not None)
+    failed = (
+        each
+        for each in view.findings
+        if is_failure(each) and each.class_ not in _TOLD_BY_STATES and time_us(each.start) is not None
+    )
     times: dict[tuple[str, ...], list[list[schema.Finding]]] = {}
     for group in group_alike(failed, is_same_thing):
         first = group[0]
-        times.setdefault((first.rule, first.headline.subject, *first.nodes, *first.guests, *first.storages), []).append(group)
+        times.setdefault((first.rule, first.headline.subject, *first.nodes, *first.guests, *first.storages), []).append(
+            group
+        )
     for group, *more in times.values():  # what came again and again is told once
         again = f" (first of {1 + len(more)} times)" if more else ""
         line = next((key for key in group[0].evidence if key in doc.evidence), "")
         rank = int(all(each.id != view.head.id for each in group))
-        yield _Sign(time_us(group[0].start) or 0, "", ("", "", joint_claim(group, len(doc.nodes)), again), group[0].id, rank, line)
+        yield _Sign(
+            time_us(group[0].start) or 0,
+            "",
+            ("", "", joint_claim(group, len(doc.nodes)), again),
+            group[0].id,
+            rank,
+            line,
+        )
 
 
 def group_alike(items: Iterable[Item], is_alike: Callable[[Item, Item], bool]) -> list[list[Item]]:

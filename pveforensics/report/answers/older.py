@@ -23,7 +23,9 @@ def complete_document(doc: schema.Document) -> schema.Document:
     if doc.steps or not any(finding.remedies for finding in doc.findings):
         return doc
     findings = [
-        replace(finding, headline=_HEADLINES[finding.rule]) if finding.rule in _HEADLINES and not finding.headline.says else finding
+        replace(finding, headline=_HEADLINES[finding.rule])
+        if finding.rule in _HEADLINES and not finding.headline.says
+        else finding
         for finding in doc.findings
     ]
     return replace(doc, findings=findings, steps=_steps(findings))

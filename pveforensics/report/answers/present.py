@@ -25,8 +25,13 @@ def is_end_unseen(doc: schema.Document, finding: schema.Finding) -> bool:
     if finding.class_ not in ("fencing", "unclean_boot", "evidence_gap") or end is None or back is None:
         return False
     for node in (node for node in doc.nodes if node.name in finding.nodes):
-        if any(boot.manner != "clean" and (boot.end, boot.next_start) == (finding.start, finding.end) for boot in node.boots):
-            signs = known_times(*(event.at for event in doc.events if event.kind in _TELLING and event.node == node.name))
+        if any(
+            boot.manner != "clean" and (boot.end, boot.next_start) == (finding.start, finding.end)
+            for boot in node.boots
+        ):
+            signs = known_times(
+                *(event.at for event in doc.events if event.kind in _TELLING and event.node == node.name)
+            )
             # so long the last lines may go on behind an event that ends the node
             return not any(end - 10_000_000 <= at < back for at in signs)
     return False
@@ -73,18 +78,32 @@ class ClusterNow:
     def __init__(self, doc: schema.Document) -> None:
         """Look at the last sign of each node and guest."""
         at = max(known_times(*(span.end for node in doc.nodes for span in node.coverage)), default=None)
-        blind = {i.node for i in doc.intervals if i.state == "inquorate" and i.end is None and i.subject.startswith("node:")}
+        blind = {
+            i.node for i in doc.intervals if i.state == "inquorate" and i.end is None and i.subject.startswith("node:")
+        }
         # A node that has just started has no quorum for a moment: that is a trouble only where something failed there.
         troubled = {node for finding in doc.findings if finding.class_ not in NO_FAILURE for node in finding.nodes}
-        gone = [i for i in doc.intervals if i.state == "unreachable" and i.end is None and i.subject.startswith("node:")]
+        gone = [
+            i for i in doc.intervals if i.state == "unreachable" and i.end is None and i.subject.startswith("node:")
+        ]
         long_gone = {
-            i.node for i in gone if i.fields.get("side") != "inquorate" and (at or 0) - (time_us(i.start) or at or 0) >= _RESTART_US
+            i.node
+            for i in gone
+            if i.fields.get("side") != "inquorate" and (at or 0) - (time_us(i.start) or at or 0) >= _RESTART_US
         }
-        logging = {node.name for node in doc.nodes if any((at or 0) - (time_us(span.end) or 0) < _RESTART_US for span in node.coverage)}
+        logging = {
+            node.name
+            for node in doc.nodes
+            if any((at or 0) - (time_us(span.end) or 0) < _RESTART_US for span in node.coverage)
+        }
         ends = {node.name: max(known_times(*(span.end for span in node.coverage)), default=0) for node in doc.nodes}
         # A node that was cut off sees all others vanish: those whose own logs go on are there. So is one that writes on long after its loss.
         wrote_on = {i.node for i in gone if ends.get(i.node, 0) - (time_us(i.start) or at or 0) > 2 * _LAST_LINES_US}
-        lost = {i.node for i in gone if i.node not in logging or (i.fields.get("side") != "inquorate" and i.node not in wrote_on)}
+        lost = {
+            i.node
+            for i in gone
+            if i.node not in logging or (i.fields.get("side") != "inquorate" and i.node not in wrote_on)
+        }
         # What those that log count as members to the end is there, if it wrote nothing since it joined them.
         parts = [part for part in doc.partitions[-1:] if part.end is None]
         groups = [set(group.nodes) for part in parts for group in part.groups if group.quorate is not False]
@@ -93,7 +112,9 @@ class ClusterNow:
         # A loss also ends in the record where the corosync that told of it ended: that brought nobody back.
         blinded = {i.end for i in doc.intervals if i.state == "running" and i.subject.startswith("service:corosync@")}
         losses = {i.node: i.end for i in doc.intervals if i.state == "unreachable"}
-        met |= {name for name, end in losses.items() if end not in blinded and ends.get(name, 0) <= (time_us(end) or -1)}
+        met |= {
+            name for name, end in losses.items() if end not in blinded and ends.get(name, 0) <= (time_us(end) or -1)
+        }
         nodes, stopped = {}, set()
         for node in doc.nodes:
             last = max(node.boots, key=lambda boot: time_us(boot.start) or time_us(boot.end) or 0, default=None)
@@ -109,16 +130,27 @@ class ClusterNow:
             ):
                 nodes[node.name] = "runs" if node.name in met - lost else "unknown"
             else:
-                nodes[node.name] = "runs" if node.name not in blind else "no quorum" if node.name in troubled else "unknown"
+                nodes[node.name] = (
+                    "runs" if node.name not in blind else "no quorum" if node.name in troubled else "unknown"
+                )
         # Who was switched off or left in order and is no member any more was taken out of the cluster for good.
         members = {member.name for member in doc.cluster.members} or nodes.keys()
         removed = (stopped | {i.node for i in gone if i.fields.get("manner") == "clean"}) - members
         nodes = {name: state for name, state in nodes.items() if name not in removed}
         hits = (hit for each in sorted(doc.incidents, key=lambda each: each.start or "") for hit in each.impact.guests)
         guests = {hit.guest: hit for hit in hits if hit.planned is not True or hit.down_to is not None}
-        self.at, self.nodes, self.guests, self.every = at, nodes, tuple(guests.values()), count_nodes(doc) - len(removed)
+        self.at, self.nodes, self.guests, self.every = (
+            at,
+            nodes,
+            tuple(guests.values()),
+            count_nodes(doc) - len(removed),
+        )
         # Whom the others have met since has started it again, even if its own log does not go so far.
-        down = [i for i in doc.intervals if i.state == "down" and i.end is None and i.subject.startswith("service:corosync@")]
+        down = [
+            i
+            for i in doc.intervals
+            if i.state == "down" and i.end is None and i.subject.startswith("service:corosync@")
+        ]
         back = {i.node for i in down if (time_us(i.start) or 0) <= joined} & set().union(*groups)
         self.without_corosync = sorted({i.node for i in down if nodes.get(i.node, "off") != "off"} - back)
         runs, off = ({name for name, state in nodes.items() if state == each} for each in ("runs", "off"))

@@ -8,7 +8,16 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import join_names
-from pveforensics.report.answers.headline import EQUAL, PROBABLE, SURE, UNKNOWN_NODE, is_still_so, joint_claim, name_list, plain_guests
+from pveforensics.report.answers.headline import (
+    EQUAL,
+    PROBABLE,
+    SURE,
+    UNKNOWN_NODE,
+    is_still_so,
+    joint_claim,
+    name_list,
+    plain_guests,
+)
 from pveforensics.report.answers.importance import IncidentView, find_risks
 from pveforensics.report.answers.present import backup_words, count_nodes, guest_name, is_end_unseen, span_of_logs
 from pveforensics.report.phrases import (
@@ -66,32 +75,59 @@ def _again(doc: schema.Document, lead: IncidentView | None, times: int) -> Answe
         return Answer("Yes.", f"It happened {times} times in these logs. {risk}".strip(), ids)
     if lead.head.class_ == "ha_replication_mismatch" and cause is None:
         return Answer("Yes.", "HA moves a guest without a look at its disks.", ids)
-    disarmed = known_times(*(each.start for each in doc.intervals if (each.subject, each.state) == ("ha:cluster", "disarmed")))
+    disarmed = known_times(
+        *(each.start for each in doc.intervals if (each.subject, each.state) == ("ha:cluster", "disarmed"))
+    )
     if lead.start and any(0 <= lead.start - at <= _PREPARED_US for at in disarmed):
-        return Answer("Not known.", f"HA had been disarmed by hand shortly before, as for planned work. {risk}".strip(), ids)
+        return Answer(
+            "Not known.", f"HA had been disarmed by hand shortly before, as for planned work. {risk}".strip(), ids
+        )
     if cause is None or cause.cause == "unknown":
         detail = lead.head.class_ == "task_failure" and lead.head.headline.detail
         why = "Nothing in the logs shows that the cause was mended." if detail else "What broke is not known."
         return Answer("Yes." if risks else "Possibly.", f"{why} {risk}".strip(), ids)
     # these may come back as long as nobody mends them
-    if cause.cause in {"network", "hardware", "storage_stall", "starved_host", "out_of_memory", "thermal", "power_loss", "disk_full"}:
-        return Answer("Yes." if risks else "Possibly.", f"Nothing in the logs shows that the cause was mended. {risk}".strip(), ids)
+    if cause.cause in {
+        "network",
+        "hardware",
+        "storage_stall",
+        "starved_host",
+        "out_of_memory",
+        "thermal",
+        "power_loss",
+        "disk_full",
+    }:
+        return Answer(
+            "Yes." if risks else "Possibly.",
+            f"Nothing in the logs shows that the cause was mended. {risk}".strip(),
+            ids,
+        )
     return Answer("Not known.", risk or "The logs do not show whether the cause was mended.", ids)
 
 
 def _goes_on(doc: schema.Document, lead: IncidentView) -> bool:
     """True for trouble without an end. Where nothing has a time, its verb tells, or a status dump that shows how it was at the last."""
     if lead.end is not None:
-        return lead.head.end is None and lead.head.class_ in ("quorum_loss", "storage_failure", "stuck_lock", "replication_failure")
+        return lead.head.end is None and lead.head.class_ in (
+            "quorum_loss",
+            "storage_failure",
+            "stuck_lock",
+            "replication_failure",
+        )
     logs = {source.path for source in doc.sources if source.format}
     is_logged = any(doc.evidence[key].path in logs for key in lead.head.evidence if key in doc.evidence)
     return is_still_so(lead.head) or not (is_logged or lead.head.class_ == "task_failure")
 
 
-def _changed(doc: schema.Document, clock: WallClock, views: Sequence[IncidentView], lead: IncidentView | None) -> Answer:
+def _changed(
+    doc: schema.Document, clock: WallClock, views: Sequence[IncidentView], lead: IncidentView | None
+) -> Answer:
     """The most telling change in the week before it happened first, and how many others there were."""
     _, end = span_of_logs(doc) or (None, None)
-    until = min((at for view in views if lead and view.key == lead.key and (at := _latest_start(doc, view)) is not None), default=end)
+    until = min(
+        (at for view in views if lead and view.key == lead.key and (at := _latest_start(doc, view)) is not None),
+        default=end,
+    )
     dated = [(us, change) for change in doc.changes if (us := time_us(change.at)) is not None]
     near = [(us, change) for us, change in dated if until is None or until - 7 * 86_400_000_000 <= us <= until]
     if not near:
@@ -101,10 +137,16 @@ def _changed(doc: schema.Document, clock: WallClock, views: Sequence[IncidentVie
         return Answer("Nothing", "that the logs of packages, tasks and settings show.")
     us, telling = min(near, key=lambda pair: (_place_of_change(pair[1]), -pair[0]))
     # The same change on several nodes is one, and so is what was changed with it.
-    same = [each for moment, each in near if abs(us - moment) <= _TOGETHER_US and _place_of_change(each) == _place_of_change(telling)]
+    same = [
+        each
+        for moment, each in near
+        if abs(us - moment) <= _TOGETHER_US and _place_of_change(each) == _place_of_change(telling)
+    ]
     what = join_names(tuple(dict.fromkeys((telling.what, *(change.what for change in same)))), 3)
     nodes = name_list(tuple(dict.fromkeys(change.node for change in same if change.node)), among=len(doc.nodes))
-    others = f" {count_words(len(near) - len(same), 'more change')} in the week before." if len(near) > len(same) else ""
+    others = (
+        f" {count_words(len(near) - len(same), 'more change')} in the week before." if len(near) > len(same) else ""
+    )
     when = f"on {clock.day(us, year=False)} at {clock.time(us)}"
     return Answer(begin_sentence(f"{what},"), f"{when}, on {nodes or 'a node'}.{others}", evidence=telling.evidence[:1])
 
@@ -124,7 +166,9 @@ def _place_of_change(change: schema.Change) -> int:
     return {"kernel": 1, "config": 2, "package": 2, "task": 3, "login": 5}.get(change.kind, 2)
 
 
-_OF_THE_CLUSTER = re.compile(r"corosync|network settings|/etc/pve/ha/|^knet|^pve-ha-manager|node joined|^node \S+ removed|^`.* typed by")
+_OF_THE_CLUSTER = re.compile(
+    r"corosync|network settings|/etc/pve/ha/|^knet|^pve-ha-manager|node joined|^node \S+ removed|^`.* typed by"
+)
 _LOGS_OF_CHANGES = (("apt", "log of packages"), ("task", "log of tasks"))
 
 
@@ -136,7 +180,9 @@ def _hit(doc: schema.Document, clock: WallClock, lead: IncidentView | None, view
         if named := _guest_names(each for finding in lead.findings for each in finding.guests):
             # a task that failed hurts its guest only if that is what the sentence is about: it was to start
             is_off = lead.head.class_ != "task_failure" or plain_guests(lead.head.headline.subject) in named
-            return Answer(f"{name_list(named)}.", f"{'For how long is not in the logs. ' if is_off else ''}{backups}".strip())
+            return Answer(
+                f"{name_list(named)}.", f"{'For how long is not in the logs. ' if is_off else ''}{backups}".strip()
+            )
         if before := {guest.guest for view in views if view.key == lead.key for guest in view.guests}:
             return Answer("No guest this time,", f"{count_words(len(before), 'guest')} in the times before.")
         return Answer("Not known:", "the logs name no guest that it hit.")
@@ -174,7 +220,11 @@ def _backups(lead: IncidentView, clock: WallClock) -> str:
         return "Last good backup: none in the bundle."
     oldest_first = sorted(lead.backups, key=lambda each: (each.at is not None, each.at or ""))
     parts = [f"{guest_name(each.guest)} {backup_words(each, clock)}" for each in oldest_first[:_BACKUPS_TOLD]]
-    more = f"; {count_words(len(oldest_first) - _BACKUPS_TOLD, 'more guest')} later" if len(oldest_first) > _BACKUPS_TOLD else ""
+    more = (
+        f"; {count_words(len(oldest_first) - _BACKUPS_TOLD, 'more guest')} later"
+        if len(oldest_first) > _BACKUPS_TOLD
+        else ""
+    )
     return f"Last good backup: {'; '.join(parts)}{more}." if parts else ""
 
 
@@ -222,12 +272,23 @@ def _missing(doc: schema.Document, lead: IncidentView | None) -> Answer:
     damaged = [each for each in doc.not_read if each.damage]
     every, sent = count_nodes(doc), len(doc.nodes) - len(absent)
     if absent:
-        return Answer(f"The logs of {join_names(absent)}.", f"{sent} of {every} nodes sent theirs." if every > 1 else "")
+        return Answer(
+            f"The logs of {join_names(absent)}.", f"{sent} of {every} nodes sent theirs." if every > 1 else ""
+        )
     if damaged:
         return Answer(f"{count_words(len(damaged), 'damaged file')},", f"first {damaged[0].path}: {damaged[0].reason}.")
-    wanted = next((cause.decided_by for cause in (lead.head.causes if lead else ()) if cause.cause == "unknown" and cause.decided_by), "")
+    wanted = next(
+        (
+            cause.decided_by
+            for cause in (lead.head.causes if lead else ())
+            if cause.cause == "unknown" and cause.decided_by
+        ),
+        "",
+    )
     best = lead.head.best_cause if lead else None
-    senders = f"{all_of(every, 'nodes') if sent == every else f'{sent} of {every} nodes'} sent logs." if every > 1 else ""
+    senders = (
+        f"{all_of(every, 'nodes') if sent == every else f'{sent} of {every} nodes'} sent logs." if every > 1 else ""
+    )
     open_checks = {check.rule for check in doc.checks if check.outcome == "could_not_check"}
     if lead is None and len(open_checks) > sum(check.outcome == "clear" for check in doc.checks):
         return Answer("Whole logs:", f"{len(open_checks)} checks need more than what was read.")

@@ -46,16 +46,25 @@ class Fold(Struct, frozen=True):
 
 
 def make_rest(
-    doc: schema.Document, clock: WallClock, views: Sequence[IncidentView], lead: IncidentView | None, cards: Sequence[Card]
+    doc: schema.Document,
+    clock: WallClock,
+    views: Sequence[IncidentView],
+    lead: IncidentView | None,
+    cards: Sequence[Card],
 ) -> tuple[Fold, ...]:
     """All folds that have something to say."""
     shown = {finding.id for card in cards for finding in (card.finding, *card.others)}
     unexplained = [Row(each.text, place_unexplained(each, clock), lines=each.evidence[:1]) for each in doc.unexplained]
     harmless = [Row(each.text, begin_sentence(f"{each.why}."), lines=each.evidence[:1]) for each in doc.benign]
     excluded = lead.head.ruled_out if lead else []
-    ruled_out = [Row(begin_sentence(cause_word(each.cause)), begin_sentence(f"{each.why}."), lines=each.evidence[:1]) for each in excluded]
+    ruled_out = [
+        Row(begin_sentence(cause_word(each.cause)), begin_sentence(f"{each.why}."), lines=each.evidence[:1])
+        for each in excluded
+    ]
     clear = {check.rule: check.reason for check in doc.checks if check.outcome == "clear"}
-    good = [Row(rule.replace("-", " ").capitalize(), begin_sentence(f"{reason}.")) for rule, reason in sorted(clear.items())]
+    good = [
+        Row(rule.replace("-", " ").capitalize(), begin_sentence(f"{reason}.")) for rule, reason in sorted(clear.items())
+    ]
     folds = (
         _incidents(clock, views, lead),
         _steps(doc),
@@ -70,7 +79,11 @@ def make_rest(
         ("Post-mortem form", "filled in as far as the logs go", _form(doc, clock, lead)),
         _read(doc),
     )
-    return tuple(Fold(title, short.rstrip(". "), tuple(rows[:MOST_ROWS]), len(rows[MOST_ROWS:])) for title, short, rows in folds if rows)
+    return tuple(
+        Fold(title, short.rstrip(". "), tuple(rows[:MOST_ROWS]), len(rows[MOST_ROWS:]))
+        for title, short, rows in folds
+        if rows
+    )
 
 
 _FoldParts = tuple[str, str, list[Row]]  # title, short answer and rows of a fold; one without rows is left out
@@ -117,7 +130,12 @@ def _stopwatch(lead: IncidentView | None) -> _FoldParts:
         is_late = each.measured_s is not None and not low - slack <= each.measured_s <= high + slack
         expected = f"expected {low:.0f} s" if round(low) == round(high) else f"expected {low:.0f} to {high:.0f} s"
         measured = f"{each.measured_s:.0f} s" if each.measured_s is not None else "Not measured"
-        rows.append(Row(begin_sentence(each.step), f"{measured}, {expected}{', not as expected' if is_late else ''}. {each.note}".strip()))
+        rows.append(
+            Row(
+                begin_sentence(each.step),
+                f"{measured}, {expected}{', not as expected' if is_late else ''}. {each.note}".strip(),
+            )
+        )
         seen += each.measured_s is not None
         late += is_late
     short = f"{late} of {seen} did not." if late else f"Yes, all {seen}."
@@ -137,7 +155,11 @@ def _also_found(doc: schema.Document, clock: WallClock, shown: set[str]) -> _Fol
             continue
         starts = known_times(*(each.start for each in (first, *more)))
         span = f" {_when(clock, min(starts))} to {_when(clock, max(starts))}." if starts else ""
-        rows.append(Row(f"{first.claim}, and {len(more)} alike", f"{first.summary}{span}", lines=first.evidence[:1], id=first.id))
+        rows.append(
+            Row(
+                f"{first.claim}, and {len(more)} alike", f"{first.summary}{span}", lines=first.evidence[:1], id=first.id
+            )
+        )
     failures = sum(weight > 0 for weight in weights.values())
     counts = ((failures, "more failure"), (len(others) - failures, "smaller thing" if failures else "small thing"))
     short = ", ".join(count_words(count, what) for count, what in counts if count)
@@ -177,14 +199,20 @@ def _form(doc: schema.Document, clock: WallClock, lead: IncidentView | None) -> 
         Row("Impact", f"{join_names(lead.head.nodes) or 'no node named'}; guests: {guests}; {length}"),
         Row("Trigger", trigger or "not in the logs"),
         Row("Root cause", cause_word(best.cause) if best and best.confidence >= 0.4 else "not known"),
-        Row("Action items", "; ".join(step.remedy.text for step in doc.steps if step.remedy.step == "later") or "none from the logs"),
+        Row(
+            "Action items",
+            "; ".join(step.remedy.text for step in doc.steps if step.remedy.step == "later") or "none from the logs",
+        ),
         Row("Detection, lessons", "to be filled in by the team"),
     ]
 
 
 def _read(doc: schema.Document) -> _FoldParts:
     rows = [
-        Row(each.path, f"{each.kind}, {count_words(each.lines, 'line')}, {size_in_decimal(each.size)}, SHA-256 {each.sha256[:16]}")
+        Row(
+            each.path,
+            f"{each.kind}, {count_words(each.lines, 'line')}, {size_in_decimal(each.size)}, SHA-256 {each.sha256[:16]}",
+        )
         for each in doc.sources
     ]
     rows += [Row(f"Not read: {skipped.path}", skipped.reason) for skipped in doc.not_read]
@@ -193,8 +221,12 @@ def _read(doc: schema.Document) -> _FoldParts:
         way = "ahead" if node.clock_offset_s > 0 else "behind"
         off = f", {abs(node.clock_offset_s):.1f} s {way}" if abs(node.clock_offset_s) >= 0.1 else ""
         if off or "assum" in node.timezone_basis:
-            rows.append(Row(f"Clock of {node.name}", f"{node.timezone or 'no zone'} ({node.timezone_basis or 'not told'}){off}"))
-    rows.append(Row("Made by", f"{doc.generator.name} {doc.generator.version}, rules {doc.generator.rules_sha256[:12]}"))
+            rows.append(
+                Row(f"Clock of {node.name}", f"{node.timezone or 'no zone'} ({node.timezone_basis or 'not told'}){off}")
+            )
+    rows.append(
+        Row("Made by", f"{doc.generator.name} {doc.generator.version}, rules {doc.generator.rules_sha256[:12]}")
+    )
     logs, lines = sum(node.in_bundle for node in doc.nodes), sum(source.lines for source in doc.sources)
     damaged = sum(skipped.damage for skipped in doc.not_read)
     short = f"{count_words(logs, 'node')}, {count_words(len(doc.sources), 'file')}, {count_words(lines, 'line')}"

@@ -10,7 +10,15 @@ from pveforensics.case import document as documents
 from pveforensics.case import schema
 from pveforensics.report.answers.cards import LogLine, make_cards
 from pveforensics.report.answers.first_steps import choose_first_steps
-from pveforensics.report.answers.headline import UNKNOWN_NODE, Phrase, Sentence, SentenceMaker, in_utc, name_list, plain_text
+from pveforensics.report.answers.headline import (
+    UNKNOWN_NODE,
+    Phrase,
+    Sentence,
+    SentenceMaker,
+    in_utc,
+    name_list,
+    plain_text,
+)
 from pveforensics.report.answers.importance import find_weakness, lead_incident, view_incidents
 from pveforensics.report.answers.kinds import group_by_kind
 from pveforensics.report.answers.moments import find_moments
@@ -70,11 +78,21 @@ class ReportSummary:
         news = lead or (None if doc.unexplained or tell_empty_window(doc, clock) else find_weakness(doc))
         self.steps, self.dont = choose_first_steps(doc, news)
         # what another disk or storage met is not the same again
-        times = sum((view.key, view.head.headline.subject) == (lead.key, lead.head.headline.subject) for view in self.views) if lead else 1
+        times = (
+            sum((view.key, view.head.headline.subject) == (lead.key, lead.head.headline.subject) for view in self.views)
+            if lead
+            else 1
+        )
         span = span_of_logs(doc)
         dated = span is None or span[1] - span[0] > _TWO_DAYS_US  # else the line above the sentence tells the day
-        self.sentence = SentenceMaker(doc, clock, self.now, news, times, dated=dated).write() if news else _calm_sentence(doc, clock)
-        strong = (plain_text(parts) for is_strong, parts in groupby(self.sentence, lambda part: part.strong) if is_strong)
+        self.sentence = (
+            SentenceMaker(doc, clock, self.now, news, times, dated=dated).write()
+            if news
+            else _calm_sentence(doc, clock)
+        )
+        strong = (
+            plain_text(parts) for is_strong, parts in groupby(self.sentence, lambda part: part.strong) if is_strong
+        )
         self.title = "; ".join(filter(None, (text.strip(" :;,.") for text in strong))) or "Post-mortem"
 
     @property
@@ -86,7 +104,9 @@ class ReportSummary:
             return "No date"
         year = ", year assumed" if self.clock.year_assumed else ""
         zone = (
-            "UTC" if self.clock.is_utc else f"{self.clock.label}{'' if self.clock.label.startswith('UTC') else ' time'} (UTC in brackets)"
+            "UTC"
+            if self.clock.is_utc
+            else f"{self.clock.label}{'' if self.clock.label.startswith('UTC') else ' time'} (UTC in brackets)"
         )
         return f"{self.clock.day(at, weekday=True)}{year}, {zone}{' (assumed)' if self.clock.assumed else ''}"
 
@@ -102,13 +122,19 @@ class ReportSummary:
 
     def localized(self, text: str, start: str | None) -> str:
         """A rule's sentence on the page's clock, with many nodes counted instead of named."""
-        return count_named_nodes(in_local_time(text, self.clock, time_us(start)), [node.name for node in self.doc.nodes])
+        return count_named_nodes(
+            in_local_time(text, self.clock, time_us(start)), [node.name for node in self.doc.nodes]
+        )
 
     @cached_property
     def other_lines(self) -> tuple[LogLine, ...]:
         """All other lines that findings, moments and answers rest on, file by file; of very many the first ones."""
         wanted = [moment.evidence for moment in self.moments]
-        rests_on = [part.evidence for parts in (self.answers, self.doc.findings, self.doc.unexplained, self.doc.benign) for part in parts]
+        rests_on = [
+            part.evidence
+            for parts in (self.answers, self.doc.findings, self.doc.unexplained, self.doc.benign)
+            for part in parts
+        ]
         wanted += [key for keys in rests_on for key in keys[:MOST_LINES_OF_ONE]]
         shown = self.shown_lines
         keys = [key for key in dict.fromkeys(wanted) if key in self.doc.evidence and key not in shown][:MOST_LINES]
@@ -136,9 +162,17 @@ def _now_words(now: ClusterNow) -> Sentence:
 
     def say(names: Sequence[str], one: str, many: str, *, among: int = 0, strong: bool = True) -> None:
         if names:
-            parts.append(Phrase(begin_with_nodes(f"{name_list(names, among=among)} {one if len(names) == 1 else many}. "), strong=strong))
+            parts.append(
+                Phrase(
+                    begin_with_nodes(f"{name_list(names, among=among)} {one if len(names) == 1 else many}. "),
+                    strong=strong,
+                )
+            )
 
-    nodes = {state: [name for name, each in now.nodes.items() if each == state] for state in ("off", "no quorum", "runs", "unknown")}
+    nodes = {
+        state: [name for name, each in now.nodes.items() if each == state]
+        for state in ("off", "no quorum", "runs", "unknown")
+    }
     off, on = ([each for each in now.guests if (each.down_to is None) is is_off] for is_off in (True, False))
     old, well = ([each for each in on if bool(each.data_age_s) is is_old] for is_old in (True, False))
     every, running = now.every, now.running
@@ -158,7 +192,9 @@ def _now_words(now: ClusterNow) -> Sentence:
     else:
         places = sorted({each.node_after for each in well if each.node_after})
         where = f"on {name_list(places)}" if places else "again"
-        say([guest_name(each.guest, each.name) for each in well], f"runs {where}", f"run {where}", strong=not now.is_bad)
+        say(
+            [guest_name(each.guest, each.name) for each in well], f"runs {where}", f"run {where}", strong=not now.is_bad
+        )
     say([name for name in nodes["unknown"] if name in now.away], "has not come back", "have not come back")
     if unknown := [name for name in nodes["unknown"] if name not in now.away]:
         parts.append(Phrase(f"Not known of {name_list(unknown)}. "))
@@ -181,20 +217,39 @@ def _calm_sentence(doc: schema.Document, clock: WallClock) -> Sentence:
     if stops := planned or [each for each in doc.findings if each.rule == "started-unseen"]:
         last = stops[-1]
         us = time_us(last.start) or 0
-        alike = [each for each in stops if each.headline.many == last.headline.many and us - (time_us(each.start) or 0) <= _ROUND_US]
+        alike = [
+            each
+            for each in stops
+            if each.headline.many == last.headline.many and us - (time_us(each.start) or 0) <= _ROUND_US
+        ]
         near = {node: at for each in alike for node in each.nodes for at in known_times(each.start)}
-        in_turn = len(near) > 1 and all((time_us(one.end) or us) < (time_us(other.start) or 0) for one, other in pairwise(alike))
-        says = last.headline.many if len(near) > 1 and last.headline.many else last.headline.says or "was stopped on purpose"
+        in_turn = len(near) > 1 and all(
+            (time_us(one.end) or us) < (time_us(other.start) or 0) for one, other in pairwise(alike)
+        )
+        says = (
+            last.headline.many
+            if len(near) > 1 and last.headline.many
+            else last.headline.says or "was stopped on purpose"
+        )
         first = min(near.values(), default=us)
-        moment = f"at {clock.time(us)}" if us - first < _MINUTE_US else f"between {clock.time(first)} and {clock.time(us)}"
+        moment = (
+            f"at {clock.time(us)}" if us - first < _MINUTE_US else f"between {clock.time(first)} and {clock.time(us)}"
+        )
         moment = f"one after the other {moment}" if in_turn else moment
         clause = f"{name_list(tuple(near), among=len(doc.nodes))} {says} {moment}"
         # What a machine decided is no failure of the node, but nobody meant it either.
         calm = (Phrase("Nothing failed:", strong=True), Phrase(f" {clause}"))
         utc = in_utc(clock, us) if us - first < _MINUTE_US else in_utc(clock, first, f" and {clock.utc(us)}")
-        return (*(calm if planned and last.criticality == "info" else (Phrase(begin_with_nodes(clause), strong=True),)), *utc, Phrase("."))
+        return (
+            *(calm if planned and last.criticality == "info" else (Phrase(begin_with_nodes(clause), strong=True),)),
+            *utc,
+            Phrase("."),
+        )
     if not any(source.recognized for source in doc.sources) and not doc.events:
-        return (Phrase("This text could not be judged:", strong=True), Phrase(" none of its lines says anything that is known."))
+        return (
+            Phrase("This text could not be judged:", strong=True),
+            Phrase(" none of its lines says anything that is known."),
+        )
     lines = sum(source.lines for source in doc.sources)
     nodes = tuple(node.name for node in doc.nodes if node.in_bundle and node.name != UNKNOWN_NODE)
     where = f" of {name_list(nodes, among=len(doc.nodes))}" if nodes else ""
@@ -206,7 +261,9 @@ def _calm_sentence(doc: schema.Document, clock: WallClock) -> Sentence:
             Phrase(" but the bundle has no log: it shows one moment, and not what happened before."),
         )
     found = (Phrase("No failure found", strong=True), Phrase(f" in {count_words(lines, 'line')}{where}{part}"))
-    undone = [(us, each.what) for each in doc.changes if each.what.endswith(_UNDONE) and (us := time_us(each.at)) is not None]
+    undone = [
+        (us, each.what) for each in doc.changes if each.what.endswith(_UNDONE) and (us := time_us(each.at)) is not None
+    ]
     if len({what for _, what in undone}) != 1:
         return (*found, Phrase("."))
     us, what = undone[-1]

@@ -9,20 +9,51 @@ from pveforensics.report.phrases import WallClock, local_time
 
 WIDE, NARROW = 900.0, 358.0
 _STEPS_S = (
-    1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200, 86400, 172800, 604800, 1209600, 2592000, 7776000,
-    31536000, 315360000,
-)  # fmt: skip
+    1,
+    2,
+    5,
+    10,
+    15,
+    30,
+    60,
+    120,
+    300,
+    600,
+    900,
+    1800,
+    3600,
+    7200,
+    10800,
+    21600,
+    43200,
+    86400,
+    172800,
+    604800,
+    1209600,
+    2592000,
+    7776000,
+    31536000,
+    315360000,
+)
 
 # Thousandths of an em: of each character the wider one of Helvetica and DejaVu Sans, which stands in where there is no Helvetica.
 _ORDINARY = 636
 _WIDTHS = {
     char: width
     for chars, width in {
-        "'ijl": 280, " ,.I/:;\\|": 340, "f-t!()[]": 400, 'r"': 460, "*_`sJ?z": 530, "cLk": 580, "ABCEKPRSVXYZ": 725, "DGHNOQU&": 787,
-        "w#+<=>^~M": 863, "%mW@": 1015,
+        "'ijl": 280,
+        " ,.I/:;\\|": 340,
+        "f-t!()[]": 400,
+        'r"': 460,
+        "*_`sJ?z": 530,
+        "cLk": 580,
+        "ABCEKPRSVXYZ": 725,
+        "DGHNOQU&": 787,
+        "w#+<=>^~M": 863,
+        "%mW@": 1015,
     }.items()
     for char in chars
-}  # fmt: skip
+}
 
 
 def text_width(text: str, size: int = 12, *, bold: bool = False) -> float:
@@ -62,7 +93,8 @@ class Canvas:
     def add(self, tag: str, kind: str, text: str = "", link: str = "", name: str = "", **places: float | str) -> None:
         """One element of a class; underscores in names of attributes become hyphens."""
         written = {
-            key.replace("_", "-"): value if isinstance(value, str) else f"{value:.1f}".removesuffix(".0") for key, value in places.items()
+            key.replace("_", "-"): value if isinstance(value, str) else f"{value:.1f}".removesuffix(".0")
+            for key, value in places.items()
         }
         self.shapes.append(Shape(tag, kind, written, text, link, name))
 
@@ -83,7 +115,9 @@ class Canvas:
         else:
             self.add("rect", kind, x=start, y=y - 2, width=width, height=22.0)
         bold = kind == "off"
-        caption = next((part for part in (label, label.partition(",")[0]) if text_width(part, 12, bold=bold) <= width - 12), "")
+        caption = next(
+            (part for part in (label, label.partition(",")[0]) if text_width(part, 12, bold=bold) <= width - 12), ""
+        )
         if caption:
             self.text(start + 6, y + 13.2, caption, "ondown" if bold else "i hh")
 
@@ -91,7 +125,9 @@ class Canvas:
         """Ticks from `top` down to the last row at round moments of the wall clock, in local time and, where there is room, in UTC below it."""
         pixels = (self.width - self.margin) / (self.end - self.start)
         step = next((step for step in _STEPS_S if step * 1e6 * pixels >= least), _STEPS_S[-1]) * 1_000_000
-        offset = (local_time(self.start, self.clock.zone).utcoffset() or datetime.timedelta()) // datetime.timedelta(microseconds=1)
+        offset = (local_time(self.start, self.clock.zone).utcoffset() or datetime.timedelta()) // datetime.timedelta(
+            microseconds=1
+        )
         ticks = range(-(-(self.start + offset) // step) * step - offset, self.end + 1, step)
         seconds, days = len(ticks) > 1 and step % 60_000_000 != 0, len(ticks) > 1 and step >= 86_400_000_000
         with_utc = self.wide and not days and not self.clock.is_utc

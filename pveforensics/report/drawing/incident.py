@@ -37,8 +37,12 @@ class Badge:
         self.row = max((each.row + 1 for each in placed if each.begin - 4 <= self.begin + 9 <= each.end + 4), default=0)
         while _is_taken(placed, self.row, self.begin, self.end):
             self.row += 1
-        crossed = [each for each in placed if badge_x - width - 4 <= each.middle <= badge_x]  # by a text that ends at its badge
-        is_free = all(self.row < each.row for each in crossed) and not _is_taken(placed, self.row, badge_x - width, badge_x)
+        crossed = [
+            each for each in placed if badge_x - width - 4 <= each.middle <= badge_x
+        ]  # by a text that ends at its badge
+        is_free = all(self.row < each.row for each in crossed) and not _is_taken(
+            placed, self.row, badge_x - width, badge_x
+        )
         if not self.text and badge_x >= width and is_free:
             self.text, self.begin = moment.short, badge_x - width
 
@@ -47,13 +51,17 @@ def _is_taken(placed: Sequence[Badge], row: int, begin: float, end: float) -> bo
     return any(each.row == row and each.begin - 6 < end and begin < each.end + 6 for each in placed)
 
 
-def draw_leaders(canvas: Canvas, badges: Sequence[Badge], top: float, bottom: float, targets: Mapping[str, float], fallback: float) -> None:
+def draw_leaders(
+    canvas: Canvas, badges: Sequence[Badge], top: float, bottom: float, targets: Mapping[str, float], fallback: float
+) -> None:
     """A line from each badge to what it is about; it bends where badges had to move apart."""
     for badge in badges:
         y = top + badge.row * _STEP + _SIZE
         target = targets.get(badge.moment.subject, fallback)
         bend = "" if abs(badge.middle - badge.x) < 0.5 else f" V{bottom - 10:.1f} L{badge.x:.1f} {bottom:.1f}"
-        canvas.add("path", "leadm" if badge.moment.rank == 0 else "lead", d=f"M{badge.middle:.1f} {y:.1f}{bend} V{target:.1f}")
+        canvas.add(
+            "path", "leadm" if badge.moment.rank == 0 else "lead", d=f"M{badge.middle:.1f} {y:.1f}{bend} V{target:.1f}"
+        )
 
 
 def draw_badges(canvas: Canvas, badges: Sequence[Badge], top: float) -> None:
@@ -62,7 +70,9 @@ def draw_badges(canvas: Canvas, badges: Sequence[Badge], top: float) -> None:
         y = top + badge.row * _STEP
         link, name = badge.moment.finding, f"{badge.number}: {badge.moment.short}"
         wide = _SIZE if badge.number < 10 else 22.0
-        canvas.add("rect", "num", link=link, name=name, x=badge.middle - wide / 2, y=y, width=wide, height=_SIZE, rx=9.0)
+        canvas.add(
+            "rect", "num", link=link, name=name, x=badge.middle - wide / 2, y=y, width=wide, height=_SIZE, rx=9.0
+        )
         canvas.text(badge.middle, y + 13, str(badge.number), "numt", "middle")
         if badge.text:
             side, anchor = (-14, "end") if badge.begin < badge.middle - 10 else (14, "")
@@ -72,13 +82,17 @@ def draw_badges(canvas: Canvas, badges: Sequence[Badge], top: float) -> None:
 _GUEST_LINES = 4
 
 
-def draw_incident(doc: schema.Document, clock: WallClock, view: IncidentView, moments: Sequence[Moment]) -> list[Canvas]:
+def draw_incident(
+    doc: schema.Document, clock: WallClock, view: IncidentView, moments: Sequence[Moment]
+) -> list[Canvas]:
     """The incident in its own window: once for a wide page, once for a phone."""
     window = _window(doc, view, moments)
     lives = node_lives(doc, *window)
     others = _few((*guest_lives(doc, view), *other_lives(view)))
     names = (
-        [name_list(life.names, most=2) for life in lives if life.troubles] + [life.names[0] for life in others] + [f"{len(lives)} others"]
+        [name_list(life.names, most=2) for life in lives if life.troubles]
+        + [life.names[0] for life in others]
+        + [f"{len(lives)} others"]
     )
     drawn = []
     for canvas in (open_canvas(names, 190.0, window, clock, wide=wide) for wide in (True, False)):
@@ -156,7 +170,11 @@ def _draw_leaver(canvas: Canvas, life: Life, line: float, lane: float) -> None:
             way = f"M{at:.1f} {line} H{max(at, start - 6):.1f} Q{start:.1f} {line} {start:.1f} {line + 6} V{lane:.1f}"
             canvas.add("path", "run", d=way)
         canvas.bar(
-            trouble.kind, start, end, lane - 9, trouble.label if canvas.wide else trouble.label.partition(" is ")[2] or trouble.label
+            trouble.kind,
+            start,
+            end,
+            lane - 9,
+            trouble.label if canvas.wide else trouble.label.partition(" is ")[2] or trouble.label,
         )
         # between two troubles that are as near a node does not come back
         down = bool(following and trouble.end is not None and following.start - trouble.end <= 3_000_000)
@@ -197,14 +215,20 @@ def _draw_overview(canvas: Canvas, doc: schema.Document, window: tuple[int, int]
         return 0.0
     margin, clock = canvas.margin + 10, canvas.clock
     whole = Canvas(canvas.width, margin, span, clock)
-    first, last = (clock.time(us) if clock.same_day(*span) else f"{clock.day(us, year=False)}, {clock.time(us)}" for us in span)
+    first, last = (
+        clock.time(us) if clock.same_day(*span) else f"{clock.day(us, year=False)}, {clock.time(us)}" for us in span
+    )
     canvas.text(0, 33, "All logs", "b")
     canvas.text(margin, 12, f"{first} logs begin", "s")
     canvas.text(canvas.width, 12, f"{last} logs end", "s", "end")
     for k in range(min(3, sum(bool(node.coverage) for node in doc.nodes))):
         canvas.line("run", margin, 22 + 7 * k, canvas.width, 22 + 7 * k)
     for each in doc.intervals:
-        if each.state == "ended" and each.fields.get("manner") == "unclean" and (start := time_us(each.start)) is not None:
+        if (
+            each.state == "ended"
+            and each.fields.get("manner") == "unclean"
+            and (start := time_us(each.start)) is not None
+        ):
             x = whole.x(start)
             canvas.add("rect", "off", x=x, y=26.0, width=max(2.0, whole.x(time_us(each.end)) - x), height=7.0)
     x0, x1 = whole.x(window[0]), whole.x(window[1])

@@ -12,7 +12,10 @@ from pveforensics.report.phrases import duration_range, time_us
 from pveforensics.timebase import Instant, merge_spans
 
 _OPEN = 1 << 62  # the end of a span that goes on
-_ALIKE_US, _SHORTEST_US = 3_000_000, 1_000_000  # edges that are as near are one, and what is left of a span is drawn if it is longer
+_ALIKE_US, _SHORTEST_US = (
+    3_000_000,
+    1_000_000,
+)  # edges that are as near are one, and what is left of a span is drawn if it is longer
 
 
 class Trouble(Struct, frozen=True):
@@ -35,7 +38,9 @@ class Life(Struct, frozen=True):
 def node_lives(doc: schema.Document, start: int, end: int) -> tuple[Life, ...]:
     """One line for each node, those with equal troubles as one; without any trouble first."""
     lives = [Life((node.name,), tuple(_node_troubles(doc, node, start, end))) for node in doc.nodes]
-    fates = [Life(tuple(life.names[0] for life in group), group[0].troubles) for group in group_alike(lives, _had_same_fate)]
+    fates = [
+        Life(tuple(life.names[0] for life in group), group[0].troubles) for group in group_alike(lives, _had_same_fate)
+    ]
     return tuple(sorted(fates, key=lambda life: bool(life.troubles)))
 
 
@@ -61,14 +66,20 @@ def _node_troubles(doc: schema.Document, node: schema.Node, start: int, end: int
             continue
         if each.state == "ended" and each.fields.get("manner") in ("clean", "unclean"):
             caption = "is off" if back is None else f"is off, {_length(begun, back)}"
-            off.append(Trouble("planned" if each.fields["manner"] == "clean" else "off", begun, back, f"{node.name} {caption}"))
+            off.append(
+                Trouble("planned" if each.fields["manner"] == "clean" else "off", begun, back, f"{node.name} {caption}")
+            )
         elif each.state == "inquorate" or is_cut_off(each):
             cut.append((Instant(begun), Instant(_OPEN if back is None else back)))
     alone = [(low.us, high.us) for low, high in merge_spans(cut, _ALIKE_US)]
     for hole in off:
         again = _OPEN if hole.end is None else hole.end
         alone = [part for low, high in alone for part in ((low, min(high, hole.start)), (max(low, again), high))]
-    found = (Trouble("cut", low, None if high == _OPEN else high, "cut off") for low, high in alone if high - low > _SHORTEST_US)
+    found = (
+        Trouble("cut", low, None if high == _OPEN else high, "cut off")
+        for low, high in alone
+        if high - low > _SHORTEST_US
+    )
     return sorted((each for each in (*off, *found) if is_in_sight(each.start, each.end)), key=lambda each: each.start)
 
 
@@ -82,9 +93,15 @@ def guest_lives(doc: schema.Document, view: IncidentView) -> tuple[Life, ...]:
         length = f"off {_length(start, end)}" if end is not None else "still off when the logs end"
         cut = next(_cut_off(doc, hit.node_before, start), None)
         before = (Trouble("cut", cut, start, "perhaps out of reach"),) if cut is not None else ()
-        old = (Trouble("cut", end, None, f"runs without its last {duration_range(hit.data_age_s)}"),) if end and hit.data_age_s else ()
+        old = (
+            (Trouble("cut", end, None, f"runs without its last {duration_range(hit.data_age_s)}"),)
+            if end and hit.data_age_s
+            else ()
+        )
         after = f"runs on {hit.node_after}" if hit.node_after else "runs again"
-        lives.append(Life((guest_name(hit.guest, hit.name),), (*before, Trouble("off", start, end, length), *old), after))
+        lives.append(
+            Life((guest_name(hit.guest, hit.name),), (*before, Trouble("off", start, end, length), *old), after)
+        )
     return tuple(lives)
 
 
@@ -104,8 +121,12 @@ def other_lives(view: IncidentView) -> tuple[Life, ...]:
 
 
 _PARTS = {
-    "storage_failure": "storage", "service_failure": "service", "resource_exhaustion": "resources", "hardware_error": "hardware", "ha_failure": "HA",
-}  # fmt: skip
+    "storage_failure": "storage",
+    "service_failure": "service",
+    "resource_exhaustion": "resources",
+    "hardware_error": "hardware",
+    "ha_failure": "HA",
+}
 
 
 def _name_of_part(finding: schema.Finding) -> str:

@@ -38,7 +38,14 @@ def draw_weeks(
         for view in strokes:
             if view.start is not None:
                 x = canvas.x(view.start)
-                canvas.add("rect", _paint(view), x=x - 2, y=y - 4.5, width=max(4.0, canvas.x(view.end or view.start) - x), height=9.0)
+                canvas.add(
+                    "rect",
+                    _paint(view),
+                    x=x - 2,
+                    y=y - 4.5,
+                    width=max(4.0, canvas.x(view.end or view.start) - x),
+                    height=9.0,
+                )
         y += 13.0 if wide else 26.0
     canvas.height = y
     canvas.axis(8, least=90)
@@ -55,6 +62,8 @@ def draw_strip(kind: IncidentKind, span: tuple[int, int], clock: WallClock) -> C
     canvas.line("run hair", 0, 7, STRIP_WIDTH, 7)
     for view in kind.views:
         if view.start is not None:
-            canvas.add("rect", _paint(kind.views[0]), x=max(0.0, canvas.x(view.start) - 1.5), y=2.0, width=3.0, height=10.0)
+            canvas.add(
+                "rect", _paint(kind.views[0]), x=max(0.0, canvas.x(view.start) - 1.5), y=2.0, width=3.0, height=10.0
+            )
     canvas.height = STRIP_HEIGHT
     return canvas

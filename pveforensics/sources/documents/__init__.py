@@ -65,7 +65,11 @@ def _readings_of_shown_files(page: DocumentPage) -> dict[str, DocumentReading]:
     """What the files say that a terminal session shows, by their kinds."""
     found: dict[str, DocumentReading] = {}
     for shown, node in shown_files(page):
-        sure = [pair for pair in _sure_readers(shown) if not pair[1].pasted and pair[1].kind != collect_manifest.OTHER_COMMAND]
+        sure = [
+            pair
+            for pair in _sure_readers(shown)
+            if not pair[1].pasted and pair[1].kind != collect_manifest.OTHER_COMMAND
+        ]
         if sure:
             reader = max(sure, key=lambda pair: pair[0])[1]
             reading = _read(reader, shown)

@@ -41,7 +41,9 @@ def documents_of_config_db(path: str, data: bytes, wal: bytes, mtime: float | No
         text += f", version {head.version}"
         epoch = head.mtime * SECOND if 978_307_200 <= head.mtime < 4_102_444_800 else None
     snapshot = UndatedSnapshot("config_db", 1, text, epoch_us=epoch, fields=fields, rows=rows)
-    own = replace(_bare_document(path, DATABASE, data, mtime), lines=len(rows), snapshots=(snapshot,), problems=found.problems)
+    own = replace(
+        _bare_document(path, DATABASE, data, mtime), lines=len(rows), snapshots=(snapshot,), problems=found.problems
+    )
     known = (each for each in found.files if not each.name.startswith(config_db.LOST))
     parts = (read_document(f"{path}/{each.name}", each.data or b"", float(each.mtime)) for each in known)
     return (own, *(part for part in parts if part is not None))
@@ -72,9 +74,13 @@ def documents_of_pvereport(path: str, data: bytes, mtime: float | None) -> tuple
             if title == "date -R" and document.snapshots:
                 taken_at = document.snapshots[0].epoch_us
             snapshots = [each.taken("", taken_at) for each in document.snapshots]
-            if failed := failed_command(text):  # or it did not end within the report's 10 seconds (pve-manager:PVE/Report.pm)
+            if failed := failed_command(
+                text
+            ):  # or it did not end within the report's 10 seconds (pve-manager:PVE/Report.pm)
                 fields = {"command": title, "error": failed[1][:300]}
-                snapshots.append(UndatedSnapshot(FAILED, failed[0], failed[1][:300], node=node, epoch_us=taken_at, fields=fields))
+                snapshots.append(
+                    UndatedSnapshot(FAILED, failed[0], failed[1][:300], node=node, epoch_us=taken_at, fields=fields)
+                )
             documents.append(replace(document, node_hint=node, snapshots=tuple(snapshots)))
     return tuple(documents)
 
@@ -121,12 +127,17 @@ def _split_reports(data: bytes) -> list[list[tuple[str, str]]]:
             inside = False
         elif inside:
             reports[-1][-1][1].append(line)
-    return [[(name, "\n".join(lines).strip("\n") + "\n") for name, lines in report if any(map(str.strip, lines))] for report in reports]
+    return [
+        [(name, "\n".join(lines).strip("\n") + "\n") for name, lines in report if any(map(str.strip, lines))]
+        for report in reports
+    ]
 
 
 def failed_command(text: str) -> tuple[int, str] | None:
     """Line and text of `ERROR: ...`, which the report prints for a command that failed or ran into its limit of 10 s; None if there is none."""
-    return next(((number, found[1]) for number, line in enumerate(text.split("\n"), 1) if (found := _FAILURE.match(line))), None)
+    return next(
+        ((number, found[1]) for number, line in enumerate(text.split("\n"), 1) if (found := _FAILURE.match(line))), None
+    )
 
 
 def _name_of_section(line: str) -> str:

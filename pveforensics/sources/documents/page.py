@@ -74,7 +74,9 @@ class DocumentPage(Struct, frozen=True):
 def _lines_of_words(data: bytes) -> tuple[Mapping[str, int], int]:
     """The first line of each text in quotes, and how many lines there are."""
     lines = make_page("", data).lines
-    return {word: number for number, line in reversed([*enumerate(lines, 1)]) for word in _QUOTED.findall(line)}, len(lines)
+    return {word: number for number, line in reversed([*enumerate(lines, 1)]) for word in _QUOTED.findall(line)}, len(
+        lines
+    )
 
 
 @functools.lru_cache(maxsize=1)  # several readers ask in turn
@@ -131,4 +133,6 @@ def make_page(path: str, data: bytes, link_target: str = "") -> DocumentPage:
     lines = text.replace("\r\n", "\n").split("\n")
     if lines and not lines[-1]:
         lines.pop()
-    return DocumentPage(path, data, tuple(line[:LONGEST_LINE].rstrip("\r").replace("\r", " ") for line in lines), link_target)
+    return DocumentPage(
+        path, data, tuple(line[:LONGEST_LINE].rstrip("\r").replace("\r", " ") for line in lines), link_target
+    )

@@ -45,7 +45,9 @@ def parts_of_nodes(text: bytes) -> Mapping[str, bytes]:
         parts.pop("", None)
     if len(parts) * len(lines) > _MOST_LINES:
         return {}
-    return {node: b"\n".join(part.get(index, b"") for index in range(max(part) + 1)) + b"\n" for node, part in parts.items()}
+    return {
+        node: b"\n".join(part.get(index, b"") for index in range(max(part) + 1)) + b"\n" for node, part in parts.items()
+    }
 
 
 def _split_prefixes(lines: Sequence[bytes]) -> list[tuple[str, bytes]]:
@@ -89,7 +91,9 @@ def _find_begins(lines: Sequence[bytes]) -> dict[int, str]:
             forms["asked"][index] = asked
         elif prompt := _node_of_prompt(line):
             prompts[index] = prompt
-        elif (found := _HEADING.match(line)) and (filled <= _MOST_ABOVE or f"{found['before']}\0{found['after']}" in forms):
+        elif (found := _HEADING.match(line)) and (
+            filled <= _MOST_ABOVE or f"{found['before']}\0{found['after']}" in forms
+        ):
             forms[f"{found['before']}\0{found['after']}"][index] = found["host"]
         filled += 1
         if filled > _MOST_ABOVE and not forms and not prompts:
@@ -111,14 +115,19 @@ def _name_nodes(begins: Mapping[int, str], form: str = "", lines: Sequence[bytes
     nodes = {index: called[name] for index, name in begins.items()}
     if len(set(nodes.values())) < 2 or not all(nodes.values()):
         return {}
-    if form and any(_TITLE.fullmatch(name) or _is_thing(name, lines[index + 1 : index + 4]) for index, name in begins.items()):
+    if form and any(
+        _TITLE.fullmatch(name) or _is_thing(name, lines[index + 1 : index + 4]) for index, name in begins.items()
+    ):
         return {}
     return nodes
 
 
 def _is_thing(name: str, below: Sequence[bytes]) -> bool:
     """True for a pool, a storage, a unit or the like, whose name begins what is said of it."""
-    return any(re.match(rf"\W*(?:pool: {re.escape(name)}\b|{re.escape(name)}(?:\.service|:\S|[ \t]+\S))".encode(), line) for line in below)
+    return any(
+        re.match(rf"\W*(?:pool: {re.escape(name)}\b|{re.escape(name)}(?:\.service|:\S|[ \t]+\S))".encode(), line)
+        for line in below
+    )
 
 
 def _node_of_prompt(line: str) -> str:

@@ -25,11 +25,20 @@ _SHOWN = (
 
 def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
     """Each file that a session shows, as a page with nothing else, each line where it stands, and the node of the prompt."""
-    prompts = [(index, *typed) for index, line in enumerate(page.lines) if "#" in line or "$" in line if (typed := prompt_command(line))]
+    prompts = [
+        (index, *typed)
+        for index, line in enumerate(page.lines)
+        if "#" in line or "$" in line
+        if (typed := prompt_command(line))
+    ]
     ends = [*(index for index, _, _ in prompts[1:]), len(page.lines)]
-    for (index, node, command), end in zip(prompts, ends, strict=False):  # of a page without prompts the end is left over
+    for (index, node, command), end in zip(
+        prompts, ends, strict=False
+    ):  # of a page without prompts the end is left over
         bare = re.sub(r"^sudo |\s+2>\S+$|;\s*$", "", command)
-        if path := next((path.format(*found.groups()) for pattern, path in _SHOWN if (found := pattern.match(bare))), ""):
+        if path := next(
+            (path.format(*found.groups()) for pattern, path in _SHOWN if (found := pattern.match(bare))), ""
+        ):
             lines = page.lines[index + 1 : end]
             data = "\n".join((*lines, "")).encode("utf-8", "surrogatepass")
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
@@ -50,7 +59,11 @@ def heed_words_above(scan: ScannedLog, head: bytes) -> ScannedLog:
     node = "" if scan.hosts else node_of_prompts(head)
     lines = head[:16384].decode("utf-8", "replace").splitlines()[:_MOST_LINES]
     above = enumerate(takewhile(lambda line: not LOG_LINE.match(line), lines), 1)
-    dates = [(stated, number) for number, line in above if not _NO_MOMENT.search(line) and (stated := find_date(_as_commands_print(line)))]
+    dates = [
+        (stated, number)
+        for number, line in above
+        if not _NO_MOMENT.search(line) and (stated := find_date(_as_commands_print(line)))
+    ]
     newest = max(dates, key=lambda pair: pair[0].local, default=None)
     hints = (TimeHint(newest[1], "date above the log", local=newest[0].local, zone=newest[0].zone),) if newest else ()
     return replace(scan, hosts={node: scan.lines} if node else scan.hosts, hints=(*scan.hints, *hints))

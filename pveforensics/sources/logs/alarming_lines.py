@@ -68,7 +68,9 @@ class AlarmingLines:
             if (read := self._reader.read(text)) is not None:
                 who = read[1].host, read[1].program, read[1].pid
                 fields = {"message": read[1].message}
-                self._kinds[key] = _Counted(MatchedLine(KIND, KIND, number, read[1].stamp, *who, text, fields, uptime_us=read[1].uptime_us))
+                self._kinds[key] = _Counted(
+                    MatchedLine(KIND, KIND, number, read[1].stamp, *who, text, fields, uptime_us=read[1].uptime_us)
+                )
         return self._kinds.get(key)
 
     def found(self) -> tuple[MatchedLine, ...]:

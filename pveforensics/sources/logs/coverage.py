@@ -23,7 +23,9 @@ def comparable_time(stamp: WrittenStamp) -> tuple[str, int]:
     if stamp.uptime_us is not None:
         return "uptime", stamp.uptime_us
     days = MONTH_BEGINS[(stamp.month or 1) - 1] + (stamp.day or 1) + (stamp.year or 0) * 366
-    return ("dated" if stamp.year is not None else "yearless"), days * _DAY_US + stamp.second_of_day * SECOND + stamp.micro
+    return (
+        "dated" if stamp.year is not None else "yearless"
+    ), days * _DAY_US + stamp.second_of_day * SECOND + stamp.micro
 
 
 def time_between(before: tuple[str, int], after: tuple[str, int]) -> int | None:
@@ -127,4 +129,6 @@ class HostRuns:
         """The runs of each host, if there are several: those of a single one are the log's."""
         for builder in self._builders.values():
             builder.close()
-        return {name: tuple(builder.runs) for name, builder in self._builders.items()} if len(self._builders) > 1 else {}
+        return (
+            {name: tuple(builder.runs) for name, builder in self._builders.items()} if len(self._builders) > 1 else {}
+        )

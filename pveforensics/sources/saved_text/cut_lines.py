@@ -29,7 +29,11 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     Of an export each line is a record, though it may begin in any way.
     """
     filled = [line.rstrip("\r") for line in lines if line.strip()]
-    pairs = [(line, after) for line, after in itertools.zip_longest(filled, filled[1:], fillvalue="") if not after.startswith(_REST)]
+    pairs = [
+        (line, after)
+        for line, after in itertools.zip_longest(filled, filled[1:], fillvalue="")
+        if not after.startswith(_REST)
+    ]
     widest = max((len(line) for line, _ in pairs), default=0)
     if widest < _NARROWEST:
         return ()
@@ -37,7 +41,9 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     for mark, why, option in _MARKS:
         count = sum(mark.search(line) is not None for line in longest)
         if count >= _LEAST and count * 2 > len(longest):
-            return (f"{count} or more lines are cut ({why}), and what they lack proves nothing: give the log again, made with {option}",)
+            return (
+                f"{count} or more lines are cut ({why}), and what they lack proves nothing: give the log again, made with {option}",
+            )
     cut = [line for line, _ in pairs if len(line) == widest]
     within_words = [line for line in cut if _WITHIN_WORDS.search(line)]
     is_terminal = widest in TERMINALS
@@ -46,9 +52,7 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     is_wide = len(cut) * 3 >= len(pairs) or len(rows) > 3 * _LEAST
     is_table = is_terminal and is_varied and len(cut) >= _LEAST and len(within_words) * 2 > len(cut) and is_wide
     if is_table or are_records_cut(filled, of_export=of_export):
-        problem = (
-            f"{len(cut)} or more lines end at the width of {widest} characters, so they are cut there, and what they lack proves nothing"
-        )
+        problem = f"{len(cut)} or more lines end at the width of {widest} characters, so they are cut there, and what they lack proves nothing"
         return (f"{problem}: give the file itself, not what a terminal or `cut` left of it",)
     return ()
 
@@ -62,7 +66,10 @@ def are_records_cut(lines: list[str], *, of_export: bool = False, of_wrapped: bo
     messages = [{_kind_of_message(line) for line in ends if len(line) == width - before} for before in range(4)]
     cut = [line for line in ends if len(line) == width]
     least = 2 * _LEAST if of_export else _LEAST - (width in TERMINALS and not of_wrapped)
-    if len(messages[0]) < max(least, 2 * max(map(len, messages[1:])) + 1) or sum(map(bool, map(_WITHIN_WORDS.search, cut))) < 2:
+    if (
+        len(messages[0]) < max(least, 2 * max(map(len, messages[1:])) + 1)
+        or sum(map(bool, map(_WITHIN_WORDS.search, cut))) < 2
+    ):
         return False
     return not of_wrapped or len(cut) * 5 >= sum(bool(line) and not _begins_record(line) for line in lines)
 
@@ -84,5 +91,7 @@ def problems_of_cut_messages(lines: list[str], *, of_export: bool) -> tuple[str,
         if are_records_cut(texts, of_export=True):
             width = max(map(len, texts))
             problem = f"{sum(len(text) == width for text in texts)} or more messages end at the length of {width} characters, so they are cut there"
-            return (f"{problem}, and what they lack proves nothing: give the log of the node itself, or an export with whole messages",)
+            return (
+                f"{problem}, and what they lack proves nothing: give the log of the node itself, or an export with whole messages",
+            )
     return ()

@@ -35,7 +35,9 @@ def find_change(lines: list[str]) -> LineChange | None:
         end = _end_of_document(text)
     if end is None:
         return None
-    if _NEXT.search(text, end) or not (text != written or text[end:].strip() or any(line.strip() for line in lines[:first])):
+    if _NEXT.search(text, end) or not (
+        text != written or text[end:].strip() or any(line.strip() for line in lines[:first])
+    ):
         return None
     keep = _keep_lines(first, first + text.count("\n", 0, end))
     return keep if text == written else lambda lines: iter(mend_json("\n".join(keep(lines))).split("\n"))
@@ -57,7 +59,9 @@ def mend_json(text: str) -> str:
     width = max(map(len, text.split("\n")))
     texts = [(found.start(1), found[1]) for found in _FAULT.finditer(text) if found[1] and "\n" in found[1]]
     breaks = [start + offset for start, part in texts for offset, letter in enumerate(part) if letter == "\n"]
-    is_hard = (len(breaks) >= _FEW or width in TERMINALS) and all(offset - text.rfind("\n", 0, offset) - 1 == width for offset in breaks)
+    is_hard = (len(breaks) >= _FEW or width in TERMINALS) and all(
+        offset - text.rfind("\n", 0, offset) - 1 == width for offset in breaks
+    )
 
     def mend(found: re.Match[str]) -> str:
         part = (found[1] or "").replace("\t", " ")

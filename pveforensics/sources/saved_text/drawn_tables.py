@@ -59,7 +59,13 @@ def _make_json(lines: Iterable[str]) -> Iterator[str]:
         elif found := _ROW.match(line):
             parts = [part.strip() for part in re.split(r"[│|]", found["cells"])]
             # where no rules stand between the rows, a cell that goes on has its row's other cells empty
-            if len(table) > 2 and table[-1] and parts[0] and "│" in line and sum(map(bool, parts)) * 2 > sum(map(bool, table[-1])):
+            if (
+                len(table) > 2
+                and table[-1]
+                and parts[0]
+                and "│" in line
+                and sum(map(bool, parts)) * 2 > sum(map(bool, table[-1]))
+            ):
                 table.append([])
             table[-1] = [one + two for one, two in zip(table[-1], parts, strict=False)] if table[-1] else parts
         elif not any(table):

@@ -73,7 +73,10 @@ def _narrow_pieces(pieces: Iterable[bytes]) -> Iterator[bytes]:
 
 def _code_page(head: bytes) -> str:
     """The code page in which the most words before a day and a time are months; the one of Western Europe if none is."""
-    return max(_CODE_PAGES, key=lambda page: sum(month_number(word) > 0 for word in _FIRST_WORD.findall(head.decode(page, "replace"))))
+    return max(
+        _CODE_PAGES,
+        key=lambda page: sum(month_number(word) > 0 for word in _FIRST_WORD.findall(head.decode(page, "replace"))),
+    )
 
 
 def decode_pieces(pieces: Iterable[bytes], encoding: str) -> Iterator[str]:

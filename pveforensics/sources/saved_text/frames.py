@@ -16,7 +16,11 @@ _FARTHEST = 512
 def find_change(lines: list[str]) -> LineChange | None:
     """What splits frames by their lengths, or at how they begin, where a program that changed the text made the lengths wrong."""
     # whoever wraps a text puts line ends, and an indent behind them, in place of blanks, or between any letters
-    ways = (("\n", str), ("\n", str.lstrip), ("", str))[2 * (len(lines) == 1) :] if _FRAME.match("\n".join(lines[:2])) else ()
+    ways = (
+        (("\n", str), ("\n", str.lstrip), ("", str))[2 * (len(lines) == 1) :]
+        if _FRAME.match("\n".join(lines[:2]))
+        else ()
+    )
     counts = [_count_whole_frames(between.join(map(trim, lines))) for between, trim in ways]
     if any(counts):
         between, trim = ways[counts.index(max(counts))]

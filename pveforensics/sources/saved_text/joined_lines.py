@@ -23,7 +23,11 @@ _MANY = 3
 
 def find_change(lines: list[str]) -> LineChange | None:
     """What puts each record on a line of its own, if there are many on a line."""
-    return _split_lines if any(line.count(":") >= 3 * _MANY and len(_BEGIN.findall(line)) >= _MANY for line in lines[:100]) else None
+    return (
+        _split_lines
+        if any(line.count(":") >= 3 * _MANY and len(_BEGIN.findall(line)) >= _MANY for line in lines[:100])
+        else None
+    )
 
 
 def find_running_text(lines: list[str]) -> LineChange | None:
@@ -34,7 +38,9 @@ def find_running_text(lines: list[str]) -> LineChange | None:
     if not pairs or any(line.startswith("{") for line in lines[:_MANY]):  # objects without blanks fill their lines, too
         return None
     places = [found.start() for line in lines if (found := _BEGIN.search(line))]
-    if len(set(places)) <= _MANY and len(places) * 10 >= len(lines) * 9:  # a mark of one width stands before each record
+    if (
+        len(set(places)) <= _MANY and len(places) * 10 >= len(lines) * 9
+    ):  # a mark of one width stands before each record
         return None
     if starts * 2 >= len(lines) or len(_BEGIN.findall(" ".join(lines))) < starts + _MANY:
         return None

@@ -19,7 +19,9 @@ _HEAD = r"\w{2,4} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\S* \S+ \[s="
 _BEGINS = tuple(map(re.compile, (r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{", _HEAD, "__CURSOR=", "__REALTIME_TIMESTAMP=")))
 """How entries begin in one form or the other; somebody may have taken the cursors out."""
 _OF_JOURNAL = re.compile(rf'"?__(?:REALTIME_TIMESTAMP"? ?[:=] ?"?\d{{5}}|CURSOR"? ?[:=])|{_HEAD}')
-_FIELD = re.compile(r"^[ \t]*+([A-Z_][A-Z0-9_]{0,63})(?:=(.*)|\n[\s\S]{8}([\s\S]*?)(?=\n[A-Z_][A-Z0-9_]*+(?:=|\n)|\Z))", re.MULTILINE)
+_FIELD = re.compile(
+    r"^[ \t]*+([A-Z_][A-Z0-9_]{0,63})(?:=(.*)|\n[\s\S]{8}([\s\S]*?)(?=\n[A-Z_][A-Z0-9_]*+(?:=|\n)|\Z))", re.MULTILINE
+)
 """A field of `verbose` and `export`; behind eight bytes for its length the value may have several lines."""
 _TIME_OF_CURSOR = re.compile(r"\bt=([0-9a-f]{1,14});")
 _BETWEEN = re.compile(r'(?<=[^\\]"\}),\s*+(?=\{")')
@@ -85,8 +87,12 @@ class JournalEntries(RecordChange):
         if received is None:
             self.damaged += 1
             return ""  # without its time an entry of the journal proves nothing
-        author = author_of_entry(texts["_HOSTNAME"], texts["SYSLOG_IDENTIFIER"] or texts["_COMM"], texts["_PID"] or texts["SYSLOG_PID"])
-        return self._writer.line(received, message, author, texts["_BOOT_ID"], since_boot=since_boot, printed=printed, sent=sent)
+        author = author_of_entry(
+            texts["_HOSTNAME"], texts["SYSLOG_IDENTIFIER"] or texts["_COMM"], texts["_PID"] or texts["SYSLOG_PID"]
+        )
+        return self._writer.line(
+            received, message, author, texts["_BOOT_ID"], since_boot=since_boot, printed=printed, sent=sent
+        )
 
 
 def _part_list(lines: Iterable[str]) -> Iterator[str]:

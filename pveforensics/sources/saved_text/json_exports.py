@@ -48,7 +48,9 @@ def find_change(lines: list[str]) -> LineChange | None:
     if len(records) * 2 > len(sample) and reader.is_log:
         return _JsonLines(reader)
     return (
-        _JsonDocument() if '"dmesg"' in text[:200] or _QUOTED_LINE.search(text) or (_MESSAGE.search(text) and _TIME.search(text)) else None
+        _JsonDocument()
+        if '"dmesg"' in text[:200] or _QUOTED_LINE.search(text) or (_MESSAGE.search(text) and _TIME.search(text))
+        else None
     )
 
 
@@ -100,12 +102,18 @@ class _JsonDocument(RecordChange):
         source, self.damaged = iter(lines), 0
         text = take_document(source)
         try:
-            records = _find_records(_read_value("\n".join(itertools.dropwhile(lambda line: not _BRACKET.match(line), text))))
+            records = _find_records(
+                _read_value("\n".join(itertools.dropwhile(lambda line: not _BRACKET.match(line), text)))
+            )
         except (msgspec.DecodeError, RecursionError, UnicodeError):
             objects, self.damaged = find_objects("\n".join(text))
             records = _find_records(objects)
         reader = RecordReader(records[:_SAMPLE])
-        kernel = [record for record in records if record.keys() >= {"msg", "pri", "time"} and _UPTIME.fullmatch(record["time"])]
+        kernel = [
+            record
+            for record in records
+            if record.keys() >= {"msg", "pri", "time"} and _UPTIME.fullmatch(record["time"])
+        ]
         if len(kernel) * 2 > len(records):
             yield from (f"[{float(record['time']):12.6f}] {record['msg']}" for record in kernel)
         elif reader.is_log:
@@ -128,17 +136,29 @@ def _read_value(text: str) -> Any:
 def _find_records(found: Any) -> list[dict[str, str]]:
     """The list of records, wherever a server keeps it; Loki's are pairs of time and line below their labels."""
     if isinstance(found, dict):
-        return next((records for name in _LISTS if (records := _find_records(found.get(name)))), []) or _find_lines(found)
+        return next((records for name in _LISTS if (records := _find_records(found.get(name)))), []) or _find_lines(
+            found
+        )
     objects = [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
     if not objects:
         return _find_lines(found)
     if "values" not in objects[0]:
         records = [_flatten(each) for each in objects]
         lines = _find_lines(found)
-        is_log = len(lines) <= 2 * len(records) and RecordReader(records[:_SAMPLE]).is_log  # else messages of people who pasted a log
+        is_log = (
+            len(lines) <= 2 * len(records) and RecordReader(records[:_SAMPLE]).is_log
+        )  # else messages of people who pasted a log
         return records if is_log else lines or records
-    pairs = [(stream, pair) for stream in objects for pair in stream.get("values") or () if isinstance(pair, list) and len(pair) >= 2]
-    records = [{**_flatten(stream.get("stream") or {}), "timestamp": str(pair[0]), "line": str(pair[1])} for stream, pair in pairs]
+    pairs = [
+        (stream, pair)
+        for stream in objects
+        for pair in stream.get("values") or ()
+        if isinstance(pair, list) and len(pair) >= 2
+    ]
+    records = [
+        {**_flatten(stream.get("stream") or {}), "timestamp": str(pair[0]), "line": str(pair[1])}
+        for stream, pair in pairs
+    ]
     return sorted(records, key=lambda record: record["timestamp"])
 
 

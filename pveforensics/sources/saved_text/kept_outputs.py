@@ -48,9 +48,17 @@ def _column_of_output(rows: list[tuple[str, ...]]) -> int | None:
     if len(rows) < _LEAST or not 0 < len(rows[0]) <= _MOST_COLUMNS or any(len(row) != len(rows[0]) for row in rows):
         return None
     columns = [*zip(*rows, strict=True)]
-    texts = [index for index, cells in enumerate(columns) if len(set(cells)) > 1 and not all(map(_LINE_NUMBER.fullmatch, cells))]
+    texts = [
+        index
+        for index, cells in enumerate(columns)
+        if len(set(cells)) > 1 and not all(map(_LINE_NUMBER.fullmatch, cells))
+    ]
     others = (cells[0] for index, cells in enumerate(columns) if index not in texts)
-    return texts[0] if len(texts) == 1 and _is_output(columns[texts[0]]) and not any(cell[:1] == " " for cell in others) else None
+    return (
+        texts[0]
+        if len(texts) == 1 and _is_output(columns[texts[0]]) and not any(cell[:1] == " " for cell in others)
+        else None
+    )
 
 
 def _is_output(lines: Iterable[str]) -> bool:
@@ -81,8 +89,12 @@ def _output_in(text: str) -> Sequence[str]:
         text = write_json(text)
     for end in _ENDS:
         try:
-            events = yaml.parse(text.rstrip("\\") + end, Loader=loader)  # a loader would build again and again what a hostile text repeats
-            outputs = {tuple(lines) for lines in _find_outputs(_next_value(events))}  # Ansible keeps each as a text and as a list
+            events = yaml.parse(
+                text.rstrip("\\") + end, Loader=loader
+            )  # a loader would build again and again what a hostile text repeats
+            outputs = {
+                tuple(lines) for lines in _find_outputs(_next_value(events))
+            }  # Ansible keeps each as a text and as a list
         except (yaml.YAMLError, RecursionError, ValueError):
             continue
         longest = max(outputs, key=_length, default=())

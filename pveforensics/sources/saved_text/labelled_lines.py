@@ -12,11 +12,14 @@ from pveforensics.sources.saved_text.log_records import RecordReader
 
 _LABEL = r'(\w+)="((?:[^"\\]|\\.)*)"'
 _LINE = re.compile(
-    rf"(?P<time>\d{{4}}-\d\d-\d\d\S*(?: \d\d:\d\d:\d\d\S*)?)\s+\{{(?P<labels>(?:{_LABEL}[, ]*)*)\}}\s+(?P<line>.*)", re.DOTALL
+    rf"(?P<time>\d{{4}}-\d\d-\d\d\S*(?: \d\d:\d\d:\d\d\S*)?)\s+\{{(?P<labels>(?:{_LABEL}[, ]*)*)\}}\s+(?P<line>.*)",
+    re.DOTALL,
 )
 _LABELS = re.compile(_LABEL)
 _NAMED = re.compile(r'(?:^|(?<=\s))([\w.@-]+)=("(?:[^"\\]|\\.)*"|\S*)')
-_ALL_NAMED = re.compile(r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$')  # atomic, or a long line would take for ever
+_ALL_NAMED = re.compile(
+    r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$'
+)  # atomic, or a long line would take for ever
 _WITH_COLON = re.compile(r"(?:^|(?<=[\s\[]))(@?[A-Za-z_][\w.@-]{0,60}):")
 _WINDOW = re.compile(
     r"(?P<day>\d{4}-\d\d-\d\d[ T])?(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d)(?:\.\d+)?(?: (?P<half>[AP])M)?\s+\[(?P<host>[\w.-]+) (?P<unit>[\w.@-]+)\]\s+(?P<line>.*)",
@@ -59,7 +62,10 @@ def _read_line(line: str) -> dict[str, str]:
     found = _LINE.match(line)
     if found:
         return {**dict(_LABELS.findall(found["labels"])), "time": found["time"], "line": found["line"]}
-    return {name: re.sub(r"\\(.)", r"\1", value[1:-1]) if value[:1] == '"' else value for name, value in _NAMED.findall(line)}
+    return {
+        name: re.sub(r"\\(.)", r"\1", value[1:-1]) if value[:1] == '"' else value
+        for name, value in _NAMED.findall(line)
+    }
 
 
 def _take_window_row(line: str) -> str:
@@ -67,4 +73,6 @@ def _take_window_row(line: str) -> str:
     if found is None:
         return line
     hour = int(found["hour"]) % 12 + 12 * (found["half"] == "P") if found["half"] else int(found["hour"])
-    return f"{found['day'] or ''}{hour:02}{found['rest']} {found['host']} {program_name(found['unit'])}: {found['line']}"
+    return (
+        f"{found['day'] or ''}{hour:02}{found['rest']} {found['host']} {program_name(found['unit'])}: {found['line']}"
+    )

@@ -10,7 +10,9 @@ from collections.abc import Container, Iterable, Iterator
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.log_records import RecordReader
 
-_FIELD = re.compile(r'(?:- )?[\s"\[]*(?P<name>@?[A-Za-z_][\w.@-]{0,60})["\]]? *(?:\t|=>|[:|](?= )|=(?= "))\s*(?P<value>.*)')
+_FIELD = re.compile(
+    r'(?:- )?[\s"\[]*(?P<name>@?[A-Za-z_][\w.@-]{0,60})["\]]? *(?:\t|=>|[:|](?= )|=(?= "))\s*(?P<value>.*)'
+)
 _ELEMENT = re.compile(r"<([A-Za-z_][\w.:-]{0,60})(?: [^<>]{0,200})?>([^<>]*)</\1>")
 _BELOW_VALUE = re.compile(r' {8,}+[^"]')
 _OF_JSON = re.compile(r'\s*"[^"]{1,60}"\s*:')
@@ -22,13 +24,17 @@ _LEAST = 3
 def find_change(lines: list[str]) -> LineChange | None:
     """What makes a line of each record, if the fields are those of a log."""
     filled = [line for line in lines[:200] if line.strip()]
-    if any(map(_OF_JSON.match, filled[:_LEAST])):  # it has readers of its own, that of the journal also for boots and lines of the kernel
+    if any(
+        map(_OF_JSON.match, filled[:_LEAST])
+    ):  # it has readers of its own, that of the journal also for boots and lines of the kernel
         return None
     named = Counter(name for line in filled for name, _ in _fields_of(line))
     if named.total() * 2 < len(filled) or named.total() < _LEAST * len(named) or len(named) < 2:
         return None
     names = {name for name, often in named.items() if often >= _LEAST}
-    breaks = [(before, rest) for before, rest in itertools.pairwise(lines[:200]) if before.strip() and _goes_on(rest, names)]
+    breaks = [
+        (before, rest) for before, rest in itertools.pairwise(lines[:200]) if before.strip() and _goes_on(rest, names)
+    ]
     widths = Counter(len(before.rstrip("\r")) for before, _ in breaks).most_common(1)
     # a console breaks lines at its width, in some languages within words
     width = widths[0][0] if widths and len(breaks) >= _LEAST and widths[0][1] * 10 >= len(breaks) * 8 else 0
@@ -77,5 +83,9 @@ def _read_records(lines: Iterable[str], names: Container[str], width: int, inden
 
 def _take_quotes(record: dict[str, str]) -> dict[str, str]:
     """The values without the quotation marks that some have around them."""
-    quoted = {name: value for name, value in record.items() if len(value) > 1 and value[0] == value[-1] and value[0] in "'\""}
-    return record | {name: value[1:-1].replace("\\" + value[0], value[0]).replace("''", "'") for name, value in quoted.items()}
+    quoted = {
+        name: value for name, value in record.items() if len(value) > 1 and value[0] == value[-1] and value[0] in "'\""
+    }
+    return record | {
+        name: value[1:-1].replace("\\" + value[0], value[0]).replace("''", "'") for name, value in quoted.items()
+    }

@@ -47,7 +47,11 @@ class RecordReader:
         whole = _find_filled(names, _WHOLE, sample)
         self.message = whole or _find_field(names, _NAMES["message"], sample)
         rest = [name for name in names if name != self.message]
-        times = (name for name in (*_fields_by_name(rest, _NAMES["time"]), *rest) if _reads_as_time([row.get(name, "") for row in sample]))
+        times = (
+            name
+            for name in (*_fields_by_name(rest, _NAMES["time"]), *rest)
+            if _reads_as_time([row.get(name, "") for row in sample])
+        )
         self.time, self.clock = next(times, ""), ""
         day, clock = (_find_filled(rest, pattern, sample) for pattern in (_DAY, _TIME_OF_DAY))
         if not self.time and clock:
@@ -78,14 +82,17 @@ class RecordReader:
             self.hosts = [
                 name
                 for name, found in values.items()
-                if len(found) <= min(_MOST_HOSTS, len(sample) // 2 + 1) and not all(map(_LEVEL_OR_FACILITY.fullmatch, found))
+                if len(found) <= min(_MOST_HOSTS, len(sample) // 2 + 1)
+                and not all(map(_LEVEL_OR_FACILITY.fullmatch, found))
             ]
 
     def line(self, record: Mapping[str, str]) -> str:
         """The line that the node wrote, under the server's time, which states year and zone; without a message an empty one."""
         message = record.get(self.message, "").strip("\r\n ").replace("\t", " ")
         if "\n" in message and (day := record.get(self.time, "")[:10]) and not message.startswith(day):
-            message = message.partition(f"\n{day}")[0]  # a cell that lacks its closing quotation mark holds the rows below it
+            message = message.partition(f"\n{day}")[
+                0
+            ]  # a cell that lacks its closing quotation mark holds the rows below it
         message = _WRAPPED.sub(" ", message)
         if not message:
             return ""
@@ -104,10 +111,20 @@ class RecordReader:
         of_unit = _OF_UNIT.match(message)
         tagged = None if of_unit else _TAGGED.match(message)
         has_pid = tagged is not None and "[" in tagged["rest"].partition(":")[0]
-        if tagged and (not program or message.startswith(program) or (has_pid and program.endswith((".service", ".scope")))):
+        if tagged and (
+            not program or message.startswith(program) or (has_pid and program.endswith((".service", ".scope")))
+        ):
             return f"{moment} {host or '-'} {tagged['rest']}"
         if not program:
-            program = "corosync" if _SUBSYSTEM.match(message) else "kernel" if message.startswith("[ ") else "systemd" if of_unit else ""
+            program = (
+                "corosync"
+                if _SUBSYSTEM.match(message)
+                else "kernel"
+                if message.startswith("[ ")
+                else "systemd"
+                if of_unit
+                else ""
+            )
         if not program:
             return f"{moment} {host or '-'}{_NOBODY}{message}"
         pid = next((record[name] for name in self.pids if record.get(name, "").isdecimal()), "")
@@ -130,7 +147,9 @@ def _find_field(names: Sequence[str], wanted: Sequence[str], sample: Sequence[Ma
     return next((name for name in found if lengths[name] * 2 > max(lengths.values())), "") if found else ""
 
 
-def _find_filled(names: Sequence[str], pattern: re.Pattern[str], sample: Sequence[Mapping[str, str]], share: float = 0.9) -> str:
+def _find_filled(
+    names: Sequence[str], pattern: re.Pattern[str], sample: Sequence[Mapping[str, str]], share: float = 0.9
+) -> str:
     """The first field whose content is as the pattern says in so many of the records."""
     for name in names:
         filled = sum(pattern.fullmatch(record.get(name, "").strip()) is not None for record in sample)

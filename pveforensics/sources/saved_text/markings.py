@@ -12,7 +12,9 @@ from pveforensics.sources.saved_text.wrapped_lines import has_no_room, join_part
 _QUOTE = re.compile(r"^(?:> ?)+")
 _NUMBERED = r"^\s*(\d{1,8})(?: *│(?!.*│\s*$)|[:.)|\t]|(?= )|$)"
 _NUMBER = re.compile(_NUMBERED + "( *)")
-_FENCE = re.compile(r"^\s*(?:```|~~~)[\w.-]{0,20}\s*$|^\[(?:code|pre)\b[^\]]{0,40}\]|\[/(?:code|pre)\]\s*$", re.IGNORECASE)
+_FENCE = re.compile(
+    r"^\s*(?:```|~~~)[\w.-]{0,20}\s*$|^\[(?:code|pre)\b[^\]]{0,40}\]|\[/(?:code|pre)\]\s*$", re.IGNORECASE
+)
 _CELL = re.compile(r'^"((?:[^"]|"")*)"\s*$')
 _TABBED = re.compile(r"^([^\t]{0,48}\d\d:\d\d:\d\d[^\t ]{0,24}) *\t+ *([^\s]{1,80})(?:\t+| +)(?=\S)")
 _TABBED_DATE = re.compile(r"^(?=[^:]{0,12}\t)[^\s\d]{3,4}\.?[\t ]+\d{1,2}[\t ]+\d\d:\d\d:\d\d")
@@ -49,7 +51,10 @@ def find_change(lines: list[str]) -> LineChange | None:
     if all(map(_QUOTE.match, filled[:_LEAST])) and share_of_lines(filled, _QUOTE) >= 0.95:
         return change_each(functools.partial(_QUOTE.sub, ""))
     if _counts_up(filled) and not _BMC_ROW.match(filled[0]):
-        blanks = min((len(found[2]) for line in filled if (found := _NUMBER.match(line)) and found.end() < len(line.rstrip())), default=0)
+        blanks = min(
+            (len(found[2]) for line in filled if (found := _NUMBER.match(line)) and found.end() < len(line.rstrip())),
+            default=0,
+        )
         return change_each(functools.partial(re.compile(f"{_NUMBERED} {{0,{blanks}}}").sub, ""))
     if all(map(_CODE.match, filled)):
         return change_each(functools.partial(_CODE.sub, r"\1"))

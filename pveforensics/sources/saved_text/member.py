@@ -46,23 +46,39 @@ _LINE_ENDS = ("\u2028", "\u0085", "\v", "\r", "%0A", r"\n")
 """What ends the lines of a text that has no other line ends: on old Macs, where a word processor broke lines, in addresses and out of JSON."""
 
 AROUND_TEXT: tuple[FindChange, ...] = (
-    office_files.find_change, typography.find_change, markings.find_change, office_files.find_change, side_by_side.find_change,
-    frames.find_change, kept_outputs.find_change,
-)  # fmt: skip
+    office_files.find_change,
+    typography.find_change,
+    markings.find_change,
+    office_files.find_change,
+    side_by_side.find_change,
+    frames.find_change,
+    kept_outputs.find_change,
+)
 """What people and their programs did to a text, in the order in which it is undone: what was done last comes first."""
 
 WRAPS: tuple[FindChange, ...] = (joined_lines.find_running_text, wrapped_lines.find_change)
 """The same for line ends within lines."""
 
 EXPORTS: tuple[FindChange, ...] = (
-    damaged_json.find_change, drawn_tables.find_change, table_exports.find_sql, json_exports.find_change, table_exports.find_change,
-    labelled_lines.find_change, listed_fields.find_change, stamp_forms.find_change, stamp_forms.find_kernel_buffer,
-)  # fmt: skip
+    damaged_json.find_change,
+    drawn_tables.find_change,
+    table_exports.find_sql,
+    json_exports.find_change,
+    table_exports.find_change,
+    labelled_lines.find_change,
+    listed_fields.find_change,
+    stamp_forms.find_change,
+    stamp_forms.find_kernel_buffer,
+)
 """What log servers and commands wrote in place of a log's lines."""
 
 WITHIN_LINES: tuple[FindChange, ...] = (
-    joined_lines.find_change, markings.find_tabs, relay_headers.find_change, recognized_text.find_change, line_order.find_change,
-)  # fmt: skip
+    joined_lines.find_change,
+    markings.find_tabs,
+    relay_headers.find_change,
+    recognized_text.find_change,
+    line_order.find_change,
+)
 """What may have been done to lines that are a log's."""
 
 _MOVES: dict[object, str] = {
@@ -77,7 +93,9 @@ _PLAIN = re.compile(WHOLE_LINE)
 class RestoredMember(TextInPieces):
     """The content of a member, made of other bytes than are stored."""
 
-    def __init__(self, member: TextMember, lines: Iterable[str], cut: tuple[str, ...], changes: Sequence[object]) -> None:
+    def __init__(
+        self, member: TextMember, lines: Iterable[str], cut: tuple[str, ...], changes: Sequence[object]
+    ) -> None:
         """`cut` says which lines lack their ends, `changes` made them."""
         super().__init__(member.path, member.mtime, _join_lines(lines))
         self._cut, self._records = cut, [change for change in changes if isinstance(change, RecordChange)]
@@ -124,7 +142,13 @@ def restore_member(member: TextMember) -> TextMember | RestoredMember:
     printed, lines = _undo_changes(() if is_plain else (printed_objects.find_change,), lines)
     around += printed
     within, lines = _undo_changes(() if is_plain else (journal.find_change,), lines)
-    forms = (line_order.find_change,) if within else WITHIN_LINES if is_plain else (dates.find_change, *EXPORTS, *WITHIN_LINES)
+    forms = (
+        (line_order.find_change,)
+        if within
+        else WITHIN_LINES
+        if is_plain
+        else (dates.find_change, *EXPORTS, *WITHIN_LINES)
+    )
     more, exported = _undo_changes(forms, lines)
     if more and not (problems or within or is_plain):
         problems = cut_lines.problems_of_cut_lines(lines, of_export=True)

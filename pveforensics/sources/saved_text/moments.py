@@ -34,7 +34,14 @@ def read_moment(text: str) -> str:
         month = month_number(name) or month_number(name[:3])
         year = found["year"] or found["late"]
         if month and year:
-            return _written(year, f"{month:02}", f"{int(found['day'] or found['day2']):02}", found["time"], found["part"], found["zone"])
+            return _written(
+                year,
+                f"{month:02}",
+                f"{int(found['day'] or found['day2']):02}",
+                found["time"],
+                found["part"],
+                found["zone"],
+            )
         if month:
             return f"{(found['month'] or found['month2'])[:3]} {int(found['day'] or found['day2']):2} {found['time']}"
     return ""

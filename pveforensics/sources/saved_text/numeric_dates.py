@@ -66,8 +66,12 @@ def _tell_order(dates: Sequence[re.Match[str]], mtime: float | None) -> bool | N
     if any(second > 12 for _, second in numbers):
         return False
     years = [int(found["year"][-2:]) + 2000 for found in dates]
-    month_first = [datetime.date(year, first, second).toordinal() for year, (first, second) in zip(years, numbers, strict=True)]
-    day_first = [datetime.date(year, second, first).toordinal() for year, (first, second) in zip(years, numbers, strict=True)]
+    month_first = [
+        datetime.date(year, first, second).toordinal() for year, (first, second) in zip(years, numbers, strict=True)
+    ]
+    day_first = [
+        datetime.date(year, second, first).toordinal() for year, (first, second) in zip(years, numbers, strict=True)
+    ]
     if month_first == day_first:
         return True
     ways = [sum(abs(after - before) for before, after in itertools.pairwise(days)) for days in (month_first, day_first)]

@@ -23,7 +23,9 @@ _PARAGRAPH = re.compile(
 )
 _TAB = re.compile(r"<(?:w:tab|text:tab)(?: [^<>]*)?/>(?!\s*</w:tabs>)|</table:table-cell>|</w:tc>")
 _BLANKS = re.compile(r'<text:s(?: text:c="(\d{1,3})")?/>')
-_HIDDEN = re.compile(r"<(w:instrText|w:delText|office:annotation|w:tabs|w:pPr|text:tracked-changes)\b[^<>]*>.*?</\1>", re.DOTALL)
+_HIDDEN = re.compile(
+    r"<(w:instrText|w:delText|office:annotation|w:tabs|w:pPr|text:tracked-changes)\b[^<>]*>.*?</\1>", re.DOTALL
+)
 _TAG = re.compile(r"<[^<>]*>")
 
 
@@ -36,7 +38,11 @@ def is_side_part(path: str) -> bool:
 def workbook_part(path: str) -> tuple[str, str] | None:
     """The workbook and the name of a part of it that holds cells or their texts."""
     found = _PART.search(path)
-    return (path[: found.start("part")], found["part"]) if found is not None and _WORKBOOK.fullmatch(found["part"]) else None
+    return (
+        (path[: found.start("part")], found["part"])
+        if found is not None and _WORKBOOK.fullmatch(found["part"])
+        else None
+    )
 
 
 def find_change(lines: list[str]) -> LineChange | None:

@@ -77,7 +77,13 @@ def _write_text(text: str) -> str:
     def write(found: re.Match[str]) -> str:
         if found[0] == "''":
             return "'" if quote == "'" else "''"
-        return f"\\u00{found[1]}" if found[1] else f"\\{found[2]}" if found[2] else found[3] or ('\\"' if found[0] == '"' else " ")
+        return (
+            f"\\u00{found[1]}"
+            if found[1]
+            else f"\\{found[2]}"
+            if found[2]
+            else found[3] or ('\\"' if found[0] == '"' else " ")
+        )
 
     return f'"{_ESCAPE.sub(write, text[text.index(quote) + 1 : -1])}"'
 
@@ -88,11 +94,18 @@ def _write_value(value: str) -> str:
     if _NUMBER.fullmatch(value):
         return value
     name, _, inside = value.partition("(")
-    if name.endswith("datetime") and len(numbers := [int(number) for number in re.findall(r"\d+", inside.partition("tz")[0])]) > 4:
+    if (
+        name.endswith("datetime")
+        and len(numbers := [int(number) for number in re.findall(r"\d+", inside.partition("tz")[0])]) > 4
+    ):
         year, month, day, hour, minute, second, micro = (*numbers, 0, 0)[:7]
         offset = _OFFSET.search(inside)
         minutes = (int(offset[2]) - 86_400 * bool(offset[1])) // 60 if offset else 0
-        zone = f"{'-' if minutes < 0 else '+'}{abs(minutes) // 60:02}:{abs(minutes) % 60:02}" if offset or "utc" in inside.lower() else ""
+        zone = (
+            f"{'-' if minutes < 0 else '+'}{abs(minutes) // 60:02}:{abs(minutes) % 60:02}"
+            if offset or "utc" in inside.lower()
+            else ""
+        )
         return f'"{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{micro:06}{zone}"'
     made_of = _TEXTS.search(inside)
     return _write_text(made_of[0] if made_of else f'"{value}"')

@@ -18,14 +18,23 @@ _LEAST = 2
 def find_change(lines: list[str]) -> LineChange | None:
     """What puts the right pane below the left one, if a border stands at one place of all lines, and a bar only if there are logs on both sides of it."""
     filled = [line for line in lines[:200] if line.strip() and not _EDGE.match(line)]
-    if not all("│" in line or "|" in line for line in filled[:_LEAST]):  # nearly all files are told by their first lines
+    if not all(
+        "│" in line or "|" in line for line in filled[:_LEAST]
+    ):  # nearly all files are told by their first lines
         return None
-    places = Counter(column for line in filled for column, letter in enumerate(line[:400]) if letter in _BORDERS and column >= _NARROWEST)
+    places = Counter(
+        column
+        for line in filled
+        for column, letter in enumerate(line[:400])
+        if letter in _BORDERS and column >= _NARROWEST
+    )
     border, often = max(places.items(), key=lambda each: (each[1], -each[0]), default=(0, 0))
     if often < _LEAST or often * 20 < len(filled) * 19:
         return None
     panes = [line[:border] for line in filled], [line[border + 1 :].lstrip() for line in filled]
-    is_pane = all(line[border : border + 1] == "│" and "│" not in line[1:border] and not _OF_TABLE.search(line) for line in filled)
+    is_pane = all(
+        line[border : border + 1] == "│" and "│" not in line[1:border] and not _OF_TABLE.search(line) for line in filled
+    )
     are_logs = all(sum(map(bool, map(stamp_of, pane))) >= _LEAST for pane in panes)
     return functools.partial(part_panes, border) if is_pane or are_logs else None
 

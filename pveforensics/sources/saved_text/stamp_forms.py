@@ -16,7 +16,9 @@ _OTHER = re.compile(
     rf"|[A-Z][a-z]{{2}} [A-Z][a-z]{{2}} [ \d]\d {TIME} \d{{4}}|(?<=\[)\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE}|\d{{10}}))\]?:? +(?:[a-z]+\d?\.[a-z]+ +)?(?P<rest>[^\s:\[\]]+ {TAG}.*)",
     re.DOTALL,
 )
-_HALF_DAY = re.compile(r"^(?P<day>\w{3} +\d{1,2} |\d{4}-\d\d-\d\d )(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d(?:\.\d+)?) (?P<half>[AP])M(?= )")
+_HALF_DAY = re.compile(
+    r"^(?P<day>\w{3} +\d{1,2} |\d{4}-\d\d-\d\d )(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d(?:\.\d+)?) (?P<half>[AP])M(?= )"
+)
 _ABOVE = re.compile(rf"(?P<stamp>\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE})\s+(?P<host>[\w.-]+)\s*")
 _MESSAGE = re.compile(TAG)
 _DECODED = re.compile(

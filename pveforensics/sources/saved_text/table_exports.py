@@ -18,7 +18,8 @@ _BLANKS = "  "
 _WHOLE = re.compile(WHOLE_LINE)
 _NAME = re.compile(r"[\w@. #&/()\[\]-]{0,60}")
 _SQL = re.compile(
-    r"\s*(?:INSERT INTO [^()]{1,200}(?:\((?P<names>[^()]*)\))? *VALUES *)?(?:\((?P<cells>.*)\)[,;])?\s*$", re.IGNORECASE | re.DOTALL
+    r"\s*(?:INSERT INTO [^()]{1,200}(?:\((?P<names>[^()]*)\))? *VALUES *)?(?:\((?P<cells>.*)\)[,;])?\s*$",
+    re.IGNORECASE | re.DOTALL,
 )
 """Rows of a database's dump, each of which may have an order of its own."""
 _CONTROLLER = {"severity", "class", "description"}
@@ -37,13 +38,26 @@ def find_change(lines: list[str]) -> LineChange | None:
         return change
     for index, delimiter in itertools.product(range(min(_TITLES, len(lines))), _DELIMITERS):
         names = next(read_rows([lines[index].strip("\r\ufeff")], delimiter), []) if delimiter in lines[index] else []
-        if len(names) < 2 or not all(_NAME.fullmatch(name.strip()) for name in names) or len(set(names)) < len(names) // 2:
+        if (
+            len(names) < 2
+            or not all(_NAME.fullmatch(name.strip()) for name in names)
+            or len(set(names)) < len(names) // 2
+        ):
             continue
-        if any(character.isdigit() for character in names[0][:4]) or {name.strip().lower() for name in names} >= _CONTROLLER:
+        if (
+            any(character.isdigit() for character in names[0][:4])
+            or {name.strip().lower() for name in names} >= _CONTROLLER
+        ):
             continue
-        rows = [row for row in read_rows(lines[index + 1 : index + 1 + _SAMPLE], delimiter) if _ANYTHING.search("".join(row))]
+        rows = [
+            row
+            for row in read_rows(lines[index + 1 : index + 1 + _SAMPLE], delimiter)
+            if _ANYTHING.search("".join(row))
+        ]
         reader = RecordReader([_record(names, row, delimiter) for row in rows])
-        are_filled = sum(len(row) >= len(names) for row in rows) * 10 >= len(rows) * 9  # else it is a title that holds a comma
+        are_filled = (
+            sum(len(row) >= len(names) for row in rows) * 10 >= len(rows) * 9
+        )  # else it is a title that holds a comma
         if reader.is_log and are_filled:
             return functools.partial(_lines_of_rows, reader, names, delimiter, index + 1)
     return _find_nameless(lines)
@@ -51,14 +65,20 @@ def find_change(lines: list[str]) -> LineChange | None:
 
 def find_sql(lines: list[str]) -> LineChange | None:
     """What makes a table of a database's dump."""
-    return change_each(_write_row) if any("INSERT INTO" in line for line in lines) and share_of_lines(lines, _SQL) >= 0.5 else None
+    return (
+        change_each(_write_row)
+        if any("INSERT INTO" in line for line in lines) and share_of_lines(lines, _SQL) >= 0.5
+        else None
+    )
 
 
 def _write_row(line: str) -> str:
     found = _SQL.match(line)
     if found is None or found["cells"] is None:
         return re.sub(r'[`"\s]', "", found["names"] or "") if found else ""
-    cells = next(csv.reader([found["cells"].replace("''", "\\'")], quotechar="'", escapechar="\\", skipinitialspace=True), [])
+    cells = next(
+        csv.reader([found["cells"].replace("''", "\\'")], quotechar="'", escapechar="\\", skipinitialspace=True), []
+    )
     out = io.StringIO()
     csv.writer(out, lineterminator="").writerow(cells)
     return out.getvalue()
@@ -70,7 +90,9 @@ def _find_parted_lines(lines: list[str]) -> LineChange | None:
     for delimiter, last in itertools.product((*_DELIMITERS, _BLANKS), (" ", ": ")):
         if filled and delimiter in filled[0]:
             joined = [*_join_cells(delimiter, last, filled)]
-            if share_of_lines(joined[:1], _WHOLE) and share_of_lines(joined, _WHOLE) >= 0.5:  # else names stand above the cells
+            if (
+                share_of_lines(joined[:1], _WHOLE) and share_of_lines(joined, _WHOLE) >= 0.5
+            ):  # else names stand above the cells
                 return functools.partial(_join_cells, delimiter, last)
     return None
 
@@ -101,7 +123,9 @@ def _find_nameless(lines: list[str]) -> LineChange | None:
     """The same for rows without names above them, of which each column tells by its content what it is."""
     first = [line for line in lines[:_TITLES] if line.strip()]
     for delimiter in _DELIMITERS if len(first) > 1 else ():
-        if sorted(line.count(delimiter) for line in first)[1] < _LEAST_COLUMNS - 1:  # the first line may be the rest of one
+        if (
+            sorted(line.count(delimiter) for line in first)[1] < _LEAST_COLUMNS - 1
+        ):  # the first line may be the rest of one
             continue
         rows = [row for row in read_rows(lines[:_SAMPLE], delimiter) if _ANYTHING.search("".join(row))]
         # a message may hold a delimiter, and the first row and a few others be damaged
@@ -132,7 +156,9 @@ def read_rows(lines: Iterable[str], delimiter: str) -> Iterator[list[str]]:
         yield from csv.reader((line.replace("\0", "") + "\n" for line in lines), delimiter=delimiter)
 
 
-def _lines_of_rows(reader: RecordReader, names: list[str], delimiter: str, titles: int, lines: Iterable[str]) -> Iterator[str]:
+def _lines_of_rows(
+    reader: RecordReader, names: list[str], delimiter: str, titles: int, lines: Iterable[str]
+) -> Iterator[str]:
     source = iter(lines)
     yield from ("" for _ in itertools.islice(source, titles))
     for row in read_rows(source, delimiter):

@@ -34,11 +34,16 @@ def reason_not_read(head: bytes, path: str = "") -> str:
     if _BASE64.match(head):
         return "a file written as letters (base64): decode it, for example with `base64 -d`, and give that"
     begin = head[:16].decode("latin-1")
-    kind = next((reason for reason, starts in _TABLE["kinds"].items() if begin.startswith(tuple(starts))), "unknown kind of file")
+    kind = next(
+        (reason for reason, starts in _TABLE["kinds"].items() if begin.startswith(tuple(starts))),
+        "unknown kind of file",
+    )
     kind = kind.format(instead=_INSTEAD)
     if is_unread_log(head):
         kind = f"a log in a form that is not read, or of which parts are missing; {_INSTEAD}"
-    return f"{kind}; its lines seem to be wrapped: give the file itself or an attachment" if _seems_wrapped(head) else kind
+    return (
+        f"{kind}; its lines seem to be wrapped: give the file itself or an attachment" if _seems_wrapped(head) else kind
+    )
 
 
 def _seems_wrapped(head: bytes) -> bool:

@@ -6,9 +6,30 @@ from html.parser import HTMLParser
 
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-_PAGE = re.compile(r"(?:<\?xml[^>]*>|<!--.*?-->|\s)*+<(?:!doctype html|html|head|body|pre|table|div|meta)\b", re.IGNORECASE | re.DOTALL)
+_PAGE = re.compile(
+    r"(?:<\?xml[^>]*>|<!--.*?-->|\s)*+<(?:!doctype html|html|head|body|pre|table|div|meta)\b", re.IGNORECASE | re.DOTALL
+)
 _ENDS_LINE = frozenset(
-    {"p", "div", "br", "tr", "li", "h1", "h2", "h3", "h4", "h5", "h6", "pre", "table", "blockquote", "dt", "dd", "section", "article"}
+    {
+        "p",
+        "div",
+        "br",
+        "tr",
+        "li",
+        "h1",
+        "h2",
+        "h3",
+        "h4",
+        "h5",
+        "h6",
+        "pre",
+        "table",
+        "blockquote",
+        "dt",
+        "dd",
+        "section",
+        "article",
+    }
 )
 _HIDDEN = frozenset({"script", "style", "template", "title", "svg"})
 

@@ -21,5 +21,7 @@ def are_of_one_moment(one: str, other: str) -> bool:
     mine, theirs = _CLOCK.search(one), _CLOCK.search(other)
     if mine is None or theirs is None:
         return False
-    apart = (int(mine[1]) * 60 + int(mine[2]) - int(theirs[1]) * 60 - int(theirs[2])) % 1800  # zones go by the half hour
+    apart = (
+        int(mine[1]) * 60 + int(mine[2]) - int(theirs[1]) * 60 - int(theirs[2])
+    ) % 1800  # zones go by the half hour
     return min(apart, 1800 - apart) <= _LATE

@@ -39,7 +39,11 @@ def find_change(lines: list[str]) -> LineChange | None:
     pairs = [(before, after) for before, after in itertools.pairwise(sample) if before and after.strip()]
     widest = max(map(len, sample), default=0)
     full = [pair for pair in pairs if len(pair[0]) == widest]
-    if widest in TERMINALS and _are_rests_of_rows([rest for _, rest in full], widest) and not all(_begins_record(row) for row, _ in full):
+    if (
+        widest in TERMINALS
+        and _are_rests_of_rows([rest for _, rest in full], widest)
+        and not all(_begins_record(row) for row, _ in full)
+    ):
         return functools.partial(join_parts, "", lambda parts, _: len(parts[-1]) == widest)
     rests = [after for before, after in pairs if has_no_room(before, after, widest)]
     if widest in _WIDTHS and len(rests) * 5 >= len(pairs) * 2 and _are_rests_of_rows(rests, widest):
@@ -63,7 +67,11 @@ def find_change(lines: list[str]) -> LineChange | None:
     if sum(len(before) == width for before, _ in breaks) * 20 >= len(breaks) * 19:
         return functools.partial(join_parts, "", lambda parts, line: len(parts[-1]) == width and not start.match(line))
     torn = sum(before[-1] != "}" if is_known else has_no_room(before, after, width) for before, after in breaks)
-    return functools.partial(join_parts, " ", lambda _, line: not start.match(line)) if torn * 20 >= len(breaks) * 19 else of_log
+    return (
+        functools.partial(join_parts, " ", lambda _, line: not start.match(line))
+        if torn * 20 >= len(breaks) * 19
+        else of_log
+    )
 
 
 def _decode_quoted_printable(lines: Iterable[str]) -> Iterator[str]:
@@ -77,11 +85,15 @@ def _find_wrapped_log(breaks: list[tuple[str, str]], sample: list[str]) -> LineC
     of_log = [(before, after) for before, after in breaks if _begins_record(before)]
     width = max(map(len, filter(_begins_record, sample)), default=0)
     with_room = Counter(_first_word(after) for before, after in breaks if not has_no_room(before, after, width))
-    beside = {word for word, often in with_room.items() if often >= _LEAST}  # so begin the lines that a page has below each record
+    beside = {
+        word for word, often in with_room.items() if often >= _LEAST
+    }  # so begin the lines that a page has below each record
     of_log = [(before, after) for before, after in of_log if _first_word(after) not in beside]
     if len(of_log) < _LEAST or width not in _WIDTHS:
         return None
-    ends = {_DIGITS.sub("0", before[-10:]) for before, _ in of_log}  # one or two messages may fill their lines by chance
+    ends = {
+        _DIGITS.sub("0", before[-10:]) for before, _ in of_log
+    }  # one or two messages may fill their lines by chance
     is_hard = len(ends) >= _LEAST and all(len(before) == width for before, _ in of_log)
     if not is_hard and not all(has_no_room(before, after, width) for before, after in of_log):
         return None
@@ -109,7 +121,9 @@ def _find_wrapped_export(sample: list[str]) -> LineChange | None:
     pairs = [*itertools.pairwise(filled)]
     breaks = [(before, after) for before, after in pairs if _shape_of_beginning(after) != shape]
     width = max((len(before) for before, _ in breaks), default=0)
-    has_room = sum(not has_no_room(before, after, width) for before, after in pairs if _shape_of_beginning(after) == shape)
+    has_room = sum(
+        not has_no_room(before, after, width) for before, after in pairs if _shape_of_beginning(after) == shape
+    )
     # the rows of a table are all of one width, so that none has room for what follows
     if not _ODD.match(shape) or len(breaks) < _LEAST or width not in _WIDTHS or has_room * 2 < len(pairs) - len(breaks):
         return None
@@ -118,7 +132,9 @@ def _find_wrapped_export(sample: list[str]) -> LineChange | None:
     if max(hard, soft) * 20 < len(breaks) * 19:
         return None
     is_hard = hard * 20 >= len(breaks) * 19
-    return functools.partial(join_parts, "" if is_hard else " ", lambda _, line: bool(line.strip()) and _shape_of_beginning(line) != shape)
+    return functools.partial(
+        join_parts, "" if is_hard else " ", lambda _, line: bool(line.strip()) and _shape_of_beginning(line) != shape
+    )
 
 
 def _shape_of_beginning(line: str) -> str:

@@ -28,7 +28,10 @@ from pveforensics.rulepack.fields import YamlPlace
         ("{setting: totem.token, missing: true}", "the setting `totem.token` is missing"),
         ("{setting: totem.token, differs_between_nodes: true}", "the setting `totem.token` differs between the nodes"),
         ("{threshold: {event: flap}, count: 5, within: 10m}", "`flap`, at least 5 times within 10 min"),
-        ("{threshold: {event: flap}, count: 2, within: 1h, distinct: link}", "`flap`, at least 2 values of `link` within 1 h"),
+        (
+            "{threshold: {event: flap}, count: 2, within: 1h, distinct: link}",
+            "`flap`, at least 2 values of `link` within 1 h",
+        ),
         (
             "{verdict: boot-end, is: watchdog, at_least: 0.5}",
             "the question `boot-end` is answered with `watchdog` with a confidence of 0.5 or more",

@@ -40,10 +40,18 @@ def test_a_good_rule_passes(tmp_path):
         ("expect: {fires: false}", "expect: {fires: true}", "there is none that does not fire"),
         ("expect: {could_not_check: true}", "expect: {fires: false}", "there is none that cannot be checked"),
         ("state: node.inquorate", "state: node.inqorate", "unknown state 'node.inqorate'"),
-        ("state: node.inquorate", "state: node.inquorate, where: {colour: red}", "node.inquorate has no field 'colour'"),
+        (
+            "state: node.inquorate",
+            "state: node.inquorate, where: {colour: red}",
+            "node.inquorate has no field 'colour'",
+        ),
         ("state: node.inquorate", "event: c", "no signature yields 'c'"),
         ("state: node.inquorate", "event: b, where: {pid: 3}", "b has no field 'pid'"),
-        ("state: node.inquorate", "threshold: {event: b}, count: 2, within: 5s, distinct: pid", "distinct: b has no field 'pid'"),
+        (
+            "state: node.inquorate",
+            "threshold: {event: b}, count: 2, within: 5s, distinct: pid",
+            "distinct: b has no field 'pid'",
+        ),
         ("id: a-rule", "id: b-rule", "expected the file's name 'a-rule'"),
         ("class: quorum_loss", "class: fencing", "the rule lies in quorum_loss/, its class is 'fencing'"),
         ("class: quorum_loss", "class: lost", "class: expected one of"),
@@ -52,7 +60,11 @@ def test_a_good_rule_passes(tmp_path):
         ("why:", 'headline: {says: "was {x.fields.colour}"}\nwhy:', "the step has no field 'colour'"),
         ("why:", 'press: [{text: go, command: "pvecm expected 1"}]\nwhy:', "needs a caution"),
         ("why:", 'press: [{text: go, command: "systemctl stop corosync"}]\nwhy:', "needs a caution"),
-        ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [x.end + 5s, x.start]}", "the window ends before it begins"),
+        (
+            "node.inquorate}",
+            "node.inquorate}\n  - {as: y, event: a, between: [x.end + 5s, x.start]}",
+            "the window ends before it begins",
+        ),
         ("state: node.inquorate", "state: node.inquorate, min: 60s, max: 30s", "min: expected no more than max"),
     ],
 )
@@ -65,20 +77,26 @@ def test_each_mistake_is_named(tmp_path, old, new, message):
 def test_a_verdict_must_name_a_hypothesis(tmp_path):
     folder = tmp_path / "questions"
     folder.mkdir()
-    (folder / "q.yaml").write_text("id: q\nabout: {as: end, state: node.ended}\nhypotheses: [{name: a, cause: unknown, prior: 0}]\n")
+    (folder / "q.yaml").write_text(
+        "id: q\nabout: {as: end, state: node.ended}\nhypotheses: [{name: a, cause: unknown, prior: 0}]\n"
+    )
     text = GOOD.replace("confidence: 0.8\n", "").replace("state: node.inquorate", "verdict: q, is: [a, z]")
     assert problems(tmp_path, text) == ["is: question 'q' has no hypothesis 'z'"]
 
 
 def test_a_rule_that_can_always_tell_says_why(tmp_path):
-    text = GOOD.replace("expect: {could_not_check: true}", "expect: {fires: false}").replace("why:", "always_tells: no log is needed\nwhy:")
+    text = GOOD.replace("expect: {could_not_check: true}", "expect: {fires: false}").replace(
+        "why:", "always_tells: no log is needed\nwhy:"
+    )
     assert problems(tmp_path, text) == []
 
 
 def test_a_broken_file_does_not_hide_the_others(tmp_path):
     (tmp_path / "benign").mkdir()
     (tmp_path / "benign" / "broken.yaml").write_text("- {id: a, event: a\n")
-    (tmp_path / "benign" / "list.yaml").write_text("- {id: b, event: zz, text: t, why: w}\n- {id: c, event: a, text: t, why: w}\n")
+    (tmp_path / "benign" / "list.yaml").write_text(
+        "- {id: b, event: zz, text: t, why: w}\n- {id: c, event: a, text: t, why: w}\n"
+    )
     found = [str(problem) for problem in lint(tmp_path)]
     assert len(found) == 2
     assert "broken.yaml" in found[0]
@@ -86,7 +104,5 @@ def test_a_broken_file_does_not_hide_the_others(tmp_path):
 
 
 def test_a_caution_or_a_harmless_command_is_enough(tmp_path):
-    remedies = (
-        'press: [{text: go, command: "rm x", caution: "gone", on: "{node}"}, {text: look, command: "pvecm status", on: any node}]\nwhy:'
-    )
+    remedies = 'press: [{text: go, command: "rm x", caution: "gone", on: "{node}"}, {text: look, command: "pvecm status", on: any node}]\nwhy:'
     assert problems(tmp_path, GOOD.replace("why:", remedies)) == []

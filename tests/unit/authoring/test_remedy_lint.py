@@ -60,5 +60,8 @@ def test_a_check_that_does_not_fit_is_allowed_with_its_reason():
 
 def test_programs_are_found_behind_pipes_loops_and_timeouts():
     assert programs_of("timeout -k 5 20 pvesm status | while read -r a; do /sbin/ip link && echo $(id -u); done") == (
-        "pvesm", "ip", "echo", "id",
-    )  # fmt: skip
+        "pvesm",
+        "ip",
+        "echo",
+        "id",
+    )

@@ -84,7 +84,12 @@ def test_a_false_example_says_what_came_instead(pack, rule, change, message):
 
 def test_nothing_and_not_to_be_told_are_two_things(pack, rule):
     quiet = Example("quiet", fires=False, lines=QUIET)
-    no_log = Example("a node without log", fires=None, lines=QUIET, files={"alpha/etc/hostname": "alpha\n", "beta/etc/hostname": "beta\n"})
+    no_log = Example(
+        "a node without log",
+        fires=None,
+        lines=QUIET,
+        files={"alpha/etc/hostname": "alpha\n", "beta/etc/hostname": "beta\n"},
+    )
     nothing = Example("nothing to read", fires=None, files={"alpha/x.bin": "\0\1"})
     loud = Example("expected in vain", fires=True, lines=QUIET)
     said = results(pack, rule, quiet, no_log, nothing, loud)
@@ -94,7 +99,9 @@ def test_nothing_and_not_to_be_told_are_two_things(pack, rule):
 
 def test_files_are_read_as_what_they_are(pack):
     conf = "totem {\n  version: 2\n  cluster_name: lab\n}\nnodelist {\n  node {\n    name: alpha\n    nodeid: 1\n    ring0_addr: 192.0.2.1\n  }\n}\n"
-    case = case_of_example(Example("conf", fires=False, lines=QUIET, files={"alpha/etc/corosync/corosync.conf": conf}), pack)
+    case = case_of_example(
+        Example("conf", fires=False, lines=QUIET, files={"alpha/etc/corosync/corosync.conf": conf}), pack
+    )
     assert case.history.cluster.name == "lab"
     assert case.events
     assert case.events[0].at.iso().startswith("2026-03-14T02")
@@ -138,5 +145,7 @@ def test_kinds_have_the_fields_of_all_their_signatures(pack):
 def test_another_pack_is_linted_with_the_shipped_words(tmp_path):
     folder = tmp_path / "findings" / "quorum_loss"
     folder.mkdir(parents=True)
-    (folder / "said-no-quorum.yaml").write_text(RULE.replace("causes: [{name: unknown, cause: unknown, prior: 0}]", "causes: lock-loss"))
+    (folder / "said-no-quorum.yaml").write_text(
+        RULE.replace("causes: [{name: unknown, cause: unknown, prior: 0}]", "causes: lock-loss")
+    )
     assert {problem.message.split(":")[0] for problem in lint_pack([str(tmp_path)])} == {"examples"}

@@ -82,7 +82,11 @@ def test_a_window_on_a_step_that_found_nothing(rule):
 
 def test_a_first_step_that_matches_nowhere_is_told_node_by_node(rule):
     trials = trace_rule(rule("find:\n  - {as: x, event: lost}\n"), (), facts(event("expired", second=5)))
-    assert [(trial.node, trial.outcome) for trial in trials] == [("alpha", "clear"), ("beta", "clear"), ("gamma", "clear")]
+    assert [(trial.node, trial.outcome) for trial in trials] == [
+        ("alpha", "clear"),
+        ("beta", "clear"),
+        ("gamma", "clear"),
+    ]
 
 
 def test_a_verdict_tells_what_was_answered_instead(rule, question):
@@ -101,7 +105,11 @@ hypotheses:
     ((_, answer),) = trace_questions(
         asked,
         (asked,),
-        facts(span("node:alpha", "ended", 600, 700, manner="unclean"), event("expired", second=590), event("orderly", second=1)),
+        facts(
+            span("node:alpha", "ended", 600, 700, manner="unclean"),
+            event("expired", second=590),
+            event("orderly", second=1),
+        ),
     )
     assert [(row.hypothesis.name, bool(row.excluded)) for row in answer] == [("watchdog", False), ("power", True)]
     assert [(reason.weight, reason.text) for reason in answer[0].speaks_for] == [(3.0, "it expired")]
@@ -114,7 +122,9 @@ def test_the_trace_and_the_rule_agree(rule, second, monkeypatch):
     things = [event("lost", second=600), *([event("expired", second=second)] if second else [])]
     made, case = rule(text), facts(*things)
     verdicts = apply_rules([made], [], case)
-    assert (trace_rule(made, (), case)[0].outcome == "found") == any(check.outcome is Outcome.FOUND for check in verdicts.checks)
+    assert (trace_rule(made, (), case)[0].outcome == "found") == any(
+        check.outcome is Outcome.FOUND for check in verdicts.checks
+    )
 
 
 def test_a_rule_that_does_not_apply_says_why(rule):

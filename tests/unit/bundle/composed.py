@@ -18,7 +18,9 @@ from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.model import BundleInfo, NotRead
 
-LOG = "".join(f"Mar 14 02:{i // 60 % 60:02}:{i % 60:02} alpha corosync[1532]:   [TOTEM ] line {i}\n" for i in range(3000)).encode()
+LOG = "".join(
+    f"Mar 14 02:{i // 60 % 60:02}:{i % 60:02} alpha corosync[1532]:   [TOTEM ] line {i}\n" for i in range(3000)
+).encode()
 TREE = {
     "alpha/etc/hostname": b"alpha\n",
     "alpha/var/log/syslog": LOG,
@@ -100,7 +102,13 @@ def write_tree(folder: Path, tree: dict[str, bytes]) -> Path:
 
 
 def header(
-    name: bytes, size: int, flag: bytes = b"0", *, size_field: bytes | None = None, link: bytes = b"", magic: bytes = b"ustar\x0000"
+    name: bytes,
+    size: int,
+    flag: bytes = b"0",
+    *,
+    size_field: bytes | None = None,
+    link: bytes = b"",
+    magic: bytes = b"ustar\x0000",
 ) -> bytes:
     """One tar header with a checksum that fits, whatever stands in it."""
     block = bytearray(512)

@@ -11,7 +11,9 @@ from pveforensics.bundle.limits import Limits
 
 def test_several_streams_in_a_row_are_one_file(tmp_path):
     for compress in COMPRESS.values():
-        assert take_bytes(tmp_path, compress(b"one\n") + compress(b"") + compress(b"two\n"), "syslog").files == {"syslog": b"one\ntwo\n"}
+        assert take_bytes(tmp_path, compress(b"one\n") + compress(b"") + compress(b"two\n"), "syslog").files == {
+            "syslog": b"one\ntwo\n"
+        }
 
 
 def test_zero_padding_is_fine_and_other_bytes_are_noted(tmp_path):
@@ -79,7 +81,9 @@ def test_memory_that_xz_may_take_is_bounded(tmp_path):
 
 
 def test_zstd_skippable_frames(tmp_path):
-    assert take_bytes(tmp_path, b"\x50\x2a\x4d\x18\x04\0\0\0abcd" + zstd.compress(LOG), "syslog").files == {"syslog": LOG}
+    assert take_bytes(tmp_path, b"\x50\x2a\x4d\x18\x04\0\0\0abcd" + zstd.compress(LOG), "syslog").files == {
+        "syslog": LOG
+    }
 
 
 @pytest.mark.parametrize("head", [b"7z\xbc\xaf\x27\x1c", b"Rar!\x1a\x07\x01\0", b"\x1f\x9d\x90"])

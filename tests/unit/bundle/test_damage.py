@@ -50,7 +50,9 @@ def test_any_cut(tmp_path, kind, data):
 @given(data=st.data())
 def test_any_flipped_bits_and_lost_bytes(tmp_path, kind, data):
     broken = bytearray(KINDS[kind])
-    for at, bit in data.draw(st.lists(st.tuples(st.integers(0, len(broken) - 1), st.integers(0, 7)), min_size=1, max_size=6)):
+    for at, bit in data.draw(
+        st.lists(st.tuples(st.integers(0, len(broken) - 1), st.integers(0, 7)), min_size=1, max_size=6)
+    ):
         broken[at] ^= 1 << bit
     start = data.draw(st.integers(0, len(broken) - 1))
     del broken[start : start + data.draw(st.sampled_from([0, 0, 1, 100, 512, 3000]))]
@@ -61,7 +63,16 @@ def test_any_flipped_bits_and_lost_bytes(tmp_path, kind, data):
 @given(
     data=st.binary(max_size=3000),
     head=st.sampled_from(
-        [b"", b"\x1f\x8b\x08", b"PK\3\4", b"PK\5\6", b"\xfd7zXZ\0", b"\x28\xb5\x2f\xfd", b"BZh91AY&SY", b"\x04\x22\x4d\x18"]
+        [
+            b"",
+            b"\x1f\x8b\x08",
+            b"PK\3\4",
+            b"PK\5\6",
+            b"\xfd7zXZ\0",
+            b"\x28\xb5\x2f\xfd",
+            b"BZh91AY&SY",
+            b"\x04\x22\x4d\x18",
+        ]
     ),
 )
 def test_any_bytes_behind_any_magic(tmp_path, head, data):

@@ -74,7 +74,11 @@ def test_stdin(monkeypatch, data):
     monkeypatch.setattr("sys.stdin", Stdin)
     taken = take("-")
     assert taken.files == PLAIN
-    assert (taken.infos[0].name, taken.infos[0].size, taken.infos[0].sha256) == ("stdin", len(data), hashlib.sha256(data).hexdigest())
+    assert (taken.infos[0].name, taken.infos[0].size, taken.infos[0].sha256) == (
+        "stdin",
+        len(data),
+        hashlib.sha256(data).hexdigest(),
+    )
 
 
 def test_several_bundles_stand_under_their_names(tmp_path):
@@ -88,7 +92,9 @@ def test_several_bundles_stand_under_their_names(tmp_path):
 
 
 def test_bundles_of_the_same_name_are_told_apart_by_their_folders(tmp_path):
-    write_tree(tmp_path, {"a/syslog": b"a\n", "b/syslog": b"b\n", "p.tgz": tar_of({"x": b"1"}), "p.zip": zip_of({"x": b"2"})})
+    write_tree(
+        tmp_path, {"a/syslog": b"a\n", "b/syslog": b"b\n", "p.tgz": tar_of({"x": b"1"}), "p.zip": zip_of({"x": b"2"})}
+    )
     taken = take(tmp_path / "a/syslog", tmp_path / "b/syslog", tmp_path / "p.tgz", tmp_path / "p.zip")
     assert taken.files == {"a/syslog": b"a\n", "b/syslog": b"b\n", "p.tgz/x": b"1", "p.zip/x": b"2"}
     assert taken.not_read == ()

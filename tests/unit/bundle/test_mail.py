@@ -37,7 +37,10 @@ def test_a_mail_within_a_mail(tmp_path):
 
 
 def test_a_mailbox(tmp_path):
-    data = b"".join(b"From a@example.org Sat Mar 14 09:00:00 2026\n" + lines(bytes(each)) + b"\n" for each in (mail(), mail("syslog", LOG)))
+    data = b"".join(
+        b"From a@example.org Sat Mar 14 09:00:00 2026\n" + lines(bytes(each)) + b"\n"
+        for each in (mail(), mail("syslog", LOG))
+    )
     taken = take_bytes(tmp_path, data, "root")
     assert taken.files["text.txt"].count(WRITTEN) == 2
     assert taken.files["syslog"] == LOG

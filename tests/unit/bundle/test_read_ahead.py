@@ -63,7 +63,9 @@ def read(path, limits, *, by_thread):
 DAMAGES = {
     "whole": lambda packed: packed,
     "cut": lambda packed: packed[: len(packed) * 2 // 3],
-    "flipped": lambda packed: packed[: len(packed) // 2] + bytes([packed[len(packed) // 2] ^ 0x55]) + packed[len(packed) // 2 + 1 :],
+    "flipped": lambda packed: (
+        packed[: len(packed) // 2] + bytes([packed[len(packed) // 2] ^ 0x55]) + packed[len(packed) // 2 + 1 :]
+    ),
     "followed": lambda packed: packed + b"\0" * 700 + b"something else",
     "twice": lambda packed: packed + gzip.compress(b"\0" * 1024),
 }

@@ -56,7 +56,14 @@ def test_base_256_size(tmp_path):
 @pytest.mark.parametrize("field", [b"-0000001000\0", b"\xff" + b"\0" * 11], ids=["text", "most"])
 @pytest.mark.parametrize("flag", [b"0", b"L", b"x", b"g", b"S"])
 def test_negative_sizes_are_passed_over(tmp_path, field, flag):
-    data = header(b"first", 2) + padded(b"a\n") + header(b"bad", 0, flag, size_field=field) + header(b"last", 2) + padded(b"b\n") + END
+    data = (
+        header(b"first", 2)
+        + padded(b"a\n")
+        + header(b"bad", 0, flag, size_field=field)
+        + header(b"last", 2)
+        + padded(b"b\n")
+        + END
+    )
     taken = take_bytes(tmp_path, data)
     assert taken.files == {"first": b"a\n", "last": b"b\n"}
     assert taken.damage == ["bundle.bin"]
@@ -145,7 +152,17 @@ def test_links_devices_and_folders(tmp_path):
 
 
 def test_hostile_names(tmp_path):
-    names = [b"../../etc/passwd", b"/etc/shadow", b"a/../../b", b"", b"./", b"C:\\x", b"esc\x1b[2Jname", b"caf\xe9", b"a//./b"]
+    names = [
+        b"../../etc/passwd",
+        b"/etc/shadow",
+        b"a/../../b",
+        b"",
+        b"./",
+        b"C:\\x",
+        b"esc\x1b[2Jname",
+        b"caf\xe9",
+        b"a//./b",
+    ]
     data = b"".join(header(name, 2) + padded(b"x\n") for name in names) + END
     taken = take_bytes(tmp_path, data)
     assert set(taken.files) == {"etc/shadow", "C:\\x", "esc\\x1b[2Jname", "caf\\xe9", "a/b"}
@@ -154,7 +171,15 @@ def test_hostile_names(tmp_path):
 
 
 def test_members_of_the_same_name_are_both_kept(tmp_path):
-    data = header(b"syslog", 2) + padded(b"1\n") + header(b"./syslog", 2) + padded(b"2\n") + header(b"SYSLOG", 2) + padded(b"3\n") + END
+    data = (
+        header(b"syslog", 2)
+        + padded(b"1\n")
+        + header(b"./syslog", 2)
+        + padded(b"2\n")
+        + header(b"SYSLOG", 2)
+        + padded(b"3\n")
+        + END
+    )
     taken = take_bytes(tmp_path, data)
     assert taken.files == {"syslog": b"1\n", "syslog#2": b"2\n", "SYSLOG": b"3\n"}
     assert [(skipped.path, skipped.damage) for skipped in taken.not_read] == [("syslog#2", False)]
@@ -172,7 +197,15 @@ def test_a_name_over_the_limit(tmp_path):
 
 def test_a_pax_header_over_the_limit(tmp_path):
     body = b"9" * (2 << 20)
-    data = header(b"x", len(body), b"x") + padded(body) + header(b"a", 2) + padded(b"a\n") + header(b"b", 2) + padded(b"b\n") + END
+    data = (
+        header(b"x", len(body), b"x")
+        + padded(body)
+        + header(b"a", 2)
+        + padded(b"a\n")
+        + header(b"b", 2)
+        + padded(b"b\n")
+        + END
+    )
     taken = take_bytes(tmp_path, data)
     assert taken.files == {"a": b"a\n", "b": b"b\n"}
     assert taken.damage == ["bundle.bin"]
@@ -241,7 +274,10 @@ def pax_sparse(records, stored):
     [
         ([b"GNU.sparse.size=8", b"GNU.sparse.offset=4", b"GNU.sparse.numbytes=2", b"GNU.sparse.name=s"], b"ab"),
         ([b"GNU.sparse.size=8", b"GNU.sparse.map=4,2", b"GNU.sparse.name=s"], b"ab"),
-        ([b"GNU.sparse.major=1", b"GNU.sparse.minor=0", b"GNU.sparse.realsize=8", b"GNU.sparse.name=s"], padded(b"1\n4\n2\n") + b"ab"),
+        (
+            [b"GNU.sparse.major=1", b"GNU.sparse.minor=0", b"GNU.sparse.realsize=8", b"GNU.sparse.name=s"],
+            padded(b"1\n4\n2\n") + b"ab",
+        ),
     ],
 )
 def test_sparse_members_of_pax(tmp_path, records, stored):

@@ -26,7 +26,9 @@ def test_ids_are_those_of_the_lines_each_once_in_order(parts):
 
 def as_told(one):
     at = one.at.iso() if one.at else None
-    return {key: getattr(one, key) for key in ("path", "line", "node", "written", "text", "match", "before", "after")} | {"at": at}
+    return {
+        key: getattr(one, key) for key in ("path", "line", "node", "written", "text", "match", "before", "after")
+    } | {"at": at}
 
 
 def test_a_line_that_was_read_twice_is_one():

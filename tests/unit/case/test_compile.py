@@ -8,15 +8,24 @@ from pveforensics.sources.readings import NodeNames
 
 def test_a_node_that_only_a_finding_speaks_of_is_a_node_of_the_case_without_logs():
     naming = NodeNames(("alpha",), frozenset({"alpha"}), {}, ids={4: "node4"})
-    told = Finding("flapping-link", "network_failure", Criticality.MEDIUM, 0.9, "title", "summary", nodes=("node4", "alpha"))
-    case = compile_case(Sources((), (), (), (), ()), naming, Timeline(()), History(Cluster()), Verdicts((told,)), (), Options(), "")
-    assert [(node.name, node.nodeid, node.in_bundle) for node in case.nodes] == [("alpha", None, True), ("node4", 4, False)]
+    told = Finding(
+        "flapping-link", "network_failure", Criticality.MEDIUM, 0.9, "title", "summary", nodes=("node4", "alpha")
+    )
+    case = compile_case(
+        Sources((), (), (), (), ()), naming, Timeline(()), History(Cluster()), Verdicts((told,)), (), Options(), ""
+    )
+    assert [(node.name, node.nodeid, node.in_bundle) for node in case.nodes] == [
+        ("alpha", None, True),
+        ("node4", 4, False),
+    ]
 
 
 def test_logs_of_other_machines_make_no_node():
     def nodes_of(*names, clusters=(), events=()):
         naming, timeline = NodeNames(names, frozenset(names), {}), Timeline(events, clusters=clusters)
-        case = compile_case(Sources((), (), (), (), ()), naming, timeline, History(Cluster()), Verdicts(()), (), Options(), "")
+        case = compile_case(
+            Sources((), (), (), (), ()), naming, timeline, History(Cluster()), Verdicts(()), (), Options(), ""
+        )
         return [node.name for node in case.nodes]
 
     lab = Cluster("lab", (Member("alpha", 1),))

@@ -131,7 +131,11 @@ def test_a_summary_that_was_made_once_gives_every_output(name):
 
 
 @pytest.mark.parametrize(
-    "name", [*sorted(cases.ALL.keys() - {"hostile"}), *(k for k, payload in enumerate(cases.PAYLOADS) if "\ud83d" not in payload)]
+    "name",
+    [
+        *sorted(cases.ALL.keys() - {"hostile"}),
+        *(k for k, payload in enumerate(cases.PAYLOADS) if "\ud83d" not in payload),
+    ],
 )
 def test_a_document_with_types_is_the_plain_one(name):
     case = cases.ALL[name]() if name in cases.ALL else cases.hostile(cases.PAYLOADS[name])
@@ -189,10 +193,14 @@ def test_no_folder_of_the_analyst_gets_in():
 
 def test_many_events_are_bounded_and_cited_ones_stay():
     cited = cases.line("alpha", 600, "corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down", 4711)
-    noise = tuple(Event("noise", "alpha", cases.t(k), {}, (cases.line("alpha", k, "x: y", 10_000 + k),)) for k in range(5000))
+    noise = tuple(
+        Event("noise", "alpha", cases.t(k), {}, (cases.line("alpha", k, "x: y", 10_000 + k),)) for k in range(5000)
+    )
     fenced = cases.fenced()
     case = cases.case(
-        fenced.nodes, findings=fenced.findings, events=(*noise, Event("corosync_link_down", "alpha", cases.t(600), {}, (cited,)))
+        fenced.nodes,
+        findings=fenced.findings,
+        events=(*noise, Event("corosync_link_down", "alpha", cases.t(600), {}, (cited,))),
     )
     whole = document.case_document(case)
     assert len(whole["events"]) <= document.EVENTS_KEPT + 1
@@ -202,9 +210,22 @@ def test_many_events_are_bounded_and_cited_ones_stay():
 
 @pytest.mark.parametrize(
     "data",
-    [b"", b"{}", b"[]", b"null", b"\xff\xfe", b"<html>", b'{"schema": "other/1"}', b'{"schema": "pveforensics.case/2"}', b'{"schema": 1}', b"[" * 100_000,
-     b'{"schema": "pveforensics.case/1", "findings": [{"id": 3}]}', b'{"schema": "pveforensics.case/1", "nodes": {}}', b'{"schema": "pveforensics.case/1", "x": NaN}'],
-)  # fmt: skip
+    [
+        b"",
+        b"{}",
+        b"[]",
+        b"null",
+        b"\xff\xfe",
+        b"<html>",
+        b'{"schema": "other/1"}',
+        b'{"schema": "pveforensics.case/2"}',
+        b'{"schema": 1}',
+        b"[" * 100_000,
+        b'{"schema": "pveforensics.case/1", "findings": [{"id": 3}]}',
+        b'{"schema": "pveforensics.case/1", "nodes": {}}',
+        b'{"schema": "pveforensics.case/1", "x": NaN}',
+    ],
+)
 def test_a_foreign_or_broken_document_is_a_usage_error_of_one_line(data):
     with pytest.raises(UsageError) as raised:
         document.load_document(data, "case.json")
@@ -236,9 +257,17 @@ def test_a_document_of_a_newer_version_still_draws():
     assert "alpha was reset" in report_html(document.load_document(document.document_json(whole)))
 
 
-_TEXTS = st.one_of(st.text(max_size=8), st.sampled_from(["2026-03-14T02:00:00.000Z", "alpha", "node:alpha", "e-1", "fencing", "high"]))
+_TEXTS = st.one_of(
+    st.text(max_size=8), st.sampled_from(["2026-03-14T02:00:00.000Z", "alpha", "node:alpha", "e-1", "fencing", "high"])
+)
 _VALUES = st.recursive(
-    st.one_of(st.none(), st.booleans(), st.integers(-(10**20), 10**20), st.floats(allow_nan=False, allow_infinity=False), _TEXTS),
+    st.one_of(
+        st.none(),
+        st.booleans(),
+        st.integers(-(10**20), 10**20),
+        st.floats(allow_nan=False, allow_infinity=False),
+        _TEXTS,
+    ),
     lambda inner: st.one_of(st.lists(inner, max_size=3), st.dictionaries(_TEXTS, inner, max_size=3)),
     max_leaves=6,
 )

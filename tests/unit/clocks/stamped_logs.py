@@ -47,9 +47,15 @@ def utc(text):
 
 
 def line(number, stamp, kind="corosync_members", host="alpha", text=None, **fields):
-    more = {key: fields.pop(key) for key in ("count", "last", "pid", "program", "uptime_us", "match", "boot_id") if key in fields}
+    more = {
+        key: fields.pop(key)
+        for key in ("count", "last", "pid", "program", "uptime_us", "match", "boot_id")
+        if key in fields
+    }
     text = text if text is not None else f"{stamp.text if stamp else ''} {kind} {fields}"
-    return MatchedLine(kind, kind, number, stamp, host, more.pop("program", "corosync"), more.pop("pid", ""), text, fields, **more)
+    return MatchedLine(
+        kind, kind, number, stamp, host, more.pop("program", "corosync"), more.pop("pid", ""), text, fields, **more
+    )
 
 
 def log(path, *records, mtime=None, hints=(), node="alpha", whole=True, **fields):
@@ -57,9 +63,23 @@ def log(path, *records, mtime=None, hints=(), node="alpha", whole=True, **fields
     stamped = [record for record in records if record.stamp is not None]
     runs = (CoveredStretch(stamped[0].stamp, stamped[-1].stamp, stamped[0].line, stamped[-1].line),) if stamped else ()
     return ScannedLog(
-        path, "bsd", "syslog", 1, "", utc(mtime) if mtime else None, len(records), len(records), tuple(records), fields.pop("runs", runs),
-        fields.pop("hosts", {node: len(records)}), frozenset({"corosync"}), whole, tuple(hints), node_hint=node, **fields,
-    )  # fmt: skip
+        path,
+        "bsd",
+        "syslog",
+        1,
+        "",
+        utc(mtime) if mtime else None,
+        len(records),
+        len(records),
+        tuple(records),
+        fields.pop("runs", runs),
+        fields.pop("hosts", {node: len(records)}),
+        frozenset({"corosync"}),
+        whole,
+        tuple(hints),
+        node_hint=node,
+        **fields,
+    )
 
 
 def zone_file(name, node="alpha"):

@@ -41,7 +41,10 @@ def timeline(*events, clocks=None, **more):
 
 
 def rings(node, offset, moments, names="abcdefgh"):
-    return [ring(node, moment + offset, number, name) for number, (moment, name) in enumerate(zip(moments, names, strict=False), 1)]
+    return [
+        ring(node, moment + offset, number, name)
+        for number, (moment, name) in enumerate(zip(moments, names, strict=False), 1)
+    ]
 
 
 MOMENTS = (0, 400, 900, 1300)
@@ -78,11 +81,16 @@ def test_an_offset_moves_events_coverage_and_dumps_and_not_the_evidence(offset):
 
 def test_an_applied_offset_names_the_anchors_that_prove_it_and_lines_to_redo_the_sum_from():
     groups = [
-        line(node, 1400 + late, "pmxcfs_members", 9, domain="status", members="1/901,2/902") for node, late in (("alpha", 0), ("beta", 37))
+        line(node, 1400 + late, "pmxcfs_members", 9, domain="status", members="1/901,2/902")
+        for node, late in (("alpha", 0), ("beta", 37))
     ]
     told = align_timeline(timeline(*rings("alpha", 0, MOMENTS), *rings("beta", 37, MOMENTS), *groups))
     (offset,) = told.clocks["beta"].offsets
-    assert (offset.seconds, offset.anchors, offset.against) == (pytest.approx(37, abs=0.1), {"ring": 4, "group": 1}, ("alpha",))
+    assert (offset.seconds, offset.anchors, offset.against) == (
+        pytest.approx(37, abs=0.1),
+        {"ring": 4, "group": 1},
+        ("alpha",),
+    )
     assert len(offset.pairs) == 3
     for pair in offset.pairs:
         assert (pair.node, pair.own.node, pair.other.node) == ("alpha", "beta", "alpha")
@@ -149,24 +157,42 @@ def test_each_boot_has_its_own_offset_where_a_step_lies_between_them():
     beta = [*rings("beta", 900.5, MOMENTS[:2], "ab"), line("beta", 600, "boot_started", 3)]
     beta += [ring("beta", moment, number, name) for number, moment, name in ((4, 900, "c"), (5, 1300, "d"))]
     told = align_timeline(timeline(*rings("alpha", 0, MOMENTS), *beta, *rings("gamma", 0, MOMENTS)))
-    offsets = {e.fields["ring_seq"]: round(e.at.seconds_since(at(0))) for e in told.events if e.node == "beta" and e.kind != "boot_started"}
+    offsets = {
+        e.fields["ring_seq"]: round(e.at.seconds_since(at(0)))
+        for e in told.events
+        if e.node == "beta" and e.kind != "boot_started"
+    }
     assert offsets == {"a": 0, "b": 400, "c": 900, "d": 1300}
 
 
 def test_the_time_services_step_is_told_with_its_size_and_parts_the_offsets():
-    beta = [ring("beta", -120, 1, "a"), ring("beta", 280, 2, "b"), line("beta", 600, "clock_stepped", 3, seconds="120.0")]
+    beta = [
+        ring("beta", -120, 1, "a"),
+        ring("beta", 280, 2, "b"),
+        line("beta", 600, "clock_stepped", 3, seconds="120.0"),
+    ]
     told = align_timeline(
-        timeline(*rings("alpha", 0, MOMENTS), *beta, *[ring("beta", m, n, r) for n, m, r in ((4, 900, "c"), (5, 1300, "d"))])
+        timeline(
+            *rings("alpha", 0, MOMENTS), *beta, *[ring("beta", m, n, r) for n, m, r in ((4, 900, "c"), (5, 1300, "d"))]
+        )
     )
     (step,) = states(told, "stepped")
     assert (step.fields["seconds"], step.fields["size"], step.fields["at_boot"]) == ("+120.0", "120", "no")
-    assert [round(e.at.seconds_since(at(0))) for e in told.events if e.node == "beta" and "ring_seq" in e.fields] == [0, 400, 900, 1300]
+    assert [round(e.at.seconds_since(at(0))) for e in told.events if e.node == "beta" and "ring_seq" in e.fields] == [
+        0,
+        400,
+        900,
+        1300,
+    ]
 
 
 def test_a_reset_takes_back_a_step_that_the_hardware_clock_had_not_learned():
     end = 630
     beta = [line("beta", 600, "clock_stepped", 1, seconds="7200.0"), line("beta", end, "watchdog_expired", 2)]
-    beta += [line("beta", end + 60 - 7200, "boot_started", 3), line("beta", end + 80, "clock_stepped", 4, seconds="7200.0")]
+    beta += [
+        line("beta", end + 60 - 7200, "boot_started", 3),
+        line("beta", end + 80, "clock_stepped", 4, seconds="7200.0"),
+    ]
     beta += [ring("beta", end + moment, number, name) for number, moment, name in ((5, 300, "c"), (6, 700, "d"))]
     told = align_timeline(timeline(*rings("alpha", end, (-500, -100, 300, 700)), *beta))
     (expired,) = (event for event in told.events if event.kind == "watchdog_expired")
@@ -175,13 +201,19 @@ def test_a_reset_takes_back_a_step_that_the_hardware_clock_had_not_learned():
 
 def test_a_clock_that_is_put_right_after_each_boot_was_right_before_it():
     beta = [line("beta", 0, "clock_stepped", 1, seconds="1.5"), line("beta", 5000, "pmxcfs_exited", 2)]
-    beta += [line("beta", 5060 - 3600, "boot_started", 3), ring("beta", 5090 - 3600, 4, "a"), ring("beta", 5095 - 3600, 5, "b")]
+    beta += [
+        line("beta", 5060 - 3600, "boot_started", 3),
+        ring("beta", 5090 - 3600, 4, "a"),
+        ring("beta", 5095 - 3600, 5, "b"),
+    ]
     beta += [
         line("beta", 5100, "clock_stepped", 6, seconds="3600.0"),
         *(ring("beta", when, when, name) for when, name in ((5500, "c"), (5900, "d"))),
     ]
     told = align_timeline(timeline(*rings("alpha", 0, (5090, 5095, 5500, 5900)), *beta))
-    assert [round(event.at.seconds_since(at(0))) for event in told.events if event.kind in ("pmxcfs_exited", "boot_started")] == [
+    assert [
+        round(event.at.seconds_since(at(0))) for event in told.events if event.kind in ("pmxcfs_exited", "boot_started")
+    ] == [
         5000,
         5060,
     ]
@@ -211,7 +243,9 @@ def kernel(node, when, number, up):
 
 
 def test_kernel_seconds_show_a_step_that_no_line_tells():
-    told = align_timeline(timeline(kernel("alpha", 0, 1, 1000), kernel("alpha", 600, 2, 1600), kernel("alpha", 4300, 3, 1700)))
+    told = align_timeline(
+        timeline(kernel("alpha", 0, 1, 1000), kernel("alpha", 600, 2, 1600), kernel("alpha", 4300, 3, 1700))
+    )
     (step,) = states(told, "stepped")
     assert float(step.fields["seconds"]) == pytest.approx(3600, abs=1)
     assert step.fields["shown_by"] == "kernel_seconds"
@@ -224,7 +258,10 @@ def test_late_lines_of_an_early_boot_and_slow_drift_are_no_step():
 
 def test_stamps_that_fall_back_show_a_clock_that_somebody_set():
     moments = (*range(0, 200, 10), *range(130, 330, 10))
-    said = [replace(line("alpha", moment, "quiet", k, f"line {k}"), program=("a", "b")[k % 2]) for k, moment in enumerate(moments, 1)]
+    said = [
+        replace(line("alpha", moment, "quiet", k, f"line {k}"), program=("a", "b")[k % 2])
+        for k, moment in enumerate(moments, 1)
+    ]
     (step,) = states(align_timeline(Timeline(tuple(said), clocks={"alpha": KNOWN})), "stepped")
     assert (step.fields["seconds"], step.fields["shown_by"]) == ("-60.0", "stamps")
 
@@ -237,7 +274,12 @@ def test_two_outputs_behind_each_other_are_no_step():
 
 
 @settings(max_examples=60)
-@given(st.lists(st.tuples(st.sampled_from("abc"), st.integers(-(10**6), 10**6), st.sampled_from("uvwxyz"), st.booleans()), max_size=40))
+@given(
+    st.lists(
+        st.tuples(st.sampled_from("abc"), st.integers(-(10**6), 10**6), st.sampled_from("uvwxyz"), st.booleans()),
+        max_size=40,
+    )
+)
 def test_any_mixture_of_anchors_and_boots_keeps_every_event_and_its_evidence(rows):
     events = [
         line(node, when, "boot_started", number) if boots else ring(node, when, number, name)
@@ -259,7 +301,9 @@ def told_of_each_era(parts):
     for place in range(len(parts)) if proven else ():
         source = min(proven, key=lambda other: (abs(other - place), other < place))
         between = [parts[k][0].step for k in range(min(source, place) + 1, max(source, place) + 1)]
-        moved = sum(step for step in between if step is not None and abs(step) > AGREE_S) * (1 if source < place else -1)
+        moved = sum(step for step in between if step is not None and abs(step) > AGREE_S) * (
+            1 if source < place else -1
+        )
         seconds = parts[source][1].seconds + moved
         yield 0.0 if abs(seconds) < NOTICED_S else seconds
 
@@ -270,7 +314,10 @@ ERAS = st.tuples(st.one_of(st.none(), st.integers(-90_000, 90_000)), st.one_of(s
 @given(st.lists(ERAS, min_size=1, max_size=30))
 def test_the_offset_of_an_era_is_that_of_the_nearest_proven_one_and_the_steps_between(rows):
     parts = [
-        (ClockEra(seq, None, None if step is None else step / 1000, 1), None if own is None else AgreedDifference(own / 1000, 0.5, ()))
+        (
+            ClockEra(seq, None, None if step is None else step / 1000, 1),
+            None if own is None else AgreedDifference(own / 1000, 0.5, ()),
+        )
         for seq, (step, own) in enumerate(rows)
     ]
     assert [offset.seconds for offset in _fill_offsets(parts)] == pytest.approx(list(told_of_each_era(parts)), abs=1e-6)

@@ -28,7 +28,10 @@ from pveforensics.timebase import Instant
 
 
 def test_dmesg_is_dated_by_the_boot_of_the_same_node_and_left_undated_without_one():
-    dmesg = log("alpha/dmesg.txt", line(1, WrittenStamp("[   70.500000]", uptime_us=70_500_000, resolution_us=1), "oops", program="kernel"))
+    dmesg = log(
+        "alpha/dmesg.txt",
+        line(1, WrittenStamp("[   70.500000]", uptime_us=70_500_000, resolution_us=1), "oops", program="kernel"),
+    )
     boot = line(1, iso("2026-11-22T09:00:10+00:00"), "boot_started", program="kernel", uptime_us=0)
     later = line(2, iso("2026-11-22T09:01:40+00:00"), "link", program="kernel", uptime_us=100_000_000)
     assert moments(run(dmesg)) == [None]
@@ -39,7 +42,9 @@ def test_dmesg_is_dated_by_the_boot_of_the_same_node_and_left_undated_without_on
 
 
 def test_a_panic_in_kernel_seconds_alone_is_not_dated_by_the_running_boot():
-    panic = line(1, WrittenStamp("[  173.286325]", uptime_us=173_286_325, resolution_us=1), "kernel_panic", program="kernel")
+    panic = line(
+        1, WrittenStamp("[  173.286325]", uptime_us=173_286_325, resolution_us=1), "kernel_panic", program="kernel"
+    )
     boot = line(1, iso("2026-11-22T09:00:10+00:00"), "boot_started", program="kernel", uptime_us=0)
     timeline = run(log("alpha/console.log", panic), log("alpha/syslog", boot))
     assert [event.at for event in timeline.events if event.kind == "kernel_panic"] == [None]
@@ -50,13 +55,21 @@ def test_a_panic_in_kernel_seconds_alone_is_not_dated_by_the_running_boot():
 
 def test_one_message_in_three_files_is_one_event_with_the_finest_stamp():
     fine = log(
-        "alpha/corosync.log", line(7, bsd("Nov 22 09:00:01", 950_000), program="", pid="32", ring="1.4"), mtime="2026-11-22T10:00:00"
+        "alpha/corosync.log",
+        line(7, bsd("Nov 22 09:00:01", 950_000), program="", pid="32", ring="1.4"),
+        mtime="2026-11-22T10:00:00",
     )
     coarse = log("alpha/syslog", line(3, bsd("Nov 22 09:00:02"), pid="32", ring="1.4"), mtime="2026-11-22T10:00:00")
-    printed = log("alpha/journal.txt", line(9, bsd("Nov 22 09:00:01"), pid="32", ring="1.4"), mtime="2026-11-22T10:00:00")
+    printed = log(
+        "alpha/journal.txt", line(9, bsd("Nov 22 09:00:01"), pid="32", ring="1.4"), mtime="2026-11-22T10:00:00"
+    )
     (event,) = run(coarse, fine, printed).events
     assert event.at.iso() == "2026-11-22T09:00:01.950Z"
-    assert sorted(evidence.path for evidence in event.evidence) == ["alpha/corosync.log", "alpha/journal.txt", "alpha/syslog"]
+    assert sorted(evidence.path for evidence in event.evidence) == [
+        "alpha/corosync.log",
+        "alpha/journal.txt",
+        "alpha/syslog",
+    ]
     assert event.evidence[0].path == "alpha/corosync.log"
 
 
@@ -89,9 +102,15 @@ def test_two_nodes_never_share_an_event():
 
 
 def test_a_storm_in_two_files_keeps_the_larger_count():
-    one = log("alpha/syslog", line(1, bsd("Nov 22 09:00:01"), count=40, last=bsd("Nov 22 09:00:50")), mtime="2026-11-22T10:00:00")
+    one = log(
+        "alpha/syslog",
+        line(1, bsd("Nov 22 09:00:01"), count=40, last=bsd("Nov 22 09:00:50")),
+        mtime="2026-11-22T10:00:00",
+    )
     other = log(
-        "alpha/corosync.log", line(1, bsd("Nov 22 09:00:01", 0), count=38, last=bsd("Nov 22 09:00:50", 0)), mtime="2026-11-22T10:00:00"
+        "alpha/corosync.log",
+        line(1, bsd("Nov 22 09:00:01", 0), count=38, last=bsd("Nov 22 09:00:50", 0)),
+        mtime="2026-11-22T10:00:00",
     )
     (event,) = run(one, other).events
     assert event.count == 40
@@ -110,11 +129,18 @@ def test_kernel_lines_of_early_boot_are_one_event_boot_for_boot():
     journal, syslog = [], []
     for k, minute in enumerate((0, 3, 6), 1):
         journal.append(line(k, bsd(f"Nov 22 09:0{minute}:06", 0), "boot_started", program="kernel", release="6.8"))
-        syslog.append(line(k, bsd(f"Nov 22 09:0{minute + 1}:30"), "boot_started", program="kernel", uptime_us=0, release="6.8"))
+        syslog.append(
+            line(k, bsd(f"Nov 22 09:0{minute + 1}:30"), "boot_started", program="kernel", uptime_us=0, release="6.8")
+        )
     timeline = run(
-        log("alpha/journal.txt", *journal, mtime="2026-11-22T10:00:00"), log("alpha/syslog", *syslog, mtime="2026-11-22T10:00:00")
+        log("alpha/journal.txt", *journal, mtime="2026-11-22T10:00:00"),
+        log("alpha/syslog", *syslog, mtime="2026-11-22T10:00:00"),
     )
-    assert [(event.at.iso()[14:19], len(event.evidence)) for event in timeline.events] == [("00:06", 2), ("03:06", 2), ("06:06", 2)]
+    assert [(event.at.iso()[14:19], len(event.evidence)) for event in timeline.events] == [
+        ("00:06", 2),
+        ("03:06", 2),
+        ("06:06", 2),
+    ]
 
 
 def test_boot_separators_of_one_boot_id_are_one_event():
@@ -135,9 +161,20 @@ def test_lines_of_one_file_keep_their_order_and_files_are_merged_by_time():
         line(3, None, n="3"),
         mtime="2026-11-22T10:00:00",
     )
-    second = log("alpha/b.log", line(1, bsd("Nov 22 08:00:00"), n="0"), line(2, bsd("Nov 22 09:30:00"), n="4"), mtime="2026-11-22T10:00:00")
+    second = log(
+        "alpha/b.log",
+        line(1, bsd("Nov 22 08:00:00"), n="0"),
+        line(2, bsd("Nov 22 09:30:00"), n="4"),
+        mtime="2026-11-22T10:00:00",
+    )
     timeline = run(first, second)
-    assert [event.fields["n"] for event in sorted(timeline.events, key=lambda event: event.seq)] == ["0", "1", "2", "3", "4"]
+    assert [event.fields["n"] for event in sorted(timeline.events, key=lambda event: event.seq)] == [
+        "0",
+        "1",
+        "2",
+        "3",
+        "4",
+    ]
     assert [event.fields["n"] for event in timeline.events] == ["0", "2", "1", "4", "3"]
     assert timeline.events[-1].at is None
 
@@ -155,8 +192,20 @@ def test_coverage_is_whole_for_one_node_and_never_for_a_central_log():
     own = run(log("alpha/syslog", bsd("Nov 22 09:00:00"), bsd("Nov 22 09:05:00"), mtime="2026-11-22T10:00:00"))
     assert [(each.node, each.whole, each.end.iso()[11:19]) for each in own.coverage] == [("alpha", True, "09:05:00")]
     lines = [line(k, bsd(f"Nov 22 09:00:0{k}"), host=host) for k, host in enumerate(["alpha", "beta"] * 3)]
-    own_runs = {host: (CoveredStretch(lines[k].stamp, lines[k + 4].stamp, k, k + 4),) for k, host in enumerate(["alpha", "beta"])}
-    central = run(log("all.log", *lines, mtime="2026-11-22T10:00:00", node="", hosts={"alpha": 3, "beta": 3}, runs_of_hosts=own_runs))
+    own_runs = {
+        host: (CoveredStretch(lines[k].stamp, lines[k + 4].stamp, k, k + 4),)
+        for k, host in enumerate(["alpha", "beta"])
+    }
+    central = run(
+        log(
+            "all.log",
+            *lines,
+            mtime="2026-11-22T10:00:00",
+            node="",
+            hosts={"alpha": 3, "beta": 3},
+            runs_of_hosts=own_runs,
+        )
+    )
     assert [(each.node, each.whole) for each in central.coverage] == [("alpha", False), ("beta", False)]
     assert {event.node for event in central.events} == {"alpha", "beta"}
 
@@ -171,11 +220,21 @@ def test_settings_and_dumps_stand_in_their_nodes_zone():
         node_hint="alpha",
     )
     dump = Document(
-        "alpha/q.txt", "quorum", 1, "", snapshots=(UndatedSnapshot("quorum", 1, "Date: x", local="2026-07-01 12:00:00"),), node_hint="alpha"
+        "alpha/q.txt",
+        "quorum",
+        1,
+        "",
+        snapshots=(UndatedSnapshot("quorum", 1, "Date: x", local="2026-07-01 12:00:00"),),
+        node_hint="alpha",
     )
     timeline = run(log("alpha/syslog", bsd("Jul 1 12:00:00")), conf, dump, zone_file("Europe/Berlin"))
     (setting,) = timeline.settings
-    assert (setting.subject, setting.state, setting.start, setting.evidence[0].line) == ("setting:alpha/totem.token", "3000", None, 4)
+    assert (setting.subject, setting.state, setting.start, setting.evidence[0].line) == (
+        "setting:alpha/totem.token",
+        "3000",
+        None,
+        4,
+    )
     assert timeline.snapshots[0].at.iso() == "2026-07-01T10:00:00.000Z"
     assert {source.path for source in timeline.sources} == {"alpha/syslog", conf.path, dump.path, "alpha/etc/timezone"}
 
@@ -216,18 +275,30 @@ STAMPS = st.builds(
 )
 RECORDS = st.lists(
     st.builds(
-        line, st.integers(1, 9), st.one_of(st.none(), STAMPS), st.sampled_from(["x", "boot_separator"]), text=st.just("t"),
-        count=st.integers(1, 3), last=st.one_of(st.none(), STAMPS), uptime_us=st.one_of(st.none(), st.integers(0, 1 << 30)),
+        line,
+        st.integers(1, 9),
+        st.one_of(st.none(), STAMPS),
+        st.sampled_from(["x", "boot_separator"]),
+        text=st.just("t"),
+        count=st.integers(1, 3),
+        last=st.one_of(st.none(), STAMPS),
+        uptime_us=st.one_of(st.none(), st.integers(0, 1 << 30)),
     ),
     max_size=6,
-)  # fmt: skip
+)
 HINTS = st.lists(
     st.builds(
-        TimeHint, st.integers(0, 9), st.sampled_from(["upid", "active", "date", "journal-end", "kernel-build"]), st.one_of(st.none(), STAMPS),
-        st.one_of(st.none(), st.integers(-(1 << 60), 1 << 60)), st.sampled_from(["", "2026-02-29 10:00:00", "2024-02-29 10:00:00", "junk"]), WORDS, st.booleans(),
+        TimeHint,
+        st.integers(0, 9),
+        st.sampled_from(["upid", "active", "date", "journal-end", "kernel-build"]),
+        st.one_of(st.none(), STAMPS),
+        st.one_of(st.none(), st.integers(-(1 << 60), 1 << 60)),
+        st.sampled_from(["", "2026-02-29 10:00:00", "2024-02-29 10:00:00", "junk"]),
+        WORDS,
+        st.booleans(),
     ),
     max_size=3,
-)  # fmt: skip
+)
 
 
 @given(
@@ -283,7 +354,10 @@ def test_what_is_no_time_is_refused_with_examples(text):
 def test_a_central_log_covers_each_node_where_its_own_lines_are():
     """What starts there had no end that anybody could have seen, and what another node wrote says nothing of this one."""
     stamps = [iso(f"2026-07-01T{at}:00+00:00") for at in ("10:00", "11:00", "11:30", "12:00")]
-    lines = [line(number, stamp, host=host) for number, (stamp, host) in enumerate(zip(stamps, ["alpha", "beta"] * 2, strict=True), 1)]
+    lines = [
+        line(number, stamp, host=host)
+        for number, (stamp, host) in enumerate(zip(stamps, ["alpha", "beta"] * 2, strict=True), 1)
+    ]
     runs = {lines[k].host: (CoveredStretch(stamps[k], stamps[k + 2], k + 1, k + 3),) for k in (0, 1)}
     central = log("logs/all.log", *lines, node="", hosts={"alpha": 20, "beta": 10}, runs_of_hosts=runs)
     assert [(each.node, each.start.iso()[11:16], each.end.iso()[11:16]) for each in run(central).coverage] == [
@@ -301,7 +375,13 @@ def test_a_central_log_covers_each_node_where_its_own_lines_are():
     ],
 )
 def test_dmesg_is_dated_by_what_records_the_boot(kind, row):
-    record = Document(f"alpha/{kind}.txt", kind, 1, "", snapshots=(UndatedSnapshot(kind, 1, "", rows=(row,)),), node_hint="alpha")
+    record = Document(
+        f"alpha/{kind}.txt", kind, 1, "", snapshots=(UndatedSnapshot(kind, 1, "", rows=(row,)),), node_hint="alpha"
+    )
     stamp = WrittenStamp("[ 3600.000000]", uptime_us=3600 * 1_000_000, resolution_us=1)
-    timeline = run(log("alpha/dmesg.txt", line(1, stamp, "nic_hang", uptime_us=3600 * 1_000_000)), record, zone_file("Europe/Berlin"))
+    timeline = run(
+        log("alpha/dmesg.txt", line(1, stamp, "nic_hang", uptime_us=3600 * 1_000_000)),
+        record,
+        zone_file("Europe/Berlin"),
+    )
     assert moments(timeline) == ["2026-07-01T11:00:00"]

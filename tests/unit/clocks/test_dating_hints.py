@@ -23,7 +23,10 @@ def us(text):
 def yearless(text):
     moment = dt.datetime.fromisoformat(text)
     return WrittenStamp(
-        f"{moment:%b %d %H:%M:%S}", month=moment.month, day=moment.day, second_of_day=moment.hour * 3600 + moment.minute * 60
+        f"{moment:%b %d %H:%M:%S}",
+        month=moment.month,
+        day=moment.day,
+        second_of_day=moment.hour * 3600 + moment.minute * 60,
     )
 
 
@@ -92,11 +95,16 @@ def test_no_moment_agrees_with_a_stamp_of_another_day(moment, days):
 
 
 def scan(*hints):
-    return ScannedLog("alpha/syslog", "bsd", "syslog", 1, "", None, 9, 9, (), (), {"alpha": 9}, frozenset(), True, hints)
+    return ScannedLog(
+        "alpha/syslog", "bsd", "syslog", 1, "", None, 9, 9, (), (), {"alpha": 9}, frozenset(), True, hints
+    )
 
 
 def test_numbers_that_mostly_contradict_are_no_moments_and_none_of_them_is_believed():
-    fits, random_one = hint(yearless("2026-11-22T09:01"), "2072-11-22T09:01"), hint(yearless("2026-11-22T10:01"), "2050-01-01T00:00")
+    fits, random_one = (
+        hint(yearless("2026-11-22T09:01"), "2072-11-22T09:01"),
+        hint(yearless("2026-11-22T10:01"), "2050-01-01T00:00"),
+    )
     other = hint(yearless("2026-11-22T09:01"), "2026-11-22T09:01", "upid")
     kept = drop_wrong_hints([scan(fits, random_one, random_one, other)])[0].hints
     assert [each.epoch_us for each in kept] == [None, None, None, other.epoch_us]
@@ -104,8 +112,15 @@ def test_numbers_that_mostly_contradict_are_no_moments_and_none_of_them_is_belie
 
 
 def test_one_contradiction_among_many_moments_is_left_out_alone():
-    fits, odd = hint(yearless("2026-11-22T09:01"), "2026-11-22T09:01"), hint(yearless("2026-11-22T10:01"), "2050-01-01T00:00")
-    assert [each.epoch_us for each in drop_wrong_hints([scan(fits, fits, odd)])[0].hints] == [fits.epoch_us, fits.epoch_us, None]
+    fits, odd = (
+        hint(yearless("2026-11-22T09:01"), "2026-11-22T09:01"),
+        hint(yearless("2026-11-22T10:01"), "2050-01-01T00:00"),
+    )
+    assert [each.epoch_us for each in drop_wrong_hints([scan(fits, fits, odd)])[0].hints] == [
+        fits.epoch_us,
+        fits.epoch_us,
+        None,
+    ]
     sound = [scan(fits, fits)]
     assert drop_wrong_hints(sound)[0] is sound[0]
 
@@ -145,11 +160,21 @@ def test_what_sets_the_clock_tells_the_year():
     stamp = yearless("2026-11-22T09:01")
     rtc = MatchedLine("time.rtc_read", "rtc-read", 3, stamp, "kestrel", "kernel", "", "", {"epoch": "1795334460"})
     synced = MatchedLine(
-        "clock_synchronized", "timesyncd.sync", 4, stamp, "kestrel", "systemd-timesyncd", "", "",
+        "clock_synchronized",
+        "timesyncd.sync",
+        4,
+        stamp,
+        "kestrel",
+        "systemd-timesyncd",
+        "",
+        "",
         {"what": "Initial clock synchronization to", "rest": "Sun 2026-11-22 09:01:05.123456 CET"},
-    )  # fmt: skip
+    )
     (scan,) = drop_wrong_hints([ScannedLog("syslog", "syslog", "syslog", 1, "", None, 9, 9, (rtc, synced), ())])
-    assert [(each.what, each.local, each.zone) for each in scan.hints] == [("rtc", "", ""), ("timesyncd", "2026-11-22 09:01:05", "CET")]
+    assert [(each.what, each.local, each.zone) for each in scan.hints] == [
+        ("rtc", "", ""),
+        ("timesyncd", "2026-11-22 09:01:05", "CET"),
+    ]
 
 
 def test_a_stamp_of_the_audit_system_tells_the_year_of_a_boot(tmp_path):

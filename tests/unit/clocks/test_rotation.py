@@ -15,7 +15,10 @@ PROGRAMS = frozenset({"kernel", "systemd", "corosync", "pmxcfs"})
 def at(time):
     text = f"2026-11-22T{time}+00:00"
     return WrittenStamp(
-        text, epoch_us=round(dt.datetime.fromisoformat(text).timestamp() * 1_000_000), resolution_us=1_000_000, zone="+00:00"
+        text,
+        epoch_us=round(dt.datetime.fromisoformat(text).timestamp() * 1_000_000),
+        resolution_us=1_000_000,
+        zone="+00:00",
     )
 
 
@@ -23,13 +26,35 @@ def part(path, *times, programs=PROGRAMS, node="alpha"):
     """One file of a log with an equal message at each time."""
     stamps = [at(time) for time in times]
     records = tuple(
-        MatchedLine("knet_link_down", "knet_link_down", number, stamp, node, "corosync", "", f"{stamp.text} link down", {"host": "2"})
+        MatchedLine(
+            "knet_link_down",
+            "knet_link_down",
+            number,
+            stamp,
+            node,
+            "corosync",
+            "",
+            f"{stamp.text} link down",
+            {"host": "2"},
+        )
         for number, stamp in enumerate(stamps, 1)
     )
     return ScannedLog(
-        path, "iso", "syslog", 1, "", None, len(stamps), len(stamps), records, (CoveredStretch(stamps[0], stamps[-1], 1, len(stamps)),), {node: len(stamps)},
-        programs, len(programs) >= 4, node_hint=node,
-    )  # fmt: skip
+        path,
+        "iso",
+        "syslog",
+        1,
+        "",
+        None,
+        len(stamps),
+        len(stamps),
+        records,
+        (CoveredStretch(stamps[0], stamps[-1], 1, len(stamps)),),
+        {node: len(stamps)},
+        programs,
+        len(programs) >= 4,
+        node_hint=node,
+    )
 
 
 def run(*scans):
@@ -48,7 +73,10 @@ def test_a_short_file_of_a_whole_log_is_whole():
 
 
 def test_programs_of_all_files_together_make_a_log_whole():
-    files = [part(f"alpha/var/log/syslog.{k}", f"09:0{9 - k}:00", programs=frozenset({name})) for k, name in enumerate(sorted(PROGRAMS), 1)]
+    files = [
+        part(f"alpha/var/log/syslog.{k}", f"09:0{9 - k}:00", programs=frozenset({name}))
+        for k, name in enumerate(sorted(PROGRAMS), 1)
+    ]
     assert all(each.whole and each.programs == PROGRAMS for each in run(*files).coverage)
     assert not any(each.whole for each in run(*files[1:]).coverage)
 
@@ -62,13 +90,21 @@ def test_numbered_names_of_two_nodes_are_two_logs():
 def test_the_silence_at_a_cut_is_covered_as_within_a_file():
     older, newer = part("alpha/syslog.1", "09:00:00", "09:10:00"), part("alpha/syslog", "09:40:00", "10:00:00")
     timeline = run(newer, older)
-    assert covered(timeline) == [("alpha/syslog.1", "09:00:00", "09:10:00", True), ("alpha/syslog", "09:10:00", "10:00:00", True)]
+    assert covered(timeline) == [
+        ("alpha/syslog.1", "09:00:00", "09:10:00", True),
+        ("alpha/syslog", "09:10:00", "10:00:00", True),
+    ]
     assert {each.log for each in timeline.coverage} == {"alpha/syslog.1"}
 
 
 @pytest.mark.parametrize(
     ("newer", "older"),
-    [("syslog", "syslog.2.gz"), ("syslog.1", "syslog.1.gz"), ("syslog", "syslog-20261122"), ("syslog-20261122", "syslog-20261115")],
+    [
+        ("syslog", "syslog.2.gz"),
+        ("syslog.1", "syslog.1.gz"),
+        ("syslog", "syslog-20261122"),
+        ("syslog-20261122", "syslog-20261115"),
+    ],
     ids=["one-is-missing", "same-number", "dated", "both-dated"],
 )
 def test_where_a_file_may_be_missing_silence_proves_nothing(newer, older):
@@ -88,7 +124,10 @@ def test_equal_lines_of_one_second_on_both_sides_of_a_cut_are_as_many_events():
     for cut in range(1, len(times)):
         events = run(part("alpha/syslog.1", *times[:cut]), part("alpha/syslog", *times[cut:])).events
         assert [event.at for event in events] == uncut, cut
-        lines = [(event.evidence[0].path != "alpha/syslog.1", event.evidence[0].line) for event in sorted(events, key=lambda e: e.seq)]
+        lines = [
+            (event.evidence[0].path != "alpha/syslog.1", event.evidence[0].line)
+            for event in sorted(events, key=lambda e: e.seq)
+        ]
         assert lines == sorted(lines), cut
 
 

@@ -30,7 +30,9 @@ def test_a_stamp_after_the_file_time_is_of_the_year_before():
     assert any("weak" in note for note in timeline.notes)
 
 
-@pytest.mark.parametrize("path", ["alpha/syslog-2024-05-20.txt", "20240518 outage/syslog", "alpha/var/log/syslog-20240520"])
+@pytest.mark.parametrize(
+    "path", ["alpha/syslog-2024-05-20.txt", "20240518 outage/syslog", "alpha/var/log/syslog-20240520"]
+)
 def test_a_date_in_the_name_outweighs_the_time_of_a_copy(path):
     assert moments(run(log(path, bsd("May 19 09:00:00"), mtime="2026-03-01T00:00:00"))) == ["2024-05-19T09:00:00"]
     assert moments(run(log(path, bsd("May 19 09:00:00"), mtime="2026-05-19T09:10:00"))) == ["2026-05-19T09:00:00"]
@@ -85,7 +87,12 @@ def test_neighbours_with_a_year_date_those_without():
 
 def test_dumps_and_other_nodes_date_a_log_whose_file_time_says_nothing():
     dump = Document(
-        "beta/pvecm.txt", "quorum", 1, "", snapshots=(UndatedSnapshot("quorum", 1, "", local="2022-04-05 10:00:00"),), node_hint="beta"
+        "beta/pvecm.txt",
+        "quorum",
+        1,
+        "",
+        snapshots=(UndatedSnapshot("quorum", 1, "", local="2022-04-05 10:00:00"),),
+        node_hint="beta",
     )
     timeline = run(log("alpha/syslog", bsd("Apr 5 09:00:00"), mtime="2026-11-23T00:00:00"), dump)
     assert moments(timeline) == ["2022-04-05T09:00:00"]
@@ -95,7 +102,9 @@ def test_dumps_and_other_nodes_date_a_log_whose_file_time_says_nothing():
 def test_rotation_is_one_series_walked_backwards():
     newest = log("alpha/var/log/syslog", bsd("Mar 1 00:00:00"), mtime="2026-03-01T01:00:00")
     middle = log("alpha/var/log/syslog.1", bsd("Nov 1 00:00:00"), bsd("Feb 27 00:00:00"), mtime="2026-11-23T00:00:00")
-    oldest = log("alpha/var/log/syslog.2.gz", bsd("Dec 3 00:00:00"), bsd("Oct 31 00:00:00"), mtime="2026-11-23T00:00:00")
+    oldest = log(
+        "alpha/var/log/syslog.2.gz", bsd("Dec 3 00:00:00"), bsd("Oct 31 00:00:00"), mtime="2026-11-23T00:00:00"
+    )
     timeline = run(oldest, newest, middle)
     assert moments(timeline)[0] == "2024-12-03T00:00:00"
     assert moments(timeline)[2:] == ["2025-11-01T00:00:00", "2026-02-27T00:00:00", "2026-03-01T00:00:00"]
@@ -123,7 +132,9 @@ def test_names_of_rotation_sets(path, of, newer_than):
 
 
 def test_blocks_pasted_newest_first_are_of_one_year():
-    paste = log("alpha/paste.txt", bsd("Nov 20 10:00:00"), bsd("Nov 7 10:00:00"), mtime="2026-11-23T00:00:00", whole=False)
+    paste = log(
+        "alpha/paste.txt", bsd("Nov 20 10:00:00"), bsd("Nov 7 10:00:00"), mtime="2026-11-23T00:00:00", whole=False
+    )
     assert moments(run(paste)) == ["2026-11-07T10:00:00", "2026-11-20T10:00:00"]
 
 

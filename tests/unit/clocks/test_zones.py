@@ -13,10 +13,14 @@ from pveforensics.timebase import TimeBasis
 
 def test_the_configured_zone_holds_for_summer_and_winter():
     timeline = run(
-        log("alpha/syslog", bsd("Jul 1 12:00:00"), bsd("Nov 1 12:00:00"), mtime="2026-11-01T12:00:00"), zone_file("Europe/Berlin")
+        log("alpha/syslog", bsd("Jul 1 12:00:00"), bsd("Nov 1 12:00:00"), mtime="2026-11-01T12:00:00"),
+        zone_file("Europe/Berlin"),
     )
     assert moments(timeline) == ["2026-07-01T10:00:00", "2026-11-01T11:00:00"]
-    assert (timeline.clocks["alpha"].timezone, timeline.clocks["alpha"].timezone_basis) == ("Europe/Berlin", "etc/timezone")
+    assert (timeline.clocks["alpha"].timezone, timeline.clocks["alpha"].timezone_basis) == (
+        "Europe/Berlin",
+        "etc/timezone",
+    )
 
 
 def test_without_any_word_of_the_zone_utc_is_assumed_and_said():
@@ -30,7 +34,10 @@ def test_the_option_gives_the_zone_only_where_the_bundle_does_not():
     first = log("alpha/syslog", bsd("Jul 1 12:00:00"), mtime="2026-07-01T12:00:00")
     second = log("beta/syslog", bsd("Jul 1 12:00:00"), mtime="2026-07-01T12:00:00", node="beta")
     timeline = run(first, second, zone_file("Europe/Berlin", "beta"), timezone="America/New_York")
-    assert {event.evidence[0].path: event.at.iso()[11:13] for event in timeline.events} == {"alpha/syslog": "16", "beta/syslog": "10"}
+    assert {event.evidence[0].path: event.at.iso()[11:13] for event in timeline.events} == {
+        "alpha/syslog": "16",
+        "beta/syslog": "10",
+    }
     with pytest.raises(UsageError, match="--timezone"):
         run(first, timezone="Mars/Olympus")
 
@@ -69,7 +76,10 @@ def test_a_file_whose_epochs_contradict_the_node_is_read_in_its_own_zone():
 
 def test_the_hour_that_autumn_repeats_is_told_by_the_order_of_lines():
     times = ["01:59:50", "02:10:00", "02:40:00", "02:59:59", "02:00:01", "02:30:00", "03:00:05"]
-    timeline = run(log("alpha/syslog", *(bsd(f"Oct 25 {time}") for time in times), mtime="2026-10-25T03:00:00"), zone_file("Europe/Berlin"))
+    timeline = run(
+        log("alpha/syslog", *(bsd(f"Oct 25 {time}") for time in times), mtime="2026-10-25T03:00:00"),
+        zone_file("Europe/Berlin"),
+    )
     expected = ["23:59:50", "00:10:00", "00:40:00", "00:59:59", "01:00:01", "01:30:00", "02:00:05"]
     assert [event.at.iso()[11:19] for event in timeline.events] == expected
     assert all(event.at.error_us <= 1_000_000 for event in timeline.events)
@@ -86,7 +96,9 @@ def test_a_log_that_begins_in_the_second_pass_is_settled_from_behind():
 
 
 def test_a_time_that_spring_skips_is_read_with_its_doubt():
-    event = run(log("alpha/syslog", bsd("Mar 29 02:30:00"), mtime="2026-03-29T03:00:00"), zone_file("Europe/Berlin")).events[0]
+    event = run(
+        log("alpha/syslog", bsd("Mar 29 02:30:00"), mtime="2026-03-29T03:00:00"), zone_file("Europe/Berlin")
+    ).events[0]
     assert event.at.error_us >= 3600 * 1_000_000
 
 
@@ -96,7 +108,8 @@ def test_a_leap_second_is_no_error():
 
 
 @pytest.mark.parametrize(
-    "again", [("Jul 1 10:00:00", "Jul 1 10:00:03", "Jul 1 10:07:30"), ("Jul 1 06:00:01", "Jul 1 06:00:03", "Jul 1 06:07:30")]
+    "again",
+    [("Jul 1 10:00:00", "Jul 1 10:00:03", "Jul 1 10:07:30"), ("Jul 1 06:00:01", "Jul 1 06:00:03", "Jul 1 06:07:30")],
 )
 def test_one_log_attached_in_two_zones_is_told_once(again):
     """As syslog writes it, and as `journalctl` prints it for someone elsewhere."""
@@ -107,7 +120,10 @@ def test_one_log_attached_in_two_zones_is_told_once(again):
             *(line(k, bsd(at), **fields) for k, (at, fields) in enumerate(zip(times, said, strict=True), 1)),
             mtime="2026-07-01T12:30:00",
         )
-        for path, times in (("alpha/syslog", ("Jul 1 12:00:00", "Jul 1 12:00:03", "Jul 1 12:07:30")), ("alpha/journal.txt", again))
+        for path, times in (
+            ("alpha/syslog", ("Jul 1 12:00:00", "Jul 1 12:00:03", "Jul 1 12:07:30")),
+            ("alpha/journal.txt", again),
+        )
     )
     timeline = run(here, there)
     assert [len(event.evidence) for event in timeline.events] == [2, 2, 2]
@@ -116,7 +132,11 @@ def test_one_log_attached_in_two_zones_is_told_once(again):
 
 def test_two_boots_some_hours_apart_are_no_copies():
     files = [
-        log(path, *(line(k, bsd(f"Jul 1 {hour}:00:0{k}"), n=str(k), pid=str(k + hour)) for k in (1, 2, 3, 4)), mtime="2026-07-01T12:30:00")
+        log(
+            path,
+            *(line(k, bsd(f"Jul 1 {hour}:00:0{k}"), n=str(k), pid=str(k + hour)) for k in (1, 2, 3, 4)),
+            mtime="2026-07-01T12:30:00",
+        )
         for path, hour in (("alpha/boot-0.txt", 12), ("alpha/boot-1.txt", 10))
     ]
     assert len(run(*files).events) == 8
@@ -125,7 +145,12 @@ def test_two_boots_some_hours_apart_are_no_copies():
 def test_errors_that_come_a_quarter_of_an_hour_into_their_tasks_say_nothing_of_the_zone():
     """A task's log has no stamps: its lines are known by when the task began."""
     errors = [line(k, bsd(f"Jul {k} 12:15:00"), n=str(k)) for k in (1, 2, 3)]
-    begun = (WrittenStamp("", epoch_us=utc(f"2026-07-0{k}T10:00:00") * 1_000_000, resolution_us=600_000_000) for k in (1, 2, 3))
-    tasks = [log(f"alpha/tasks/{k}", line(1, at, n=str(k)), mtime="2026-07-04T12:00:00") for k, at in enumerate(begun, 1)]
+    begun = (
+        WrittenStamp("", epoch_us=utc(f"2026-07-0{k}T10:00:00") * 1_000_000, resolution_us=600_000_000)
+        for k in (1, 2, 3)
+    )
+    tasks = [
+        log(f"alpha/tasks/{k}", line(1, at, n=str(k)), mtime="2026-07-04T12:00:00") for k, at in enumerate(begun, 1)
+    ]
     timeline = run(log("alpha/syslog", *errors, mtime="2026-07-04T12:00:00"), *tasks, zone_file("Europe/Berlin"))
     assert {"2026-07-01T10:15:00", "2026-07-03T10:15:00"} <= set(moments(timeline))

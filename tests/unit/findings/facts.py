@@ -38,4 +38,6 @@ def facts(*things, coverage=None, nodes=("alpha", "beta", "gamma"), in_bundle=No
     intervals = tuple(thing for thing in things if isinstance(thing, Interval))
     spans = tuple(covered(node) for node in nodes) if coverage is None else tuple(coverage)
     logs = frozenset(nodes if in_bundle is None else in_bundle)
-    return Facts(tuple(events), History(Cluster(), intervals), spans, tuple(snapshots), tuple(nodes), logs, tuple(settings))
+    return Facts(
+        tuple(events), History(Cluster(), intervals), spans, tuple(snapshots), tuple(nodes), logs, tuple(settings)
+    )

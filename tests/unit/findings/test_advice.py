@@ -24,7 +24,10 @@ HOLD = Remedy("Keep the job off", "hold", "pvesr disable 100-0", forbids=("pvesr
 def test_what_one_finding_holds_no_other_presses():
     held = finding("newer-data", "replication_divergence", HOLD)
     on = finding(
-        "job-off", "misconfiguration", Remedy("Switch it on", command="pvesr enable 100-0"), Remedy("Look", "look", "pvesr status")
+        "job-off",
+        "misconfiguration",
+        Remedy("Switch it on", command="pvesr enable 100-0"),
+        Remedy("Look", "look", "pvesr status"),
     )
     again = finding("job-fails", "replication_failure", Remedy("Make the job work", acts=("pvesr enable 100-0",)))
     other = finding("other-job", "misconfiguration", Remedy("Switch it on", command="pvesr enable 100-01"))
@@ -35,7 +38,10 @@ def test_what_one_finding_holds_no_other_presses():
 
 def test_without_quorum_a_change_in_etc_pve_says_what_comes_first():
     locked = finding(
-        "locked", "stuck_lock", Remedy("Unlock it", command="qm unlock 100", node="alpha"), Remedy("", "look", "qm config 100")
+        "locked",
+        "stuck_lock",
+        Remedy("Unlock it", command="qm unlock 100", node="alpha"),
+        Remedy("", "look", "qm config 100"),
     )
     (told,), _ = advise(locked, intervals=[span("node:alpha", "inquorate", 10)])
     assert "quorum" in told.remedies[0].caution
@@ -46,10 +52,14 @@ def test_without_quorum_a_change_in_etc_pve_says_what_comes_first():
 
 def test_nothing_is_typed_on_a_node_that_is_off():
     gone = Boot("beta", at(0), at(50), "unclean")
-    (told,), _ = advise(finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=[gone])
+    (told,), _ = advise(
+        finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=[gone]
+    )
     assert "beta is off" in told.remedies[0].caution
     back = Boot("beta", at(0), at(50), "unclean", next_start=at(90)), Boot("beta", at(90), at(200))
-    (told,), _ = advise(finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=back)
+    (told,), _ = advise(
+        finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=back
+    )
     assert told.remedies[0].caution == ""
 
 
@@ -83,7 +93,9 @@ def test_steps_come_once_and_in_the_order_of_what_is_lost_first():
 
 def test_a_look_at_several_times_is_one_step_for_the_last_of_them():
     def crash(minute, criticality=Criticality.HIGH):
-        look = Remedy("Read the last lines", "look", f"journalctl --until '2026-03-14 02:{minute} UTC' -n 200", node="alpha")
+        look = Remedy(
+            "Read the last lines", "look", f"journalctl --until '2026-03-14 02:{minute} UTC' -n 200", node="alpha"
+        )
         return finding(f"crash-{minute}", "unclean_boot", look, criticality=criticality)
 
     _, (step,) = advise(crash("10"), crash("40"), crash("25"))

@@ -58,7 +58,9 @@ def test_a_log_of_one_unit_proves_nothing_about_others(rule, verdicts):
 
 
 def test_without_a_primary_the_node_without_log_is_told(rule, verdicts):
-    said = verdicts(rule(EXPIRY_AFTER_LOSS), facts(coverage=[covered("alpha")], nodes=("alpha", "beta"), in_bundle=["alpha"]))
+    said = verdicts(
+        rule(EXPIRY_AFTER_LOSS), facts(coverage=[covered("alpha")], nodes=("alpha", "beta"), in_bundle=["alpha"])
+    )
     assert outcomes(said) == {(Outcome.CLEAR, ""), (Outcome.COULD_NOT_CHECK, "beta")}
     assert "no log of beta" in next(check.reason for check in said.checks if check.node)
 
@@ -202,7 +204,9 @@ WHERE = "find:\n  - {{as: x, event: a, where: {{{}}}}}\n"
 def test_conditions_on_fields(rule, verdicts, where, passes):
     said = verdicts(
         rule(WHERE.format(where)),
-        facts(event("a", second=5, to="lost", ms="1200.5", who="alpha beta", host="alpha", reg="0x08000800", number="6")),
+        facts(
+            event("a", second=5, to="lost", ms="1200.5", who="alpha beta", host="alpha", reg="0x08000800", number="6")
+        ),
     )
     assert bool(said.findings) == passes
 
@@ -250,7 +254,10 @@ def test_an_open_state_lasts_as_far_as_the_file_that_tells_it(rule, verdicts, un
     loss = span("node:alpha", "inquorate", 100)
     own = replace(covered("alpha", 0, until, whole=False), path=loss.evidence[0].path)
     other = replace(covered("alpha", 0, 7200, whole=False), path="alpha/another.log")
-    said = verdicts(rule("find:\n  - {as: x, state: node.inquorate, min: 60s}\n"), facts(loss, coverage=[own, other], nodes=("alpha",)))
+    said = verdicts(
+        rule("find:\n  - {as: x, state: node.inquorate, min: 60s}\n"),
+        facts(loss, coverage=[own, other], nodes=("alpha",)),
+    )
     assert outcome in {check.outcome for check in said.checks}
     assert bool(said.findings) == (outcome is Outcome.FOUND)
 
@@ -292,12 +299,17 @@ def test_a_clause_cites_at_most_five_lines(rule, verdicts):
 
 
 def settings(**values):
-    return [Interval(f"setting:{node}/totem.token", value, None, None, {}, (line(node, 1),)) for node, value in values.items()]
+    return [
+        Interval(f"setting:{node}/totem.token", value, None, None, {}, (line(node, 1),))
+        for node, value in values.items()
+    ]
 
 
 def test_settings(rule, verdicts):
     above = rule("find:\n  - {as: x, setting: totem.token, above: 5000}\n")
-    assert [finding.nodes for finding in verdicts(above, facts(settings=settings(alpha="1000", beta="9000"))).findings] == [("beta",)]
+    assert [
+        finding.nodes for finding in verdicts(above, facts(settings=settings(alpha="1000", beta="9000"))).findings
+    ] == [("beta",)]
     said = verdicts(above, facts())
     assert {check.outcome for check in said.checks} == {Outcome.COULD_NOT_CHECK}
     equal = rule("find:\n  - {as: x, setting: totem.token, is: ['1000']}\n")
@@ -315,12 +327,20 @@ def test_settings_that_differ_between_nodes_are_one_finding(rule, verdicts):
 
 def test_a_setting_that_is_missing(rule, verdicts):
     missing = rule("find:\n  - {as: x, setting: totem.secauth, missing: true}\n")
-    assert [finding.nodes for finding in verdicts(missing, facts(settings=settings(alpha="1"))).findings] == [("alpha",)]
+    assert [finding.nodes for finding in verdicts(missing, facts(settings=settings(alpha="1"))).findings] == [
+        ("alpha",)
+    ]
     assert {check.outcome for check in verdicts(missing, facts()).checks} == {Outcome.COULD_NOT_CHECK}
 
 
 def test_status_dumps(rule, verdicts):
-    dump = Snapshot("pvecm_status", "alpha", at(100), {"quorate": "No"}, ({"name": "alpha", "votes": "1"}, {"name": "beta", "votes": "0"}))
+    dump = Snapshot(
+        "pvecm_status",
+        "alpha",
+        at(100),
+        {"quorate": "No"},
+        ({"name": "alpha", "votes": "1"}, {"name": "beta", "votes": "0"}),
+    )
     text = "find:\n  - {as: x, snapshot: pvecm_status, where: {quorate: 'No'}, rows: {votes: '0'}}\n"
     assert verdicts(rule(text), facts(snapshots=[dump])).findings
     assert not verdicts(rule(text.replace("'0'", "'2'")), facts(snapshots=[dump])).findings
@@ -342,7 +362,9 @@ find:
 
 def test_a_link_knows_its_other_end(rule, verdicts):
     text = "find:\n  - {as: x, state: link.down, where: {to: beta}}\n"
-    (finding,) = verdicts(rule(text), facts(span("link:alpha/beta/0", "down", 5, 9), span("link:alpha/gamma/0", "down", 5, 9))).findings
+    (finding,) = verdicts(
+        rule(text), facts(span("link:alpha/beta/0", "down", 5, 9), span("link:alpha/gamma/0", "down", 5, 9))
+    ).findings
     assert finding.nodes == ("alpha",)
 
 

@@ -44,7 +44,9 @@ causes: boot-end
 
 
 def test_a_verdict_brings_its_confidence_and_the_others_are_ruled_out(rule, question, verdicts):
-    (finding,) = verdicts(rule(FENCED), facts(ENDED, event("watchdog_expired", second=990)), [question(QUESTION)]).findings
+    (finding,) = verdicts(
+        rule(FENCED), facts(ENDED, event("watchdog_expired", second=990)), [question(QUESTION)]
+    ).findings
     assert finding.confidence == 0.94
     assert finding.causes[0].cause == "network"
     assert finding.causes[0].speaks_for[0].text == "alpha's watchdog expired"
@@ -61,7 +63,9 @@ def test_the_winner_is_somebody_else(rule, question, verdicts):
 
 def test_a_proof_excludes_a_cause(rule, question, verdicts):
     said = verdicts(
-        rule(FENCED), facts(ENDED, event("watchdog_expired", second=990), event("still_here", second=1050)), [question(QUESTION)]
+        rule(FENCED),
+        facts(ENDED, event("watchdog_expired", second=990), event("still_here", second=1050)),
+        [question(QUESTION)],
     )
     assert ("power_loss", "it logged to the end") in [(row.cause, row.why) for row in said.findings[0].ruled_out]
     assert "power_loss" not in [cause.cause for cause in said.findings[0].causes]
@@ -124,7 +128,9 @@ def test_occurrences_close_to_each_other_become_one(rule, verdicts):
 
 
 def test_lines_that_were_counted_over_minutes_are_so_many_times_and_those_of_a_moment_are_one_report(rule, verdicts):
-    burst, habit = (replace(event("x", second=start), count=30, last=at(end)) for start, end in ((100, 101), (1_000, 1_600)))
+    burst, habit = (
+        replace(event("x", second=start), count=30, last=at(end)) for start, end in ((100, 101), (1_000, 1_600))
+    )
     said = verdicts(rule("find:\n  - {as: x, event: x}\n", title="seen {times} times"), facts(burst, habit))
     assert [finding.title for finding in said.findings] == ["seen once", "seen 30 times"]
 
@@ -138,7 +144,8 @@ def test_a_rule_that_begins_with_any_of_some_events_finds_the_last_of_many_too(r
 def test_of_more_than_anybody_reads_the_newest_are_told(rule, verdicts, monkeypatch):
     monkeypatch.setattr(run, "FINDINGS_PER_RULE", 2)
     said = verdicts(
-        rule("find:\n  - {as: x, state: node.inquorate}\n"), losses(*(("alpha", start, start + 10) for start in (100, 900, 5000)))
+        rule("find:\n  - {as: x, state: node.inquorate}\n"),
+        losses(*(("alpha", start, start + 10) for start in (100, 900, 5000))),
     )
     assert [finding.start.us for finding in said.findings] == [at(900).us, at(5000).us]
     assert "3 occurrences; the newest 2" in said.notes[0]
@@ -156,7 +163,10 @@ def test_windows_that_are_equal_on_all_nodes_are_one_finding(rule, verdicts):
 def test_ids_do_not_depend_on_what_else_is_there(rule, verdicts):
     one = rule("find:\n  - {as: x, state: node.inquorate}\n")
     few = {finding.id for finding in verdicts(one, losses(("alpha", 100, 160))).findings}
-    many = {finding.id for finding in verdicts(one, losses(("alpha", 100, 160), ("beta", 100, 160), ("alpha", 900, 960))).findings}
+    many = {
+        finding.id
+        for finding in verdicts(one, losses(("alpha", 100, 160), ("beta", 100, 160), ("alpha", 900, 960))).findings
+    }
     assert few < many
     assert len(many) == 3
 
@@ -188,7 +198,9 @@ def test_a_sentence_quotes_the_words_that_show_it(rule, verdicts):
     def summary(text, found):
         fact = event("a", second=5)
         fact = replace(fact, evidence=(replace(fact.evidence[0], text=text, match=found),))
-        return verdicts(rule("find:\n  - {as: x, event: a}\n", summary="It: {x.quote}"), facts(fact)).findings[0].summary
+        return (
+            verdicts(rule("find:\n  - {as: x, event: a}\n", summary="It: {x.quote}"), facts(fact)).findings[0].summary
+        )
 
     assert summary("Mar 14 alpha a: disk  is gone, sorry", (16, 29)) == "It: disk is gone"
     assert summary("disk is gone", None) == "It: disk is gone"
@@ -204,7 +216,11 @@ find:
 """
 
     def summary(**fields):
-        return verdicts(rule(text, summary="It {x.fields.manner}."), facts(span("node:alpha", "ended", 1, 2, **fields))).findings[0].summary
+        return (
+            verdicts(rule(text, summary="It {x.fields.manner}."), facts(span("node:alpha", "ended", 1, 2, **fields)))
+            .findings[0]
+            .summary
+        )
 
     assert summary(manner="crash", signal="SEGV") == "It crashed by SEGV in crash."
     assert summary(manner="crash") == "It crashed in crash."
@@ -221,7 +237,9 @@ find:
   - {as: x, state: node.inquorate}
   - {as: y, event: a, on: other, between: [x.start - 10s, x.end]}
 """
-    (finding,) = verdicts(rule(text), facts(span("node:alpha", "inquorate", 100, 160), event("a", node="beta", second=95))).findings
+    (finding,) = verdicts(
+        rule(text), facts(span("node:alpha", "inquorate", 100, 160), event("a", node="beta", second=95))
+    ).findings
     assert (finding.nodes, finding.start, finding.end) == (("alpha", "beta"), at(95), at(160))
 
 
@@ -229,7 +247,9 @@ def test_guests_and_storages_are_named(rule, verdicts):
     text = "find:\n  - {as: x, state: guest.down}\n"
     (finding,) = verdicts(rule(text, title="{guests}"), facts(span("guest:vm:100", "down", 5, 9))).findings
     assert (finding.guests, finding.title, finding.nodes) == (("vm:100",), "vm:100", ())
-    (finding,) = verdicts(rule("find:\n  - {as: x, state: storage.offline}\n"), facts(span("storage:nas@alpha", "offline", 5, 9))).findings
+    (finding,) = verdicts(
+        rule("find:\n  - {as: x, state: storage.offline}\n"), facts(span("storage:nas@alpha", "offline", 5, 9))
+    ).findings
     assert (finding.storages, finding.nodes) == (("nas",), ("alpha",))
 
 
@@ -254,7 +274,10 @@ text: "No quorum after a start"
 why: "At {line.at} corosync had not formed a ring yet."
 unless: {state: node.inquorate, where: {opened_by: lost}, between: [line.at - 10s, line.at]}
 """
-    lines = [event("no_quorum_yet", second=second, node=node) for second, node in ((10, "alpha"), (11, "alpha"), (12, "beta"))]
+    lines = [
+        event("no_quorum_yet", second=second, node=node)
+        for second, node in ((10, "alpha"), (11, "alpha"), (12, "beta"))
+    ]
     (told,) = verdicts([], facts(*lines), benign=[benign(text)]).benign
     assert told.text == "No quorum after a start (3 times, on alpha and beta)"
     assert told.why == "At 02:00:10 UTC corosync had not formed a ring yet."
@@ -279,5 +302,7 @@ def test_a_rule_names_guests_storages_and_jobs_from_fields(rule, verdicts):
 
 
 def test_a_guest_with_its_node_is_told_as_guest_and_node(rule, verdicts):
-    (finding,) = verdicts(rule("find:\n  - {as: x, state: guest.error}\n"), facts(span("guest:vm:100@beta", "error", 5, 5))).findings
+    (finding,) = verdicts(
+        rule("find:\n  - {as: x, state: guest.error}\n"), facts(span("guest:vm:100@beta", "error", 5, 5))
+    ).findings
     assert (finding.guests, finding.nodes) == (("vm:100",), ("beta",))

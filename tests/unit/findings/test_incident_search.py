@@ -24,13 +24,24 @@ def at(second, error_s=0.0):
 def built(number, class_, start, length, nodes, error_s, guests):
     end = None if start is None or length is None else at(start + length)
     return Finding(
-        f"rule-{number}", class_, Criticality.HIGH, 0.9, "t", "s", tuple(sorted(nodes)), tuple(guests), start=at(start, error_s), end=end
-    )  # fmt: skip
+        f"rule-{number}",
+        class_,
+        Criticality.HIGH,
+        0.9,
+        "t",
+        "s",
+        tuple(sorted(nodes)),
+        tuple(guests),
+        start=at(start, error_s),
+        end=end,
+    )
 
 
 FINDINGS = st.lists(
     st.tuples(
-        st.one_of(st.sampled_from(["network_failure", "quorum_loss", "fencing", "misconfiguration"]), st.sampled_from(CLASSES)),
+        st.one_of(
+            st.sampled_from(["network_failure", "quorum_loss", "fencing", "misconfiguration"]), st.sampled_from(CLASSES)
+        ),
         st.one_of(st.none(), st.integers(0, 400), st.integers(0, 1500)),
         st.one_of(st.none(), st.integers(0, 20), st.integers(0, 2000)),
         st.sets(st.sampled_from(NODES), min_size=1),
@@ -110,5 +121,7 @@ def test_a_guest_goes_to_the_incident_that_trying_all_would_give_it_to(findings,
         nearest = next((reach.incident.id for reach in reaches if impact._was_hit_by(each, reach)), None)
         if nearest is not None:
             expected[each.fields["name"]] = nearest
-    found = {guest.name: name for name, guests in impact.guests_hit(incidents, by_id, downs).items() for guest in guests}
+    found = {
+        guest.name: name for name, guests in impact.guests_hit(incidents, by_id, downs).items() for guest in guests
+    }
     assert found == expected

@@ -35,7 +35,9 @@ def finding(class_, start, end=None, nodes=("alpha",), rule="", **more):
     first = None if start is None else at(start, error_s)
     last = None if end is None else at(end)
     title = f"{class_} on {' '.join(nodes)}"
-    return Finding(rule or f"rule-{class_}", class_, criticality, 0.9, title, "", tuple(nodes), start=first, end=last, **more)
+    return Finding(
+        rule or f"rule-{class_}", class_, criticality, 0.9, title, "", tuple(nodes), start=first, end=last, **more
+    )
 
 
 CUT = finding("network_failure", 100, 220)
@@ -63,7 +65,10 @@ def test_an_effect_is_never_linked_to_something_that_begins_later():
 def test_within_the_doubt_of_two_clocks_the_order_is_not_claimed():
     cut = finding("network_failure", 110, 220, nodes=("beta",), error_s=3.0)
     (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
-    assert "the two cannot be ordered: they began 2.0 s apart, and the clocks are known to 3.5 s only" in incident.links[0].why
+    assert (
+        "the two cannot be ordered: they began 2.0 s apart, and the clocks are known to 3.5 s only"
+        in incident.links[0].why
+    )
 
 
 def test_what_is_long_over_led_to_nothing():
@@ -73,7 +78,9 @@ def test_what_is_long_over_led_to_nothing():
 
 def test_a_cause_on_another_node_leads_to_no_fence_here():
     cut = finding("network_failure", 100, 220, nodes=("beta",))
-    assert not any(incident.links for incident in order_incidents([cut, finding("fencing", 400, 410)], NOTHING_HAPPENED))
+    assert not any(
+        incident.links for incident in order_incidents([cut, finding("fencing", 400, 410)], NOTHING_HAPPENED)
+    )
 
 
 def test_a_pause_of_corosync_explains_no_loss_after_it():
@@ -110,7 +117,9 @@ def test_only_corosync_takes_quorum_with_it():
 
 
 def test_one_thing_that_happened_to_all_nodes_is_one_incident():
-    losses = [finding("quorum_loss", 100 + place, 300, nodes=(node,)) for place, node in enumerate(("alpha", "beta", "gamma"))]
+    losses = [
+        finding("quorum_loss", 100 + place, 300, nodes=(node,)) for place, node in enumerate(("alpha", "beta", "gamma"))
+    ]
     (incident,) = order_incidents(losses, NOTHING_HAPPENED)
     assert len(incident.findings) == 3
     assert not incident.links
@@ -152,7 +161,9 @@ def test_guests_that_were_down_are_told():
     assert incident.guests[0].down_to is None
 
 
-CLASSES = sorted({name for leads in PATHS for name in (*leads.causes, *leads.effects)} | {"evidence_gap", "misconfiguration"})
+CLASSES = sorted(
+    {name for leads in PATHS for name in (*leads.causes, *leads.effects)} | {"evidence_gap", "misconfiguration"}
+)
 SOME = st.builds(
     lambda class_, start, length, nodes, error: finding(
         class_, start, None if start is None or length is None else start + length, tuple(sorted(nodes)), error_s=error
@@ -191,16 +202,25 @@ def test_no_effect_before_its_cause_and_no_circle(findings):
 @given(st.lists(SOME, max_size=8, unique_by=lambda each: each.id), st.randoms())
 def test_order_of_findings_and_unrelated_ones_change_nothing(findings, chance):
     before = order_incidents(findings, NOTHING_HAPPENED)
-    unrelated = [finding("storage_failure", 500_000 + 5000 * number, 500_010 + 5000 * number, nodes=("delta",)) for number in range(3)]
+    unrelated = [
+        finding("storage_failure", 500_000 + 5000 * number, 500_010 + 5000 * number, nodes=("delta",))
+        for number in range(3)
+    ]
     mixed = [*findings, *unrelated]
     random.Random(chance.random()).shuffle(mixed)
     after = order_incidents(mixed, NOTHING_HAPPENED)
     assert {incident.id for incident in before} <= {incident.id for incident in after}
-    assert {incident.id: incident.links for incident in before}.items() <= {incident.id: incident.links for incident in after}.items()
+    assert {incident.id: incident.links for incident in before}.items() <= {
+        incident.id: incident.links for incident in after
+    }.items()
 
 
 def test_thousands_of_findings_take_no_time():
-    many = [finding(class_, 30 * number, 30 * number + 20) for number in range(1500) for class_ in ("network_failure", "quorum_loss")]
+    many = [
+        finding(class_, 30 * number, 30 * number + 20)
+        for number in range(1500)
+        for class_ in ("network_failure", "quorum_loss")
+    ]
     assert order_incidents(many, NOTHING_HAPPENED)
 
 
@@ -216,8 +236,14 @@ def test_what_the_effect_itself_holds_out_of_the_question_is_not_linked():
 
 
 def test_quorum_lost_after_the_network_is_back_has_another_cause():
-    assert len(order_incidents([finding("network_failure", 100, 140), finding("quorum_loss", 156, 160)], NOTHING_HAPPENED)) == 2
-    assert len(order_incidents([finding("network_failure", 100, 100), finding("quorum_loss", 112, 160)], NOTHING_HAPPENED)) == 1
+    assert (
+        len(order_incidents([finding("network_failure", 100, 140), finding("quorum_loss", 156, 160)], NOTHING_HAPPENED))
+        == 2
+    )
+    assert (
+        len(order_incidents([finding("network_failure", 100, 100), finding("quorum_loss", 112, 160)], NOTHING_HAPPENED))
+        == 1
+    )
 
 
 def test_a_guest_goes_to_the_nearest_incident_that_began_before_it():
@@ -230,7 +256,9 @@ def test_a_guest_goes_to_the_nearest_incident_that_began_before_it():
 
 def test_a_guest_that_a_finding_names_is_hit_wherever_it_ran():
     named = finding("ha_failure", 100, 130, guests=("vm:100",))
-    history = History(Cluster(), (guest("vm:100", 110, None, node_before="delta"), guest("vm:101", 110, None, node_before="delta")))
+    history = History(
+        Cluster(), (guest("vm:100", 110, None, node_before="delta"), guest("vm:101", 110, None, node_before="delta"))
+    )
     assert [each.guest for each in order_incidents([named], history)[0].guests] == ["vm:100"]
 
 
@@ -261,7 +289,9 @@ def test_between_clocks_that_are_far_apart_nothing_is_claimed():
     assert len(order_incidents([cut, LOST], NOTHING_HAPPENED)) == 2
     cut = finding("network_failure", 150, 900, nodes=("beta",), error_s=3600.0)
     (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
-    assert "cannot be ordered: they began 42.0 s apart, and the clocks are known to 3600.5 s only" in incident.links[0].why
+    assert (
+        "cannot be ordered: they began 42.0 s apart, and the clocks are known to 3600.5 s only" in incident.links[0].why
+    )
 
 
 # --- root and trigger ------------------------------------------------------------------------
@@ -277,7 +307,10 @@ def test_of_two_votes_that_went_away_the_last_was_the_trigger():
 
 def test_without_another_finding_the_trigger_is_the_first_line():
     cut = finding(
-        "network_failure", 100, 220, evidence=(line("alpha", 20, "boot"), line("beta", 101, "second"), line("alpha", 100, "link  down"))
+        "network_failure",
+        100,
+        220,
+        evidence=(line("alpha", 20, "boot"), line("beta", 101, "second"), line("alpha", 100, "link  down")),
     )
     (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
     assert incident.trigger == "alpha: link down"
@@ -294,7 +327,9 @@ def test_a_setting_is_the_root_where_it_is_weighed_and_the_loss_is_its_trigger()
     lost = finding("quorum_loss", 108, 220, causes=(Cause("planned", 0.55), Cause("configuration", 0.45)))
     (incident,) = order_incidents([setting, stop, lost], NOTHING_HAPPENED)
     assert (incident.root, incident.trigger) == (setting.id, stop.id)
-    assert "since when it stands so is not known" in next(link.why for link in incident.links if link.cause == setting.id)
+    assert "since when it stands so is not known" in next(
+        link.why for link in incident.links if link.cause == setting.id
+    )
     assert len(order_incidents([setting, LOST], NOTHING_HAPPENED)) == 2
 
 
@@ -314,7 +349,9 @@ DAY = 86_400
 def test_the_same_again_is_counted():
     days = (0, 9, 20)
     found = [
-        each for day in days for each in (finding("network_failure", day * DAY, day * DAY + 90), finding("fencing", day * DAY + 60, None))
+        each
+        for day in days
+        for each in (finding("network_failure", day * DAY, day * DAY + 90), finding("fencing", day * DAY + 60, None))
     ]
     other = finding("fencing", 4 * DAY, None, nodes=("beta",))
     told = [incident for incident in order_incidents([*found, other], NOTHING_HAPPENED) if "alpha" in incident.title]
@@ -347,10 +384,18 @@ def test_the_whole_cluster_is_one_place():
 
 
 @settings(max_examples=60)
-@given(st.lists(st.tuples(st.sampled_from(["fencing", "storage_failure"]), st.sampled_from(["alpha", "beta"])), max_size=14))
+@given(
+    st.lists(
+        st.tuples(st.sampled_from(["fencing", "storage_failure"]), st.sampled_from(["alpha", "beta"])), max_size=14
+    )
+)
 def test_grouping_counts_every_incident_once(stories):
     incidents = order_incidents(
-        [finding(class_, 5000 * place, 5000 * place + 10, nodes=(node,)) for place, (class_, node) in enumerate(stories)], NOTHING_HAPPENED
+        [
+            finding(class_, 5000 * place, 5000 * place + 10, nodes=(node,))
+            for place, (class_, node) in enumerate(stories)
+        ],
+        NOTHING_HAPPENED,
     )
     assert len(incidents) == len(stories)
     for story in set(stories):
@@ -365,7 +410,9 @@ def test_grouping_counts_every_incident_once(stories):
 
 def test_a_guest_whose_node_waited_for_quorum_was_not_off_on_purpose():
     def hit(up):
-        down = Interval("guest:vm:140", "down", at(90), at(up), {"planned": "yes", "node_before": "alpha", "node_after": "alpha"})
+        down = Interval(
+            "guest:vm:140", "down", at(90), at(up), {"planned": "yes", "node_before": "alpha", "node_after": "alpha"}
+        )
         waited = finding("quorum_loss", 100, 4000, criticality="high")
         stopped = finding("planned_shutdown", 80, 99)
         (incident,) = order_incidents([stopped, waited], History(Cluster(), intervals=(down,)))

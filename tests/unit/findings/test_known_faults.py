@@ -42,7 +42,10 @@ def installed(package, version):
 def test_version_and_symptom_make_a_known_fault(findings):
     (finding,) = findings(HUNG, RESET, installed("kernel", "6.5.11-7-pve"))
     assert finding.headline.known == "a known fault, fixed in kernel 6.5.11-8"
-    assert "This is a known fault of kernel 6.5.11-7: the driver abc resets its card. It is fixed in 6.5.11-8." in finding.summary
+    assert (
+        "This is a known fault of kernel 6.5.11-7: the driver abc resets its card. It is fixed in 6.5.11-8."
+        in finding.summary
+    )
     assert [remedy.text for remedy in finding.remedies[-2:]] == [
         "Update kernel to 6.5.11-8 or newer and reboot alpha: this fault is known and fixed there",
         "Boot an older kernel",
@@ -69,7 +72,9 @@ def test_without_one_of_them_it_is_none(findings, things):
 
 
 def test_the_kernel_that_ran_decides_not_the_one_installed_later(findings):
-    (finding,) = findings(HUNG, RESET, installed("kernel", "6.8.4-2-pve"), span("node:alpha", "running", 0, 900, kernel="6.5.3-1-pve"))
+    (finding,) = findings(
+        HUNG, RESET, installed("kernel", "6.8.4-2-pve"), span("node:alpha", "running", 0, 900, kernel="6.5.3-1-pve")
+    )
     assert "kernel 6.5.3-1" in finding.summary
 
 

@@ -49,5 +49,7 @@ def test_what_mends_a_trouble_is_left_out_once_it_is_over():
 
 
 def test_a_node_that_nothing_names_is_no_place_to_type():
-    (remedy,) = write_remedies((RemedyTemplate("Look", "look", "uptime", node="{node}"),), words(node="unknown"), over=False)
+    (remedy,) = write_remedies(
+        (RemedyTemplate("Look", "look", "uptime", node="{node}"),), words(node="unknown"), over=False
+    )
     assert remedy.node == ""

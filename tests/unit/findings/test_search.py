@@ -43,17 +43,21 @@ MATCHES = st.lists(
     ),
     max_size=40,
 )
-EDGES = st.builds(WindowEdge, st.just("x"), st.sampled_from(["start", "end"]), st.sampled_from([-40.0, -5.0, 0.0, 0.5, 5.0, 60.0]))
+EDGES = st.builds(
+    WindowEdge, st.just("x"), st.sampled_from(["start", "end"]), st.sampled_from([-40.0, -5.0, 0.0, 0.5, 5.0, 60.0])
+)
 WINDOWS = st.one_of(st.none(), st.builds(ClauseWindow, EDGES, EDGES))
 WHERES = st.one_of(
     st.just(()),
     st.lists(
         st.builds(
-            lambda op, values: ("dev", clauses.FieldTest(op, values)), st.sampled_from(["in", "not"]), st.sampled_from([("sda",), ("", "sdb"), ("unknown",)])
+            lambda op, values: ("dev", clauses.FieldTest(op, values)),
+            st.sampled_from(["in", "not"]),
+            st.sampled_from([("sda",), ("", "sdb"), ("unknown",)]),
         ),
         max_size=2,
     ).map(tuple),
-)  # fmt: skip
+)
 
 
 def when(match):
@@ -114,16 +118,34 @@ def substituted(sentence_words, template):
 
 PIECES = st.lists(
     st.sampled_from(
-        ["a", " ", "  ", "\n", "[[", "]]", "{node}", "{times}", "{x.start}", "{x.end}", "{x.duration}", "{x.fields.dev}", "{x.fields.none}", "{y.node}", "{x.count}"]
+        [
+            "a",
+            " ",
+            "  ",
+            "\n",
+            "[[",
+            "]]",
+            "{node}",
+            "{times}",
+            "{x.start}",
+            "{x.end}",
+            "{x.duration}",
+            "{x.fields.dev}",
+            "{x.fields.none}",
+            "{y.node}",
+            "{x.count}",
+        ]
     ),
     max_size=12,
-).map("".join)  # fmt: skip
+).map("".join)
 
 
 @settings(max_examples=500)
 @given(PIECES, st.booleans(), st.sampled_from(["sda", "a  b", "[[x]]", "{node}"]))
 def test_a_sentence_is_what_substitution_makes_of_its_template(template, dated, dev):
-    sentence_words = SentenceWords({"x": FactMatch("alpha", at(5), None, {"dev": dev})}, {"node": "alpha", "nodes": ""}, dated=dated)
+    sentence_words = SentenceWords(
+        {"x": FactMatch("alpha", at(5), None, {"dev": dev})}, {"node": "alpha", "nodes": ""}, dated=dated
+    )
     text, known = substituted(sentence_words, template)
     assert sentence_words.fill(template) == text
     assert sentence_words.value(template) == (text if known else None)
@@ -144,5 +166,8 @@ def test_what_came_once_at_one_moment_is_told_so(template, text):
 
 def test_a_phrase_for_a_word_that_is_unknown_is_filled_too():
     phrases = {"guests": {"": "A guest[[ of {node}]]"}}
-    assert SentenceWords({}, {"node": "alpha"}, dated=False, phrases=phrases).fill("{guests} has no copy") == "A guest of alpha has no copy"
+    assert (
+        SentenceWords({}, {"node": "alpha"}, dated=False, phrases=phrases).fill("{guests} has no copy")
+        == "A guest of alpha has no copy"
+    )
     assert SentenceWords({}, {}, dated=False, phrases=phrases).fill("{guests} has no copy") == "A guest has no copy"

@@ -27,7 +27,17 @@ def event(kind, when, node="pve1", **fields):
 
 
 def fencing(node="pve1", start=70, **more):
-    return Finding("self-fence", more.pop("class_", "fencing"), Criticality.CATASTROPHIC, 0.9, "", "", (node,), start=at(start), **more)
+    return Finding(
+        "self-fence",
+        more.pop("class_", "fencing"),
+        Criticality.CATASTROPHIC,
+        0.9,
+        "",
+        "",
+        (node,),
+        start=at(start),
+        **more,
+    )
 
 
 def steps(finding, known):
@@ -61,7 +71,9 @@ def test_without_any_word_both_defaults_hold():
     assert (told.low, told.high) == (1.65, 3.65)
 
 
-@pytest.mark.parametrize(("nodes", "expected"), [(2, (43, 53)), (3, (42, 52)), (4, (41, 51)), (5, (39, 49)), (16, (23, 33)), (32, (0, 10))])
+@pytest.mark.parametrize(
+    ("nodes", "expected"), [(2, (43, 53)), (3, (42, 52)), (4, (41, 51)), (5, (39, 49)), (16, (23, 33)), (32, (0, 10))]
+)
 def test_the_time_to_expiry_shrinks_as_the_cluster_grows(nodes, expected):
     measure = steps(fencing(), facts(nodes=nodes, token_ms=3000))["quorum lost to watchdog expired"]
     assert measure.expected_s == pytest.approx(expected, abs=0.7)
@@ -101,7 +113,10 @@ def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
 
 
 def test_a_fenced_masters_own_lock_runs_out_first():
-    assert steps(fencing(), story(acknowledged=185, master="pve1"))["network cut to fence acknowledged"].expected_s == (180, 190)
+    assert steps(fencing(), story(acknowledged=185, master="pve1"))["network cut to fence acknowledged"].expected_s == (
+        180,
+        190,
+    )
     assert steps(fencing(), story(master="pve2"))["network cut to fence acknowledged"].expected_s == (110, 130)
 
 

@@ -14,7 +14,8 @@ from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
 QUIET = "".join(
-    f"Mar 14 0{hour}:17:01 alpha CRON[{900 + hour}]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)\n" for hour in range(1, 6)
+    f"Mar 14 0{hour}:17:01 alpha CRON[{900 + hour}]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)\n"
+    for hour in range(1, 6)
 )
 
 
@@ -34,7 +35,12 @@ def told(tmp_path):
 def test_a_line_that_no_rule_knows_leads_where_nothing_else_does(told):
     document = told(QUIET + "Mar 14 06:02:11 alpha kernel: frobnicator 3: firmware stall, giving up\n" * 4)
     row = document.unexplained[0]
-    assert (row.text, row.program, row.nodes, row.count) == ("frobnicator 3: firmware stall, giving up", "kernel", ["alpha"], 4)
+    assert (row.text, row.program, row.nodes, row.count) == (
+        "frobnicator 3: firmware stall, giving up",
+        "kernel",
+        ["alpha"],
+        4,
+    )
     assert "frobnicator" in first_sentence(document)
     assert "No failure" not in first_sentence(document)
     for output in (terminal_summary(document), markdown_summary(document)):
@@ -73,6 +79,8 @@ def test_secrets_in_such_a_line_are_masked(told):
 
 def test_thousands_of_names_that_are_tried_at_the_door_leave_room_for_what_comes_after(told):
     names = ("".join(letters) for letters in itertools.product("abcdefghijklmnopq", repeat=3))
-    tries = "".join(f"Mar 14 06:00:00 alpha sshd[4]: Failed password for invalid user {name} from 203.0.113.9\n" for name in names)
+    tries = "".join(
+        f"Mar 14 06:00:00 alpha sshd[4]: Failed password for invalid user {name} from 203.0.113.9\n" for name in names
+    )
     document = told(QUIET + tries + "Mar 14 06:02:11 alpha kernel: frobnicator 3: firmware stall, giving up\n")
     assert [row.program for row in document.unexplained] == ["kernel"]

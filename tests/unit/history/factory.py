@@ -53,7 +53,11 @@ def event(node, when, words, seq=0):
     elif head == "ring":
         kind = "totem_membership_changed"
         found = re.fullmatch(r"(\w+)\.(\w+)(?: joined((?: \d+)+))?(?: left((?: \d+)+))?", rest)
-        fields = {"ring_rep": found[1], "ring_seq": found[2], **{k: v for k, v in (("joined", found[3]), ("left", found[4])) if v}}
+        fields = {
+            "ring_rep": found[1],
+            "ring_seq": found[2],
+            **{k: v for k, v in (("joined", found[3]), ("left", found[4])) if v},
+        }
     elif head == "unheard":
         kind, fields = "totem_leave_not_received", {"failed": f" {rest}"}
     elif head in ("members", "sync_members", "sync_left", "sync_joined"):
@@ -85,7 +89,10 @@ def event(node, when, words, seq=0):
 def view(logs, *, nodes=3, boots=(), snapshots=(), conf=True, named=True, **cluster):
     """The view of logs given as `{"alpha": [(0, "started"), (2, "gained")]}`."""
     return index_timeline(
-        timeline(logs, snapshots=snapshots), naming(logs, nodes, named), made_cluster(nodes, cluster) if conf else None, boots
+        timeline(logs, snapshots=snapshots),
+        naming(logs, nodes, named),
+        made_cluster(nodes, cluster) if conf else None,
+        boots,
     )
 
 
@@ -119,12 +126,18 @@ def boot(node, start, end, manner, next_start=None):
 
 def dump(node, when, quorate, rows=()):
     evidence = (Evidence(f"{node}/pvecm", 1, node, f"Quorate: {quorate}"),)
-    return Snapshot("quorum_status", node, None if when is None else at(when), {"quorate": quorate.lower()}, tuple(rows), evidence)
+    return Snapshot(
+        "quorum_status", node, None if when is None else at(when), {"quorate": quorate.lower()}, tuple(rows), evidence
+    )
 
 
 def spans(intervals, subject, state):
     """Start, end and fields of the intervals of one subject and state."""
-    return [(seconds(i.start), seconds(i.end), dict(i.fields)) for i in intervals if i.subject == subject and i.state == state]
+    return [
+        (seconds(i.start), seconds(i.end), dict(i.fields))
+        for i in intervals
+        if i.subject == subject and i.state == state
+    ]
 
 
 def quiet_start(number, alone=True):
@@ -132,7 +145,11 @@ def quiet_start(number, alone=True):
     peers = [n for n in (1, 2, 3) if n != number]
     lines = [(0, "started"), (0.4, f"alone {peers[0]}"), (0.4, f"alone {peers[1]}")]
     if alone:
-        lines += [(0.5, f"sync_members {number}"), (0.5, f"ring {number}.5 joined {number}"), (0.5, f"members {number}")]
+        lines += [
+            (0.5, f"sync_members {number}"),
+            (0.5, f"ring {number}.5 joined {number}"),
+            (0.5, f"members {number}"),
+        ]
     joined = " ".join(map(str, peers))
     lines += [(2, f"up {peers[0]} 0"), (2, f"up {peers[1]} 0"), (3, "sync_members 1 2 3"), (3, f"sync_joined {joined}")]
     return [*lines, (3, f"ring 1.9 joined {joined}"), (3.01, "gained"), (3.01, "members 1 2 3")]

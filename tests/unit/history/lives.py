@@ -106,12 +106,17 @@ def story(logs, *, whole=True, holes=(), snapshots=(), names=NAMES):
     for node, log in logs.items():
         owner, _, name = node.partition("/")
         path = f"{owner}/{name or 'syslog'}"
-        made_here = [made(owner, seq, entry[0], entry[1], entry[2] if len(entry) > 2 else None, path) for seq, entry in enumerate(log)]
+        made_here = [
+            made(owner, seq, entry[0], entry[1], entry[2] if len(entry) > 2 else None, path)
+            for seq, entry in enumerate(log)
+        ]
         events += made_here
         spans += _coverage(owner, path, made_here, whole, holes)
     events.sort(key=lambda e: (e.at is None, e.at.us if e.at else 0, e.seq))
     owners = {key.partition("/")[0] for key in logs}
-    timeline = Timeline(tuple(events), tuple(spans), tuple(snapshots), clocks={name: NodeClock("UTC") for name in names})
+    timeline = Timeline(
+        tuple(events), tuple(spans), tuple(snapshots), clocks={name: NodeClock("UTC") for name in names}
+    )
     return index_timeline(timeline, NodeNames(names, frozenset(owners), {}, {}, dict(enumerate(names, 1))))
 
 
@@ -143,12 +148,18 @@ def with_boots(view):
 def ended(view, node="alpha"):
     """The `ended` intervals of a node as start, end and fields."""
     return [
-        (seconds(i.start), seconds(i.end), i.fields) for i in node_life.track(view) if i.subject == f"node:{node}" and i.state == "ended"
+        (seconds(i.start), seconds(i.end), i.fields)
+        for i in node_life.track(view)
+        if i.subject == f"node:{node}" and i.state == "ended"
     ]
 
 
 def spans(intervals, subject, state):
-    return [(seconds(i.start), seconds(i.end), dict(i.fields)) for i in intervals if i.subject == subject and i.state == state]
+    return [
+        (seconds(i.start), seconds(i.end), dict(i.fields))
+        for i in intervals
+        if i.subject == subject and i.state == state
+    ]
 
 
 def wtmp(node, *rows):

@@ -30,7 +30,11 @@ def log(*lines, until=7200, boots=(), snapshots=(), settings=(), whole=True, clo
     coverage = (Coverage(NODE, at(0), at(until), f"{NODE}/syslog", whole=whole),)
     kept = tuple(Interval(f"setting:{NODE}/{key}", value, None, None) for key, value in settings)
     timeline = Timeline(
-        (*dated, *(each for each in events if not each.at)), coverage, tuple(snapshots), kept, clocks={NODE: NodeClock(offset_s=clock_s)}
+        (*dated, *(each for each in events if not each.at)),
+        coverage,
+        tuple(snapshots),
+        kept,
+        clocks={NODE: NodeClock(offset_s=clock_s)},
     )
     return index_timeline(timeline, naming({NODE: ()}), None, boots)
 
@@ -43,7 +47,11 @@ def dump(kind, fields=None, rows=(), when=None, path="alpha/dump.txt"):
 def told(found, subject, state):
     """`(start, end, fields)` of the intervals of a subject and state, in seconds."""
     second = lambda moment: None if moment is None else (moment.us - HOUR) / SECOND  # noqa: E731
-    return [(second(each.start), second(each.end), each.fields) for each in found if (each.subject, each.state) == (subject, state)]
+    return [
+        (second(each.start), second(each.end), each.fields)
+        for each in found
+        if (each.subject, each.state) == (subject, state)
+    ]
 
 
 __all__ = ["NODE", "boot", "dump", "event", "log", "told"]

@@ -65,7 +65,15 @@ def vm(**options):
 
 
 def tree(
-    guest=None, *, resources="vm: 100\n\tstate started\n", jobs=None, home="alpha", vmid=100, kind="qemu-server", nodes=NODES, **files
+    guest=None,
+    *,
+    resources="vm: 100\n\tstate started\n",
+    jobs=None,
+    home="alpha",
+    vmid=100,
+    kind="qemu-server",
+    nodes=NODES,
+    **files,
 ):
     """The files of a bundle: one copy of /etc/pve on alpha, with one guest; more by path with `/` as `__`."""
     root = "alpha/etc/pve"
@@ -129,5 +137,7 @@ def fired(files):
 def rows(files):
     """Row and verdict of every place, and of every disk and device that the rules are told of."""
     history = case(files, rules=False).history
-    told = {(int(each.fields["row"]), each.fields["verdict"]) for each in history.intervals if each.state == "placement"}
+    told = {
+        (int(each.fields["row"]), each.fields["verdict"]) for each in history.intervals if each.state == "placement"
+    }
     return told | {(each.row, each.verdict) for each in history.placement}

@@ -22,7 +22,8 @@ ZFS, NAS, LVM = "local-zfs:vm-100-disk-0,size=32G", "nas:100/vm-100-disk-0.qcow2
 STATE = "alpha__var__lib__pve-manager__pve-replication-state.json"
 HEAD = "NAME                       USED  AVAIL     REFER  MOUNTPOINT\n"
 ITSELF, OTHER = (
-    f"{HEAD}rpool/data/vm-{number}-disk-0  8.12G   120G     8.01G  -\nrpool/data/vm-9-disk-0  1G  120G  1G  -\n" for number in (100, 8)
+    f"{HEAD}rpool/data/vm-{number}-disk-0  8.12G   120G     8.01G  -\nrpool/data/vm-9-disk-0  1G  120G  1G  -\n"
+    for number in (100, 8)
 )
 PVESM = "Name             Type     Status           Total            Used       Available        %\n{}             nfs   {}               {}               0               0    0.00%\n"
 LVS = "  LV            VG  Attr       LSize\n  vm-{}-disk-0 pve Vwi-aotz--  32.00g\n"
@@ -35,7 +36,9 @@ CT = "arch: amd64\nhostname: proxy\n{}rootfs: nas:150/disk.raw\n"
 
 def grouped(nodes, guest, *options, **files):
     group = "group: g\n\tnodes " + nodes + "\n" + "".join(f"\t{each}\n" for each in options)
-    return tree(guest, resources="vm: 100\n\tstate started\n\tgroup g\n", **{"alpha__etc__pve__ha__groups.cfg": group}, **files)
+    return tree(
+        guest, resources="vm: 100\n\tstate started\n\tgroup g\n", **{"alpha__etc__pve__ha__groups.cfg": group}, **files
+    )
 
 
 def container(mounts):
@@ -48,7 +51,11 @@ def pci(ours, theirs):
 
 def bridges(ours, theirs):
     guest = vm(scsi0=NAS, net0=f"virtio=BC:24:11:00:00:01,bridge={ours}")
-    return tree(guest, alpha__etc__network__interfaces=INTERFACES.format(ours), beta__etc__network__interfaces=INTERFACES.format(theirs))
+    return tree(
+        guest,
+        alpha__etc__network__interfaces=INTERFACES.format(ours),
+        beta__etc__network__interfaces=INTERFACES.format(theirs),
+    )
 
 
 def recovered(disk, **files):
@@ -71,91 +78,177 @@ def two_nodes(ended):
 
 
 def beside(onboot):
-    return tree(vm(scsi0=NAS), **{"alpha__etc__pve__nodes__alpha__qemu-server__101.conf": vm(name="mail", scsi0=LVM, **onboot)})
+    return tree(
+        vm(scsi0=NAS), **{"alpha__etc__pve__nodes__alpha__qemu-server__101.conf": vm(name="mail", scsi0=LVM, **onboot)}
+    )
 
 
 TABLE = {
-    1: Row("ok", None, tree(vm(scsi0="narrow:100/a.qcow2"), nodes=("alpha", "gamma")), tree(vm(scsi0="narrow:100/a.qcow2"), nodes=("alpha", "beta"))),
+    1: Row(
+        "ok",
+        None,
+        tree(vm(scsi0="narrow:100/a.qcow2"), nodes=("alpha", "gamma")),
+        tree(vm(scsi0="narrow:100/a.qcow2"), nodes=("alpha", "beta")),
+    ),
     2: Row("start_fails", "no-disk-on-candidate", tree(vm(scsi0="narrow:100/a.qcow2")), tree(vm(scsi0=NAS))),
     3: Row(
-        "start_fails", "storage-offline",
+        "start_fails",
+        "storage-offline",
         tree(vm(scsi0=NAS), **{"beta__pvesm-status.txt": PVESM.format("nas", "inactive", 0)}),
         tree(vm(scsi0=NAS), **{"beta__pvesm-status.txt": PVESM.format("nas", "active", 9)}),
     ),
-    4: Row("stale", None, tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state()}), tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(last=0, seen=EPOCH)})),
+    4: Row(
+        "stale",
+        None,
+        tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state()}),
+        tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(last=0, seen=EPOCH)}),
+    ),
     5: Row(
-        "stale", "replica-not-kept",
-        tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(failures=9)}), tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(failures=1)}),
+        "stale",
+        "replica-not-kept",
+        tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(failures=9)}),
+        tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(failures=1)}),
     ),
     6: Row(
-        "start_fails", "no-disk-on-candidate",
-        tree(vm(scsi0=ZFS), jobs=job("gamma")), tree(vm(scsi0=ZFS), jobs=job("gamma") + job("beta", 1)),
+        "start_fails",
+        "no-disk-on-candidate",
+        tree(vm(scsi0=ZFS), jobs=job("gamma")),
+        tree(vm(scsi0=ZFS), jobs=job("gamma") + job("beta", 1)),
     ),
-    7: Row("start_fails", "no-disk-on-candidate", tree(vm(scsi0=ZFS)), tree(vm(scsi0=ZFS), jobs=job("gamma") + job("beta", 1))),
+    7: Row(
+        "start_fails",
+        "no-disk-on-candidate",
+        tree(vm(scsi0=ZFS)),
+        tree(vm(scsi0=ZFS), jobs=job("gamma") + job("beta", 1)),
+    ),
     8: Row(
-        "wrong_data", "foreign-copy-would-start",
-        tree(vm(scsi0=ZFS), **{"beta__zfs-list.txt": ITSELF}), tree(vm(scsi0=ZFS), **{"beta__zfs-list.txt": OTHER}),
+        "wrong_data",
+        "foreign-copy-would-start",
+        tree(vm(scsi0=ZFS), **{"beta__zfs-list.txt": ITSELF}),
+        tree(vm(scsi0=ZFS), **{"beta__zfs-list.txt": OTHER}),
     ),
     9: Row("start_fails", "no-disk-on-candidate", tree(vm(scsi0=LVM)), tree(vm(scsi0=NAS))),
     10: Row(
-        "wrong_data", "foreign-copy-would-start",
-        tree(vm(scsi0=LVM), **{"beta__lvs.txt": LVS.format(100)}), tree(vm(scsi0=LVM), **{"beta__lvs.txt": LVS.format(101)}),
+        "wrong_data",
+        "foreign-copy-would-start",
+        tree(vm(scsi0=LVM), **{"beta__lvs.txt": LVS.format(100)}),
+        tree(vm(scsi0=LVM), **{"beta__lvs.txt": LVS.format(101)}),
     ),
     11: Row(
-        "start_fails", "no-disk-on-candidate",
-        tree(vm(scsi0="said:100/a.qcow2"), **{"alpha__pvesm-status.txt": PVESM.format("said", "active", 100), "beta__pvesm-status.txt": PVESM.format("said", "active", 200)}),
-        tree(vm(scsi0="said:100/a.qcow2"), **{"alpha__pvesm-status.txt": PVESM.format("said", "active", 100), "beta__pvesm-status.txt": PVESM.format("said", "active", 100)}),
+        "start_fails",
+        "no-disk-on-candidate",
+        tree(
+            vm(scsi0="said:100/a.qcow2"),
+            **{
+                "alpha__pvesm-status.txt": PVESM.format("said", "active", 100),
+                "beta__pvesm-status.txt": PVESM.format("said", "active", 200),
+            },
+        ),
+        tree(
+            vm(scsi0="said:100/a.qcow2"),
+            **{
+                "alpha__pvesm-status.txt": PVESM.format("said", "active", 100),
+                "beta__pvesm-status.txt": PVESM.format("said", "active", 100),
+            },
+        ),
     ),
     12: Row(
-        "start_fails", "no-disk-on-candidate",
-        grouped("alpha,beta", vm(scsi0=ZFS, scsi1="local-zfs:vm-100-disk-1,replicate=0"), "restricted 1", jobs=job(), **{STATE: state()}),
-        grouped("alpha,beta", vm(scsi0=ZFS, scsi1="local-zfs:vm-100-disk-1"), "restricted 1", jobs=job(), **{STATE: state()}),
+        "start_fails",
+        "no-disk-on-candidate",
+        grouped(
+            "alpha,beta",
+            vm(scsi0=ZFS, scsi1="local-zfs:vm-100-disk-1,replicate=0"),
+            "restricted 1",
+            jobs=job(),
+            **{STATE: state()},
+        ),
+        grouped(
+            "alpha,beta", vm(scsi0=ZFS, scsi1="local-zfs:vm-100-disk-1"), "restricted 1", jobs=job(), **{STATE: state()}
+        ),
     ),
     13: Row("start_fails", "no-disk-on-candidate", tree(vm(scsi0="off:100/a.qcow2")), tree(vm(scsi0=NAS))),
     14: Row(
-        "start_fails", "local-file-in-the-way",
-        tree(vm(scsi0=NAS, ide2="local:iso/debian.iso,media=cdrom")), tree(vm(scsi0=NAS, ide2="none,media=cdrom")),
+        "start_fails",
+        "local-file-in-the-way",
+        tree(vm(scsi0=NAS, ide2="local:iso/debian.iso,media=cdrom")),
+        tree(vm(scsi0=NAS, ide2="none,media=cdrom")),
     ),
-    15: Row("ok", None, tree(vm(ide2="local-zfs:vm-100-cloudinit,media=cdrom")), tree(vm(ide2="off:vm-100-cloudinit,media=cdrom"))),
+    15: Row(
+        "ok",
+        None,
+        tree(vm(ide2="local-zfs:vm-100-cloudinit,media=cdrom")),
+        tree(vm(ide2="off:vm-100-cloudinit,media=cdrom")),
+    ),
     16: Row(
-        "start_fails", "device-in-the-way",
-        tree(vm(scsi0=NAS, hostpci0="0000:02:00.0"), **pci("10de:1b80", "10de:1b80")), tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "10de:1b80")),
+        "start_fails",
+        "device-in-the-way",
+        tree(vm(scsi0=NAS, hostpci0="0000:02:00.0"), **pci("10de:1b80", "10de:1b80")),
+        tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "10de:1b80")),
     ),
     17: Row(
-        "wrong_data", "wrong-device-would-be-taken",
-        tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "8086:1521")), tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "10de:1b80")),
+        "wrong_data",
+        "wrong-device-would-be-taken",
+        tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "8086:1521")),
+        tree(vm(scsi0=NAS, hostpci0="01:00"), **pci("10de:1b80", "10de:1b80")),
     ),
     18: Row(
-        "start_fails", "device-in-the-way",
-        grouped("alpha,beta", vm(scsi0=NAS, hostpci0="mapping=gpu"), "restricted 1", **{path: text.format("") for path, text in GPU.items()}),
-        grouped("alpha,beta", vm(scsi0=NAS, hostpci0="mapping=gpu"), "restricted 1", **{path: text.format(ON_BETA) for path, text in GPU.items()}),
+        "start_fails",
+        "device-in-the-way",
+        grouped(
+            "alpha,beta",
+            vm(scsi0=NAS, hostpci0="mapping=gpu"),
+            "restricted 1",
+            **{path: text.format("") for path, text in GPU.items()},
+        ),
+        grouped(
+            "alpha,beta",
+            vm(scsi0=NAS, hostpci0="mapping=gpu"),
+            "restricted 1",
+            **{path: text.format(ON_BETA) for path, text in GPU.items()},
+        ),
     ),
     19: Row("unknown", None, tree(vm(scsi0=NAS, usb0="host=1234:5678")), tree(vm(scsi0=NAS, usb0="spice"))),
     20: Row("unknown", None, tree(vm(scsi0=NAS, serial0="/dev/ttyS0")), tree(vm(scsi0=NAS, serial0="socket"))),
     21: Row("unknown", None, container("mp0: /srv,mp=/srv\n"), container("mp0: nas:150/data.raw,mp=/srv\n")),
     22: Row("unknown", None, container("mp0: /srv,mp=/srv,shared=1\n"), container("mp0: /srv,mp=/srv\n")),
     23: Row("start_fails", "device-in-the-way", bridges("vmbr7", "vmbr0"), bridges("vmbr7", "vmbr7")),
-    24: Row("start_fails", "local-file-in-the-way", tree(vm(scsi0=NAS, hookscript="local:snippets/hook.pl")), tree(vm(scsi0=NAS, hookscript="nas:snippets/hook.pl"))),
-    25: Row("start_fails", "lock-blocks-recovery", tree(vm(scsi0=NAS, lock="create")), tree(vm(scsi0=NAS, lock="migrate"))),
-    26: Row("start_fails", "ha-without-another-node", grouped("alpha", vm(scsi0=NAS), "restricted 1"), grouped("alpha,beta", vm(scsi0=NAS), "restricted 1")),
+    24: Row(
+        "start_fails",
+        "local-file-in-the-way",
+        tree(vm(scsi0=NAS, hookscript="local:snippets/hook.pl")),
+        tree(vm(scsi0=NAS, hookscript="nas:snippets/hook.pl")),
+    ),
+    25: Row(
+        "start_fails", "lock-blocks-recovery", tree(vm(scsi0=NAS, lock="create")), tree(vm(scsi0=NAS, lock="migrate"))
+    ),
+    26: Row(
+        "start_fails",
+        "ha-without-another-node",
+        grouped("alpha", vm(scsi0=NAS), "restricted 1"),
+        grouped("alpha,beta", vm(scsi0=NAS), "restricted 1"),
+    ),
     27: Row(
-        "start_fails", "no-disk-on-candidate",
+        "start_fails",
+        "no-disk-on-candidate",
         grouped("alpha,gamma", vm(scsi0=ZFS), jobs=job("gamma"), **{STATE: state("gamma")}),
         grouped("alpha,gamma", vm(scsi0=ZFS), "restricted 1", jobs=job("gamma"), **{STATE: state("gamma")}),
     ),
     28: Row(
-        None, "higher-class-blocks",
+        None,
+        "higher-class-blocks",
         grouped("alpha:3,beta:2,gamma:1", vm(scsi0=ZFS), "restricted 1", jobs=job("gamma"), **{STATE: state("gamma")}),
         grouped("alpha:3,beta:2,gamma:2", vm(scsi0=ZFS), "restricted 1", jobs=job("gamma"), **{STATE: state("gamma")}),
     ),
     29: Row(None, "guests-not-under-ha", beside({"onboot": "1"}), beside({})),
     30: Row(
-        "start_fails", "memory-image-left-behind",
-        tree(vm(scsi0=NAS, lock="suspended", vmstate="local-zfs:vm-100-state-suspend-2026")), tree(vm(scsi0=NAS, lock="suspended", vmstate="nas:100/state.raw")),
+        "start_fails",
+        "memory-image-left-behind",
+        tree(vm(scsi0=NAS, lock="suspended", vmstate="local-zfs:vm-100-state-suspend-2026")),
+        tree(vm(scsi0=NAS, lock="suspended", vmstate="nas:100/state.raw")),
     ),
     31: Row(None, "came-back-with-old-data", recovered(ZFS, **{STATE: state(last=EPOCH - 260)}), recovered(NAS)),
     32: Row(None, "running-on-two-nodes", two_nodes(40), two_nodes(10)),
-}  # fmt: skip
+}
 
 
 def test_every_row_stands_in_the_table():

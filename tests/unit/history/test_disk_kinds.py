@@ -7,31 +7,67 @@ from pve import case, fired, tree
 from test_storage_kinds import Kind, logged
 
 KINDS = {
-    "NVMe drive given up": Kind("disk-errors", ("kernel: nvme nvme1: Disabling device after reset failure: -19",), ("kernel: nvme nvme1: 8/0/0 default/read/poll queues",)),
-    "NVMe drive that does not answer": Kind("disk-errors", ("kernel: nvme nvme1: I/O tag 9 (a009) opcode 0x2 (I/O Cmd) QID 6 timeout, reset controller",), ("kernel: nvme nvme1: allocated 64 MiB host memory buffer.",)),
-    "damaged on the cable": Kind("disk-errors", ("kernel: ata5.00: error: { ICRC ABRT }",), ("kernel: ata5.00: configured for UDMA/133",)),
+    "NVMe drive given up": Kind(
+        "disk-errors",
+        ("kernel: nvme nvme1: Disabling device after reset failure: -19",),
+        ("kernel: nvme nvme1: 8/0/0 default/read/poll queues",),
+    ),
+    "NVMe drive that does not answer": Kind(
+        "disk-errors",
+        ("kernel: nvme nvme1: I/O tag 9 (a009) opcode 0x2 (I/O Cmd) QID 6 timeout, reset controller",),
+        ("kernel: nvme nvme1: allocated 64 MiB host memory buffer.",),
+    ),
+    "damaged on the cable": Kind(
+        "disk-errors", ("kernel: ata5.00: error: { ICRC ABRT }",), ("kernel: ata5.00: configured for UDMA/133",)
+    ),
     "smartd": Kind(
         "disk-unhealthy",
         ("smartd[900]: Device: /dev/sdf [SAT], 24 Currently unreadable (pending) sectors",),
-        ("smartd[900]: Device: /dev/sdf [SAT], SMART Usage Attribute: 194 Temperature_Celsius changed from 112 to 109",),
+        (
+            "smartd[900]: Device: /dev/sdf [SAT], SMART Usage Attribute: 194 Temperature_Celsius changed from 112 to 109",
+        ),
     ),
-    "XFS": Kind("filesystem-damaged", ("kernel: XFS (dm-9): log I/O error -5",), ("kernel: XFS (dm-9): Ending clean mount",)),
-    "btrfs": Kind("filesystem-damaged", ("kernel: BTRFS info (device sdf2 state EA): forced readonly",), ("kernel: BTRFS info (device sdf2): enabling ssd optimizations",)),
-    "disk controller": Kind("disk-controller-fails", ("kernel: mpt3sas_cm0: SAS host is non-operational !!!!",), ("kernel: mpt3sas_cm0: port enable: SUCCESS",)),
-    "bus of a card": Kind("pcie-errors", ("kernel: pcieport 0000:00:1d.0: AER: device recovery failed",), ("kernel: pcieport 0000:00:1d.0: AER: Corrected error received: 0000:04:00.0",)),
-    "software RAID": Kind("raid-degraded", ("kernel: md/raid1:md127: active with 1 out of 2 mirrors",), ("kernel: md/raid1:md127: active with 2 out of 2 mirrors",)),
+    "XFS": Kind(
+        "filesystem-damaged", ("kernel: XFS (dm-9): log I/O error -5",), ("kernel: XFS (dm-9): Ending clean mount",)
+    ),
+    "btrfs": Kind(
+        "filesystem-damaged",
+        ("kernel: BTRFS info (device sdf2 state EA): forced readonly",),
+        ("kernel: BTRFS info (device sdf2): enabling ssd optimizations",),
+    ),
+    "disk controller": Kind(
+        "disk-controller-fails",
+        ("kernel: mpt3sas_cm0: SAS host is non-operational !!!!",),
+        ("kernel: mpt3sas_cm0: port enable: SUCCESS",),
+    ),
+    "bus of a card": Kind(
+        "pcie-errors",
+        ("kernel: pcieport 0000:00:1d.0: AER: device recovery failed",),
+        ("kernel: pcieport 0000:00:1d.0: AER: Corrected error received: 0000:04:00.0",),
+    ),
+    "software RAID": Kind(
+        "raid-degraded",
+        ("kernel: md/raid1:md127: active with 1 out of 2 mirrors",),
+        ("kernel: md/raid1:md127: active with 2 out of 2 mirrors",),
+    ),
     "thin pool's metadata": Kind(
         "thin-pool-damaged",
         ("kernel: device-mapper: thin: 253:9: metadata operation 'dm_pool_commit_metadata' failed: error = -5",),
         ("kernel: device-mapper: thin: 253:9: growing the data device from 4096 to 8192 blocks",),
     ),
-    "Fibre Channel": Kind("san-lost", ("kernel: qla2xxx [0000:3b:00.0]-500b:3: LOOP DOWN detected (2 3 0 0).",), ("kernel: qla2xxx [0000:3b:00.0]-500a:3: LOOP UP detected (16 Gbps).",)),
+    "Fibre Channel": Kind(
+        "san-lost",
+        ("kernel: qla2xxx [0000:3b:00.0]-500b:3: LOOP DOWN detected (2 3 0 0).",),
+        ("kernel: qla2xxx [0000:3b:00.0]-500a:3: LOOP UP detected (16 Gbps).",),
+    ),
     "corrected memory error": Kind(
         "hardware-error-corrected",
         ("kernel: {7}[Hardware Error]: It has been corrected by h/w and requires no further action",),
-        ("kernel: EDAC MC0: 1 UE memory read error on CPU_SrcID#0_Ha#0_Chan#1_DIMM#0 (channel:1 slot:0 page:0x12345 offset:0x0 grain:32)",),
+        (
+            "kernel: EDAC MC0: 1 UE memory read error on CPU_SrcID#0_Ha#0_Chan#1_DIMM#0 (channel:1 slot:0 page:0x12345 offset:0x0 grain:32)",
+        ),
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("name", KINDS)
@@ -42,18 +78,43 @@ def test_a_kind_that_fails(name):
 
 
 DUMPS = {
-    "disk-unhealthy": ("smartctl-sdf.txt", "smartctl 7.4 2023-08-01\nSerial Number:    SAMPLE0042\nSMART overall-health self-assessment test result: {}\n", "FAILED!", "PASSED"),
+    "disk-unhealthy": (
+        "smartctl-sdf.txt",
+        "smartctl 7.4 2023-08-01\nSerial Number:    SAMPLE0042\nSMART overall-health self-assessment test result: {}\n",
+        "FAILED!",
+        "PASSED",
+    ),
     "pool-degraded": (
         "zpool-list.txt",
         "NAME   SIZE  ALLOC   FREE  CKPOINT  EXPANDSZ   FRAG    CAP  DEDUP    HEALTH  ALTROOT\ntank  1.81T   700G  1.13T        -         -     3%    37%  1.00x  {}  -\n",
         "DEGRADED",
         "ONLINE",
     ),
-    "raid-degraded": ("mdstat", "Personalities : [raid1]\nmd127 : active raid1 sdd1[1] sdc1[0]\n      976630464 blocks super 1.2 {}\n", "[2/1] [U_]", "[2/2] [UU]"),
-    "ceph-unhealthy": ("ceph-status.txt", "  cluster:\n    health: HEALTH_WARN\n            {}\n\n  services:\n    mon: 3 daemons\n", "Reduced data availability: 9 pgs inactive", "3 pgs not scrubbed in time"),
-    "volume-group-twice": ("lvs.txt", "  {}\n  LV   VG  Attr       LSize\n  root vg1 -wi-ao----   50.00g\n", "WARNING: VG name vg1 is used by VGs sAmPLe-a and sAmPLe-b.", ""),
-    "thin-pool-inactive": ("lvs.txt", "  LV   VG  Attr       LSize\n  data vg1 {}  600.00g\n  root vg1 -wi-ao----   50.00g\n", "twi---tz--", "twi-aotz--"),
-}  # fmt: skip
+    "raid-degraded": (
+        "mdstat",
+        "Personalities : [raid1]\nmd127 : active raid1 sdd1[1] sdc1[0]\n      976630464 blocks super 1.2 {}\n",
+        "[2/1] [U_]",
+        "[2/2] [UU]",
+    ),
+    "ceph-unhealthy": (
+        "ceph-status.txt",
+        "  cluster:\n    health: HEALTH_WARN\n            {}\n\n  services:\n    mon: 3 daemons\n",
+        "Reduced data availability: 9 pgs inactive",
+        "3 pgs not scrubbed in time",
+    ),
+    "volume-group-twice": (
+        "lvs.txt",
+        "  {}\n  LV   VG  Attr       LSize\n  root vg1 -wi-ao----   50.00g\n",
+        "WARNING: VG name vg1 is used by VGs sAmPLe-a and sAmPLe-b.",
+        "",
+    ),
+    "thin-pool-inactive": (
+        "lvs.txt",
+        "  LV   VG  Attr       LSize\n  data vg1 {}  600.00g\n  root vg1 -wi-ao----   50.00g\n",
+        "twi---tz--",
+        "twi-aotz--",
+    ),
+}
 
 
 @pytest.mark.parametrize("rule", DUMPS)
@@ -70,7 +131,10 @@ def test_the_details_of_an_array_tell_it_as_well():
 
 
 def failed(*disks):
-    return tuple(f"kernel: I/O error, dev {disk}, sector 8192 op 0x1:(WRITE) flags 0x800 phys_seg 1 prio class 2" for disk in disks)
+    return tuple(
+        f"kernel: I/O error, dev {disk}, sector 8192 op 0x1:(WRITE) flags 0x800 phys_seg 1 prio class 2"
+        for disk in disks
+    )
 
 
 def test_several_disks_at_once_are_one_fault():
@@ -80,7 +144,9 @@ def test_several_disks_at_once_are_one_fault():
 
 
 def test_two_disks_are_two_findings():
-    titles = {each.title for each in case({**tree(), **logged(failed("sdb", "sdc"))}).findings if each.rule == "disk-errors"}
+    titles = {
+        each.title for each in case({**tree(), **logged(failed("sdb", "sdc"))}).findings if each.rule == "disk-errors"
+    }
     assert len(titles) == 2
 
 

@@ -39,7 +39,10 @@ NEVER = {STATE: state(last=0, seen=EPOCH)}
 
 RULES = {
     "a": (lists(snap(EPOCH), snap(EPOCH - DAY, G2)), {("a", "yes")}),
-    "a: the target has a dataset and no snapshot": (lists(snap(EPOCH), f"{DISK}@manual\t{G2}\t{EPOCH - DAY}\n"), {("a", "yes")}),
+    "a: the target has a dataset and no snapshot": (
+        lists(snap(EPOCH), f"{DISK}@manual\t{G2}\t{EPOCH - DAY}\n"),
+        {("a", "yes")},
+    ),
     "a, lists of different times": (lists(snap(EPOCH), snap(EPOCH - 900, G2), later=""), {("a", "unknown")}),
     "a, the first run is still to come": (lists(snap(EPOCH), f"{DISK}@manual\t{G2}\t{EPOCH - DAY}\n", **NEVER), set()),
     "a, one in common": (lists(snap(EPOCH), snap(EPOCH)), set()),
@@ -47,7 +50,10 @@ RULES = {
     "b, one of two is the same": (lists(snap(EPOCH) + snap(EPOCH - DAY), snap(EPOCH, G2) + snap(EPOCH - DAY)), set()),
     "d": (lists(snap(EPOCH - DAY), snap(EPOCH - DAY) + f"{DISK}@by_hand\t{G2}\t{EPOCH}\n"), {("d", "yes")}),
     "d, which the source has too": (
-        lists(snap(EPOCH - DAY) + f"{DISK}@by_hand\t{G2}\t{EPOCH}\n", snap(EPOCH - DAY) + f"{DISK}@by_hand\t{G2}\t{EPOCH}\n"),
+        lists(
+            snap(EPOCH - DAY) + f"{DISK}@by_hand\t{G2}\t{EPOCH}\n",
+            snap(EPOCH - DAY) + f"{DISK}@by_hand\t{G2}\t{EPOCH}\n",
+        ),
         set(),
     ),
     "e": (
@@ -60,7 +66,10 @@ RULES = {
     ),
     "f": (lists(snap(EPOCH) + snap(EPOCH - DAY), snap(EPOCH - DAY), **{STATE: state()}), {("f", "yes")}),
     "f, the recorded run arrived": (lists(snap(EPOCH), snap(EPOCH), **{STATE: state()}), set()),
-    "g: a newer copy than recorded is usable": (lists(snap(EPOCH), snap(EPOCH), **{STATE: state(last=EPOCH - DAY)}), set()),
+    "g: a newer copy than recorded is usable": (
+        lists(snap(EPOCH), snap(EPOCH), **{STATE: state(last=EPOCH - DAY)}),
+        set(),
+    ),
     "l": (lists(snap(EPOCH - DAY), snap(EPOCH) + snap(EPOCH - DAY)), {("l", "yes")}),
     "l, lists of different times": (lists(snap(EPOCH - 900), snap(EPOCH), later=""), {("l", "unknown")}),
 }
@@ -85,7 +94,10 @@ def test_rule_c_needs_exact_times():
 @pytest.mark.parametrize(("written", "found"), [("57344", {("k", "yes")}), ("0", set())])
 def test_rule_k(written, found):
     command = "root@beta:~# zfs list -Hp -o name,used,written\n"
-    files = {**tree(vm(scsi0=ZFS), jobs=job()), "beta/zfs.txt": f"{command}{DISK}\t8715763712\t{written}\n{DISK}9\t8715763712\t0\n"}
+    files = {
+        **tree(vm(scsi0=ZFS), jobs=job()),
+        "beta/zfs.txt": f"{command}{DISK}\t8715763712\t{written}\n{DISK}9\t8715763712\t0\n",
+    }
     assert rules(files) == found
 
 
@@ -148,7 +160,11 @@ Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'rec
 
 
 def test_a_recovered_guest_has_data_of_the_last_run_before_its_node_was_lost():
-    files = {**tree(vm(scsi0=ZFS), jobs=job(), home="beta"), STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "beta/var/log/syslog": CRM}
+    files = {
+        **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
+        STATE: state(last=EPOCH - 260, seen=EPOCH - 260),
+        "beta/var/log/syslog": CRM,
+    }
     history = case(files, rules=False).history
     (down,) = [each for each in history.intervals if each.state == "down" and each.subject.startswith("guest:")]
     (back,) = [each for each in history.intervals if each.state == "restored"]
@@ -157,6 +173,10 @@ def test_a_recovered_guest_has_data_of_the_last_run_before_its_node_was_lost():
 
 
 def test_a_run_after_the_loss_is_no_data_of_the_recovered_guest():
-    files = {**tree(vm(scsi0=ZFS), jobs=job(), home="beta"), STATE: state(last=EPOCH + 9000), "beta/var/log/syslog": CRM}
+    files = {
+        **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
+        STATE: state(last=EPOCH + 9000),
+        "beta/var/log/syslog": CRM,
+    }
     (back,) = [each for each in case(files, rules=False).history.intervals if each.state == "restored"]
     assert back.fields["age"] == ""

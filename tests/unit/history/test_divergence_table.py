@@ -36,17 +36,26 @@ def listed(alpha, beta, **more):
 
 def dated(theirs):
     """Lists without GUIDs."""
-    return listed("", "") | {"alpha/zfs-snap.txt": f"{DISK}@a\t{EPOCH}\n" * 2, "beta/zfs-snap.txt": f"{DISK}@a\t{theirs}\n" * 2}
+    return listed("", "") | {
+        "alpha/zfs-snap.txt": f"{DISK}@a\t{EPOCH}\n" * 2,
+        "beta/zfs-snap.txt": f"{DISK}@a\t{theirs}\n" * 2,
+    }
 
 
 def written(size):
     command = "root@beta:~# zfs list -Hp -o name,used,written\n"
-    return {**tree(vm(scsi0=ZFS), jobs=job()), "beta/zfs.txt": f"{command}{DISK}\t8715763712\t{size}\n{DISK}9\t8715763712\t0\n"}
+    return {
+        **tree(vm(scsi0=ZFS), jobs=job()),
+        "beta/zfs.txt": f"{command}{DISK}\t8715763712\t{size}\n{DISK}9\t8715763712\t0\n",
+    }
 
 
 def copied(dataset, **more):
     head = "NAME                       USED  AVAIL     REFER  MOUNTPOINT\n"
-    return {**tree(vm(scsi0=ZFS), resources=None, **more), "beta/zfs-list.txt": f"{head}{dataset}  8.12G   120G     8.01G  -\n"}
+    return {
+        **tree(vm(scsi0=ZFS), resources=None, **more),
+        "beta/zfs-list.txt": f"{head}{dataset}  8.12G   120G     8.01G  -\n",
+    }
 
 
 def run(line, end="end replication job"):
@@ -64,33 +73,48 @@ LETTERS = {
     "a": Letter("replica-diverged", listed(snap(EPOCH), snap(EPOCH - DAY, G2)), listed(snap(EPOCH), snap(EPOCH))),
     "b": Letter("replica-diverged", listed(snap(EPOCH), snap(EPOCH, G2)), listed(snap(EPOCH), snap(EPOCH))),
     "c": Letter("replica-diverged", dated(EPOCH + 50), dated(EPOCH)),
-    "d": Letter("replica-has-own-snapshot", listed(snap(EPOCH - DAY), snap(EPOCH - DAY) + MANUAL), listed(snap(EPOCH - DAY) + MANUAL, snap(EPOCH - DAY) + MANUAL)),
+    "d": Letter(
+        "replica-has-own-snapshot",
+        listed(snap(EPOCH - DAY), snap(EPOCH - DAY) + MANUAL),
+        listed(snap(EPOCH - DAY) + MANUAL, snap(EPOCH - DAY) + MANUAL),
+    ),
     "e": Letter(
         "disks-of-different-times",
-        listed(*(snap(EPOCH - DAY) + snap(EPOCH, G1, SECOND),) * 2), listed(*(snap(EPOCH) + snap(EPOCH, G1, SECOND),) * 2),
+        listed(*(snap(EPOCH - DAY) + snap(EPOCH, G1, SECOND),) * 2),
+        listed(*(snap(EPOCH) + snap(EPOCH, G1, SECOND),) * 2),
     ),
     "f": Letter(
         "recorded-run-is-missing",
-        listed(snap(EPOCH) + snap(EPOCH - DAY), snap(EPOCH - DAY), **{STATE: state()}), listed(snap(EPOCH), snap(EPOCH), **{STATE: state()}),
+        listed(snap(EPOCH) + snap(EPOCH - DAY), snap(EPOCH - DAY), **{STATE: state()}),
+        listed(snap(EPOCH), snap(EPOCH), **{STATE: state()}),
     ),
     "g": Letter(
         "copy-newer-than-recorded",
-        listed(snap(EPOCH), snap(EPOCH), **{STATE: SEEN}), listed(snap(EPOCH), snap(EPOCH), **{STATE: state(last=EPOCH - DAY)}),
+        listed(snap(EPOCH), snap(EPOCH), **{STATE: SEEN}),
+        listed(snap(EPOCH), snap(EPOCH), **{STATE: state(last=EPOCH - DAY)}),
     ),
     "h": Letter("orphan-volume", copied(DISK), copied(DISK, jobs=job())),
     "i": Letter(
         "no-common-snapshot",
         run("cannot receive incremental stream: most recent snapshot of rpool/data/vm-100-disk-0 does not", FAILED),
-        run("incremental sync 'local-zfs:vm-100-disk-0' (__replicate_100-0_1773449100__ => __replicate_100-0_1773450000__)"), lists=False,
+        run(
+            "incremental sync 'local-zfs:vm-100-disk-0' (__replicate_100-0_1773449100__ => __replicate_100-0_1773450000__)"
+        ),
+        lists=False,
     ),
     "j": Letter(
         "copy-in-the-way",
         run("cannot receive new filesystem stream: destination 'rpool/data/vm-100-disk-0' exists", FAILED),
-        run("full sync 'local-zfs:vm-100-disk-0' (__replicate_100-0_1773450000__)"), lists=False,
+        run("full sync 'local-zfs:vm-100-disk-0' (__replicate_100-0_1773450000__)"),
+        lists=False,
     ),
     "k": Letter("replica-was-written-to", written(57344), written(0)),
-    "l": Letter("newer-data-on-old-node", listed(snap(EPOCH - DAY), snap(EPOCH) + snap(EPOCH - DAY)), listed(snap(EPOCH), snap(EPOCH))),
-}  # fmt: skip
+    "l": Letter(
+        "newer-data-on-old-node",
+        listed(snap(EPOCH - DAY), snap(EPOCH) + snap(EPOCH - DAY)),
+        listed(snap(EPOCH), snap(EPOCH)),
+    ),
+}
 
 SIGNS = {
     "repl-no-common-base": "100-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-100-disk-0",
@@ -105,7 +129,11 @@ SIGNS = {
 
 def letters(files):
     intervals = case(files, rules=False).history.intervals
-    return {each.fields["rule"] for each in intervals if each.state in ("diverged", "orphan") and each.fields.get("present") != "unknown"}
+    return {
+        each.fields["rule"]
+        for each in intervals
+        if each.state in ("diverged", "orphan") and each.fields.get("present") != "unknown"
+    }
 
 
 def test_every_letter_stands_in_the_table():
@@ -133,7 +161,9 @@ def test_the_tools_own_words_for_divergence(sign):
 
 def test_the_only_copy_is_no_forgotten_one():
     """The guest's own node lists its pool without the disk: then the copy elsewhere is what is left of it."""
-    files = copied(DISK) | {"alpha/zfs-list.txt": "NAME  USED  AVAIL  REFER  MOUNTPOINT\nrpool/data  1G  1G  1G  /rpool/data\n"}
+    files = copied(DISK) | {
+        "alpha/zfs-list.txt": "NAME  USED  AVAIL  REFER  MOUNTPOINT\nrpool/data  1G  1G  1G  /rpool/data\n"
+    }
     assert letters(files) == set()
 
 
@@ -150,7 +180,8 @@ def test_a_forgotten_volume_of_lvm_is_told_too():
 
 
 @pytest.mark.parametrize(
-    ("resources", "rule"), [("vm: 100\n\tstate started\n", "foreign-copy-would-start"), ("vm: 100\n\tstate ignored\n", "orphan-volume")]
+    ("resources", "rule"),
+    [("vm: 100\n\tstate started\n", "foreign-copy-would-start"), ("vm: 100\n\tstate ignored\n", "orphan-volume")],
 )
 def test_a_forgotten_copy_is_told_once_whether_or_not_ha_would_start_it(resources, rule):
     files = {**copied(DISK), "alpha/etc/pve/ha/resources.cfg": resources}

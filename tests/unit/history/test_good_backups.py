@@ -40,7 +40,9 @@ def found(path="", text="", events=()):
             Snapshot(raw.kind, "alpha", None, raw.fields, raw.rows, (Evidence(path, raw.line, "alpha", raw.text),))
             for raw in document.snapshots
         ]
-    view = index_timeline(Timeline(tuple(events), snapshots=tuple(dumps)), NodeNames(("alpha",), frozenset({"alpha"}), {}, {}, {}))
+    view = index_timeline(
+        Timeline(tuple(events), snapshots=tuple(dumps)), NodeNames(("alpha",), frozenset({"alpha"}), {}, {}, {})
+    )
     return [(each.vmid, each.at.iso()[:19]) for each in find_good_backups(view)]
 
 
@@ -53,20 +55,26 @@ def test_lists_of_storages_name_finished_archives_only():
 
 
 def test_a_line_of_vzdump_counts_from_the_begin_of_the_backup():
-    line = Event("backup.guest_end", "alpha", parse_moment("2026-03-12T23:02:04Z"), {"vmid": "301", "duration": "00:02:00"})
+    line = Event(
+        "backup.guest_end", "alpha", parse_moment("2026-03-12T23:02:04Z"), {"vmid": "301", "duration": "00:02:00"}
+    )
     assert found(events=[line]) == [("301", "2026-03-12T23:00:04")]
 
 
 @pytest.mark.parametrize(("status", "number"), [("OK", 1), ("WARNINGS: 1", 1), ("job errors", 0)])
 def test_a_task_for_one_guest_counts_if_it_went_well(status, number):
-    line = Event("task.end", "alpha", parse_moment("2026-03-12T23:02:04Z"), {"type": "vzdump", "tid": "301", "status": status})
+    line = Event(
+        "task.end", "alpha", parse_moment("2026-03-12T23:02:04Z"), {"type": "vzdump", "tid": "301", "status": status}
+    )
     assert len(found(events=[line])) == number
 
 
 def test_the_last_one_before_the_incident_counts_and_none_is_said():
     at = [Instant(day * 86_400 * SECOND) for day in range(5)]
     finding = Finding("r", "storage_failure", None, 0.9, "t", "s", guests=("vm:302",), start=at[3])
-    incident = Incident("t", finding.id, (finding.id,), start=at[3], guests=(GuestImpact("vm:301"), GuestImpact("vm:309", planned=True)))
+    incident = Incident(
+        "t", finding.id, (finding.id,), start=at[3], guests=(GuestImpact("vm:301"), GuestImpact("vm:309", planned=True))
+    )
     backups = backups_by_guest([GoodBackup("301", at[1]), GoodBackup("301", at[2]), GoodBackup("301", at[4])])
     told = last_backups(incident, {finding.id: finding}, backups)
     assert [(each.guest, each.at, each.age_s) for each in told] == [("vm:301", at[2], 86_400.0), ("vm:302", None, None)]

@@ -21,14 +21,27 @@ def at(seconds):
 def down(*events, deaths=(), stops=(), snapshots=()):
     """Rows of (seconds, node, kind, fields) as the spans in which guests were down."""
     made = [
-        Event(kind, node, at(when), fields, (Evidence(f"{node}/syslog", place, node, kind),), seq=place, program=fields.get("by", ""))
+        Event(
+            kind,
+            node,
+            at(when),
+            fields,
+            (Evidence(f"{node}/syslog", place, node, kind),),
+            seq=place,
+            program=fields.get("by", ""),
+        )
         for place, (when, node, kind, fields) in enumerate(sorted(events, key=lambda row: row[0]))
     ]
     ends = [*((*end, "unclean") for end in deaths), *((*end, "clean") for end in stops)]
     boots = [Boot(node, None, at(when), manner, next_start=at(when + 60)) for when, node, manner in ends]
-    view = index_timeline(Timeline(tuple(made), snapshots=tuple(snapshots)), NodeNames(NODES, frozenset(NODES), {}, {}, {}), None, boots)
+    view = index_timeline(
+        Timeline(tuple(made), snapshots=tuple(snapshots)), NodeNames(NODES, frozenset(NODES), {}, {}, {}), None, boots
+    )
     short = lambda moment: None if moment is None else (moment.us - HOUR) / SECOND  # noqa: E731
-    return [(i.subject, short(i.start), short(i.end), i.fields["planned"], i.fields["node_after"]) for i in guests.track(view)]
+    return [
+        (i.subject, short(i.start), short(i.end), i.fields["planned"], i.fields["node_after"])
+        for i in guests.track(view)
+    ]
 
 
 def task(kind, number, *, status=None):
@@ -45,7 +58,9 @@ def test_a_guest_that_is_stopped_and_started_by_hand_was_down_on_purpose():
 
 
 def test_a_process_that_ends_without_an_order_is_not_called_planned():
-    assert down((20, "alpha", "guest.cleanup", {"what": "Starting", "vmid": "101"})) == [("guest:vm:101", 20, None, "", "")]
+    assert down((20, "alpha", "guest.cleanup", {"what": "Starting", "vmid": "101"})) == [
+        ("guest:vm:101", 20, None, "", "")
+    ]
 
 
 def test_a_guest_goes_down_with_its_node_and_comes_back_where_it_is_started():
@@ -92,9 +107,18 @@ def test_a_backup_in_mode_stop_is_planned():
 
 
 def test_who_is_fenced_after_its_node_was_shut_down_was_off_on_purpose():
-    fenced = (200, "beta", "crm_service_state_changed", {"sid": "vm:101", "from": "started", "to": "fence", "params": ""})
+    fenced = (
+        200,
+        "beta",
+        "crm_service_state_changed",
+        {"sid": "vm:101", "from": "started", "to": "fence", "params": ""},
+    )
     placed = (5, "beta", "ha_service_added", {"sid": "vm:101", "node": "alpha"})
-    planned = [row[3] for ends in ({"stops": [(120, "alpha")]}, {"deaths": [(120, "alpha")]}) for row in down(placed, fenced, **ends)]
+    planned = [
+        row[3]
+        for ends in ({"stops": [(120, "alpha")]}, {"deaths": [(120, "alpha")]})
+        for row in down(placed, fenced, **ends)
+    ]
     assert planned == ["yes", "no"]
 
 
@@ -147,8 +171,19 @@ FIELDS = st.fixed_dictionaries(
         "params": st.sampled_from(["node = beta", "", "target = x"]),
     },
 )
-KINDS = ["crm_service_state_changed", "ha_service_recovered", "ha_service_added", "ha_service_started", "ha_service_stop", "task.start",
-         "task.end", "task.vm_started", "guest.cleanup", "backup.guest_start", "ha_service_migrate"]  # fmt: skip
+KINDS = [
+    "crm_service_state_changed",
+    "ha_service_recovered",
+    "ha_service_added",
+    "ha_service_started",
+    "ha_service_stop",
+    "task.start",
+    "task.end",
+    "task.vm_started",
+    "guest.cleanup",
+    "backup.guest_start",
+    "ha_service_migrate",
+]
 
 
 @settings(max_examples=150)

@@ -36,7 +36,9 @@ def snapshots(path, text):
 
 def view(files, events=()):
     dumps = [dump for path, text in files.items() for dump in snapshots(path, text)]
-    return index_timeline(Timeline(tuple(events), snapshots=tuple(dumps)), NodeNames(NODES, frozenset(NODES), {}, {}, {}))
+    return index_timeline(
+        Timeline(tuple(events), snapshots=tuple(dumps)), NodeNames(NODES, frozenset(NODES), {}, {}, {})
+    )
 
 
 def states(found):
@@ -45,7 +47,13 @@ def states(found):
 
 def manager(**more):
     return json.dumps(
-        {"master_node": "beta", "timestamp": NOW, "node_status": dict.fromkeys(NODES, "online"), "service_status": {}, **more}
+        {
+            "master_node": "beta",
+            "timestamp": NOW,
+            "node_status": dict.fromkeys(NODES, "online"),
+            "service_status": {},
+            **more,
+        }
     )
 
 
@@ -55,21 +63,32 @@ def lrm(age, **more):
 
 def test_a_service_in_error_is_told_with_its_node():
     state = manager(
-        service_status={"vm:103": {"node": "gamma", "state": "error", "uid": "a"}, "vm:104": {"node": "beta", "state": "started"}}
+        service_status={
+            "vm:103": {"node": "gamma", "state": "error", "uid": "a"},
+            "vm:104": {"node": "beta", "state": "started"},
+        }
     )
-    (found,) = [each for each in ha_dumps.track(view({"beta/etc/pve/ha/manager_status": state})) if each.subject.startswith("guest:")]
+    (found,) = [
+        each
+        for each in ha_dumps.track(view({"beta/etc/pve/ha/manager_status": state}))
+        if each.subject.startswith("guest:")
+    ]
     assert (found.subject, found.state, found.node) == ("guest:vm:103@gamma", "error", "gamma")
 
 
 @pytest.mark.parametrize(("age", "dead"), [(12, False), (59, False), (61, True), (600, True)])
 def test_an_lrm_is_dead_only_if_its_status_is_old(age, dead):
-    found = ha_dumps.track(view({"beta/etc/pve/ha/manager_status": manager(), "beta/etc/pve/nodes/gamma/lrm_status": lrm(age)}))
+    found = ha_dumps.track(
+        view({"beta/etc/pve/ha/manager_status": manager(), "beta/etc/pve/nodes/gamma/lrm_status": lrm(age)})
+    )
     assert (("ha:gamma", "dead") in states(found)) is dead
 
 
 def test_an_lrm_of_a_node_that_the_manager_misses_is_not_called_dead():
     missed = manager(node_status={"alpha": "online", "beta": "online", "gamma": "unknown"})
-    found = ha_dumps.track(view({"beta/etc/pve/ha/manager_status": missed, "beta/etc/pve/nodes/gamma/lrm_status": lrm(600)}))
+    found = ha_dumps.track(
+        view({"beta/etc/pve/ha/manager_status": missed, "beta/etc/pve/nodes/gamma/lrm_status": lrm(600)})
+    )
     assert ("ha:gamma", "dead") not in states(found)
 
 
@@ -94,11 +113,33 @@ def test_an_idle_lrm_was_not_armed():
 
 def test_the_clusters_log_keeps_the_last_entry_of_each_node():
     rows = [
-        {"uid": 2, "time": NOW - 5, "pri": 6, "tag": "pvedaemon", "pid": 9, "node": "gamma", "user": "root@pam", "msg": "end task"},
-        {"uid": 1, "time": NOW - 50, "pri": 6, "tag": "pvedaemon", "pid": 9, "node": "gamma", "user": "root@pam", "msg": "starting task"},
+        {
+            "uid": 2,
+            "time": NOW - 5,
+            "pri": 6,
+            "tag": "pvedaemon",
+            "pid": 9,
+            "node": "gamma",
+            "user": "root@pam",
+            "msg": "end task",
+        },
+        {
+            "uid": 1,
+            "time": NOW - 50,
+            "pri": 6,
+            "tag": "pvedaemon",
+            "pid": 9,
+            "node": "gamma",
+            "user": "root@pam",
+            "msg": "starting task",
+        },
     ]
     (word,) = ha_dumps.track(view({"beta/etc/pve/.clusterlog": json.dumps({"data": rows})}))
-    assert (word.subject, word.start, word.fields["entry"]) == ("node:gamma", Instant((NOW - 5) * SECOND), "pvedaemon root@pam end task")
+    assert (word.subject, word.start, word.fields["entry"]) == (
+        "node:gamma",
+        Instant((NOW - 5) * SECOND),
+        "pvedaemon root@pam end task",
+    )
 
 
 def test_the_last_metrics_of_a_node_are_its_last_word_where_nothing_says_more():
@@ -106,7 +147,20 @@ def test_the_last_metrics_of_a_node_are_its_last_word_where_nothing_says_more():
     (word,) = ha_dumps.track(view({"beta/etc/pve/.rrd": text}))
     assert (word.subject, word.start, word.fields["source"]) == ("node:gamma", Instant((NOW - 7) * SECOND), "metrics")
     log = json.dumps(
-        {"data": [{"uid": 1, "time": NOW - 5, "pri": 6, "tag": "pvedaemon", "pid": 7, "node": "gamma", "user": "root@pam", "msg": "x"}]}
+        {
+            "data": [
+                {
+                    "uid": 1,
+                    "time": NOW - 5,
+                    "pri": 6,
+                    "tag": "pvedaemon",
+                    "pid": 7,
+                    "node": "gamma",
+                    "user": "root@pam",
+                    "msg": "x",
+                }
+            ]
+        }
     )
     words = ha_dumps.track(view({"beta/etc/pve/.rrd": text, "beta/etc/pve/.clusterlog": log}))
     assert [each.fields["source"] for each in words] == ["clusterlog"]
@@ -134,7 +188,14 @@ SEL = """\
 
 def test_the_bmcs_records_that_can_end_a_boot_are_told_and_no_others():
     found = end_records.track(view({"alpha/sel.txt": SEL}))
-    assert [each.fields["what"] for each in found] == ["power_lost", "power_cycled", "reset", "watchdog", "thermal", "hardware"]
+    assert [each.fields["what"] for each in found] == [
+        "power_lost",
+        "power_cycled",
+        "reset",
+        "watchdog",
+        "thermal",
+        "hardware",
+    ]
     assert found[2].start == Instant(1_773_497_560 * SECOND)
     assert found[0].evidence[0].line == 1
 
@@ -153,10 +214,17 @@ def test_no_damage_to_a_bmc_log_raises(cut, flips):
 @given(
     st.dictionaries(
         st.sampled_from(["state", "mode", "timestamp", "results", "node_status", "service_status", "master_node"]),
-        st.one_of(st.none(), st.integers(), st.text(max_size=8), st.dictionaries(st.text(max_size=4), st.text(max_size=4), max_size=2)),
+        st.one_of(
+            st.none(),
+            st.integers(),
+            st.text(max_size=8),
+            st.dictionaries(st.text(max_size=4), st.text(max_size=4), max_size=2),
+        ),
     )
 )
 def test_no_state_file_makes_the_tracker_stumble(value):
-    files = {path: json.dumps(value) for path in ("beta/etc/pve/ha/manager_status", "beta/etc/pve/nodes/gamma/lrm_status")}
+    files = {
+        path: json.dumps(value) for path in ("beta/etc/pve/ha/manager_status", "beta/etc/pve/nodes/gamma/lrm_status")
+    }
     known = {path: text for path, text in files.items() if read_document(path, text.encode(), None) is not None}
     ha_dumps.track(view(known))

@@ -16,7 +16,9 @@ TASKS = "alpha/var/log/pve/tasks/active"
 
 def hazards(files):
     found = case(files, rules=False).history.intervals
-    return {each.fields["what"] for each in found if each.subject.startswith("config:") and each.fields["present"] == "yes"}
+    return {
+        each.fields["what"] for each in found if each.subject.startswith("config:") and each.fields["present"] == "yes"
+    }
 
 
 def conf(**options):
@@ -123,7 +125,11 @@ def test_changes_in_order_with_what_matters_by_name():
         ("2026-03-13T22:01", "package", "corosync 3.1.7-pve3 -> 3.1.9-pve1"),
         ("2026-03-13T22:01", "kernel", "kernel 6.8.12-4-pve installed (in use from the next boot on)"),
         ("2026-03-14T00:30", "config", "corosync.conf version 8 written"),
-        ("2026-03-14T01:00", "package", "a package run has no end: the node went down in the middle of it, or it still ran"),
+        (
+            "2026-03-14T01:00",
+            "package",
+            "a package run has no end: the node went down in the middle of it, or it still ran",
+        ),
         ("2026-03-14T01:00", "package", "qemu-server 8.2.1 -> 8.2.4"),
     ]
 
@@ -133,7 +139,11 @@ def test_changes_in_order_with_what_matters_by_name():
 def test_a_damaged_etc_pve_costs_what_is_damaged(data):
     """No tracker fails (the tests run strict), whatever became of the files."""
     snaps = f"rpool/data/vm-100-disk-0@__replicate_100-0_{EPOCH}__\t1234567890123456789\t{EPOCH}\n"
-    files = tree(vm(scsi0="local-zfs:vm-100-disk-0", hostpci0="mapping=gpu", lock="backup"), jobs=job(), resources="vm: 100\n\tgroup g\n")
+    files = tree(
+        vm(scsi0="local-zfs:vm-100-disk-0", hostpci0="mapping=gpu", lock="backup"),
+        jobs=job(),
+        resources="vm: 100\n\tgroup g\n",
+    )
     files |= {
         "alpha/etc/pve/ha/groups.cfg": "group: g\n\tnodes alpha:2,beta\n\trestricted 1\n",
         TASKS: upid("vzdump", "100", "0"),

@@ -28,12 +28,17 @@ def test_outage_ends_with_the_reporters_own_stop_and_its_echo_opens_none():
 
 def test_outage_ends_with_the_boot():
     log = [*quiet_start(1), (50, "down 2 0"), (200, "started"), (203, "up 2 0")]
-    found = links.track(view({"alpha": log}, boots=[boot("alpha", 0, 90, "unclean", 190), boot("alpha", 190, None, "open")]))
+    found = links.track(
+        view({"alpha": log}, boots=[boot("alpha", 0, 90, "unclean", 190), boot("alpha", 190, None, "open")])
+    )
     assert [(s, e) for s, e, _ in spans(found, "link:alpha/beta/0", "down")] == [(50, 90)]
 
 
 def test_unhealed_outage_stays_open():
-    assert spans(links.track(view({"alpha": [*quiet_start(1), (50, "down 2 1")]})), "link:alpha/beta/1", "down")[0][1] is None
+    assert (
+        spans(links.track(view({"alpha": [*quiet_start(1), (50, "down 2 1")]})), "link:alpha/beta/1", "down")[0][1]
+        is None
+    )
 
 
 def test_redundant_link():

@@ -68,7 +68,9 @@ RESET = "   1 | 03/14/2026 | {at} | Watchdog2 #0xca | Hard reset | Asserted\n"
     ],
 )
 def test_who_lives_on_without_quorum_for_a_minute_is_fenced(others, expected):
-    assert {"self-fence", "boot-without-shutdown"} & fired({**FIVE, "alpha/var/log/syslog": OWN, **others}) == {expected}
+    assert {"self-fence", "boot-without-shutdown"} & fired({**FIVE, "alpha/var/log/syslog": OWN, **others}) == {
+        expected
+    }
 
 
 def test_who_had_quorum_again_was_not_fenced():

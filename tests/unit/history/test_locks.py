@@ -19,7 +19,9 @@ def upid(kind, vmid, rest, start=EPOCH, ticks=0x2000, pid=0x1000):
 
 
 def locked(lock, *, ct=False, **files):
-    guest = vm(scsi0=NAS, lock=lock) if not ct else f"arch: amd64\nhostname: web\nlock: {lock}\nrootfs: nas:100/disk.raw\n"
+    guest = (
+        vm(scsi0=NAS, lock=lock) if not ct else f"arch: amd64\nhostname: web\nlock: {lock}\nrootfs: nas:100/disk.raw\n"
+    )
     return tree(guest, kind="lxc" if ct else "qemu-server", resources=None) | {
         path.replace("__", "/"): text for path, text in files.items()
     }
@@ -62,7 +64,8 @@ def test_a_lock_whose_task_runs_is_none_that_is_stuck(lock):
     task = min(SETTERS[lock])
     ct = task.startswith("vz") and lock != "backup"
     running, over = (
-        locked(lock, ct=ct) | {TASKS: QUIET + upid(task, "100", rest)} for rest in ("0", f"1 {EPOCH + 60:08X} interrupted by signal")
+        locked(lock, ct=ct) | {TASKS: QUIET + upid(task, "100", rest)}
+        for rest in ("0", f"1 {EPOCH + 60:08X} interrupted by signal")
     )
     assert told(running)["held"] == "yes"
     assert told(over)["held"] == "no"
@@ -91,7 +94,10 @@ def holder(files):
 
 
 def test_a_task_of_an_earlier_boot_is_gone_by_the_log():
-    assert holder(locked("backup") | {TASKS: upid("vzdump", "100", "0"), "alpha/var/log/syslog": BOOT}) == ("no", "rebooted")
+    assert holder(locked("backup") | {TASKS: upid("vzdump", "100", "0"), "alpha/var/log/syslog": BOOT}) == (
+        "no",
+        "rebooted",
+    )
 
 
 def test_a_task_of_an_earlier_boot_is_gone_by_what_later_tasks_tell_of_theirs():
@@ -108,7 +114,10 @@ def test_a_task_log_without_an_end_and_a_later_boot_prove_it_too():
     text = "INFO: starting new backup job: vzdump 100\nINFO: Starting Backup of VM 100 (qemu)\n"
     assert holder(locked("backup") | {path: text, TASKS: QUIET, "alpha/var/log/syslog": BOOT}) == ("no", "rebooted")
     assert holder(locked("backup") | {path: text, TASKS: QUIET}) == ("yes", "")
-    assert holder(locked("backup") | {path: text + "TASK ERROR: interrupted by signal\n", TASKS: QUIET}) == ("no", "task_ended")
+    assert holder(locked("backup") | {path: text + "TASK ERROR: interrupted by signal\n", TASKS: QUIET}) == (
+        "no",
+        "task_ended",
+    )
 
 
 def test_a_backup_of_many_holds_only_the_guest_that_it_is_at():
@@ -123,7 +132,10 @@ def test_a_backup_of_many_holds_only_the_guest_that_it_is_at():
 @pytest.mark.parametrize(
     ("line", "reason"),
     [
-        ("14 01:05:00 alpha kernel: Out of memory: Killed process 4096 (task UPID:alpha) total-vm:9kB, anon-rss:8kB, UID:0", "killed"),
+        (
+            "14 01:05:00 alpha kernel: Out of memory: Killed process 4096 (task UPID:alpha) total-vm:9kB, anon-rss:8kB, UID:0",
+            "killed",
+        ),
         ("15 01:00:00 alpha pvescheduler[99]: INFO: starting new backup job: vzdump 100 --storage nas", "overtaken"),
         ("14 01:05:00 alpha kernel: Out of memory: Killed process 4097 (kvm) total-vm:9kB, anon-rss:8kB, UID:0", ""),
         ("14 03:00:00 alpha pvescheduler[99]: INFO: starting new backup job: vzdump 100 --storage nas", ""),
@@ -139,13 +151,17 @@ def test_a_backup_without_an_end_is_over_if_it_was_killed_or_a_later_one_works(l
 def test_a_hibernated_guest_is_locked_by_right_as_long_as_its_image_is_there():
     image = "local-zfs:vm-100-state-suspend-2026-03-14"
     files = tree(vm(scsi0=NAS, lock="suspended", vmstate=image), resources=None)
-    listed = "NAME  USED  AVAIL  REFER  MOUNTPOINT\nrpool/data/{}  1G  1G  1G  -\nrpool/data/vm-9-disk-0  1G  1G  1G  -\n"
+    listed = (
+        "NAME  USED  AVAIL  REFER  MOUNTPOINT\nrpool/data/{}  1G  1G  1G  -\nrpool/data/vm-9-disk-0  1G  1G  1G  -\n"
+    )
     assert "lock-without-task" not in fired(files)
     assert "lock-without-task" not in fired(files | {"alpha/zfs.txt": listed.format("vm-100-state-suspend-2026-03-14")})
     assert "lock-without-task" in fired(files | {"alpha/zfs.txt": listed.format("vm-100-disk-0")})
 
 
-@pytest.mark.parametrize(("version", "cleared"), [("3.0-4", "nothing"), ("3.0-5", "recovery"), ("2.0-9", "nothing"), ("4.0.6", "recovery")])
+@pytest.mark.parametrize(
+    ("version", "cleared"), [("3.0-4", "nothing"), ("3.0-5", "recovery"), ("2.0-9", "nothing"), ("4.0.6", "recovery")]
+)
 def test_old_recoveries_remove_fewer_locks(version, cleared):
     files = locked("snapshot") | {
         "alpha/pveversion.txt": f"proxmox-ve: 6.1-2 (running kernel: 5.3.10-1-pve)\npve-manager: 6.1-3\npve-ha-manager: {version}\nqemu-server: 6.1-2\n"
@@ -185,7 +201,9 @@ FILES = ("/var/lock/qemu-server/lock-100.conf", "/run/lock/lxc/pve-config-100.lo
 
 def waits(line, times):
     return {
-        "alpha/var/log/syslog": "".join(f"Mar 14 01:{minute:02}:00 alpha pvedaemon[1600]: {line}\n" for minute in range(0, 3 * times, 3))
+        "alpha/var/log/syslog": "".join(
+            f"Mar 14 01:{minute:02}:00 alpha pvedaemon[1600]: {line}\n" for minute in range(0, 3 * times, 3)
+        )
     }
 
 
@@ -203,13 +221,13 @@ def test_replication_that_waits_for_a_migration_is_no_failure():
 
 @pytest.mark.parametrize("name", ["storage-nas", "file-replication_cfg", "domain-ha", "file-user_cfg"])
 def test_a_lock_of_the_cluster_that_nobody_gives_back(name):
-    line = (
-        f"trying to acquire cfs lock '{name}' ...\nMar 14 01:00:10 alpha pvedaemon[1600]: error during cfs-locked '{name}' operation: {{}}"
-    )
+    line = f"trying to acquire cfs lock '{name}' ...\nMar 14 01:00:10 alpha pvedaemon[1600]: error during cfs-locked '{name}' operation: {{}}"
     assert "cfs-lock-timeout" in fired(waits(line.format("got lock request timeout"), 1))
     assert "cfs-lock-timeout" not in fired(waits(line.format("no quorum!"), 1))
 
 
 def test_which_boot_removed_a_lock():
     line = "Mar 14 01:00:{:02} alpha pve-guests[1700]: {}\n"
-    assert "backup-lock-left-over" in fired({"alpha/var/log/syslog": line.format(1, "removed left over backup lock from '100'!")})
+    assert "backup-lock-left-over" in fired(
+        {"alpha/var/log/syslog": line.format(1, "removed left over backup lock from '100'!")}
+    )

@@ -44,14 +44,24 @@ def test_leave_by_signal_is_clean_without_an_announcement():
 
 
 def test_wrapped_member_list_is_one_list():
-    log = [(9, "sync_members 1 2\\"), (9, "sync_members 3"), (9, "ring 1.9 joined 2 3"), (9, "members 1 2\\"), (9, "members 3")]
+    log = [
+        (9, "sync_members 1 2\\"),
+        (9, "sync_members 3"),
+        (9, "ring 1.9 joined 2 3"),
+        (9, "members 1 2\\"),
+        (9, "members 3"),
+    ]
     [ring] = ring_memberships(view({"alpha": log}), "alpha")
     assert ring.members == NAMES[:3]
 
 
 def test_ring_without_lists_follows_from_who_joined_and_left():
     log = [(9, "members 1 2 3"), (50, "ring 1.d left 3"), (50, "unheard 3"), (90, "ring 1.11 joined 3")]
-    assert [ring.members for ring in ring_memberships(view({"alpha": log}), "alpha")] == [NAMES[:3], NAMES[:2], NAMES[:3]]
+    assert [ring.members for ring in ring_memberships(view({"alpha": log}), "alpha")] == [
+        NAMES[:3],
+        NAMES[:2],
+        NAMES[:3],
+    ]
 
 
 def test_members_told_long_after_the_ring_belong_to_it():
@@ -60,13 +70,24 @@ def test_members_told_long_after_the_ring_belong_to_it():
 
 
 def test_unknown_ids_are_named_by_number_and_a_nodes_own_id_is_learned_from_its_lists():
-    logs = {"alpha": [(0, "sync_members 7"), (0, "ring 7.5 joined 7"), (3, "sync_members 7 8"), (3, "ring 7.9 joined 8"), (9, "down 8 0")]}
+    logs = {
+        "alpha": [
+            (0, "sync_members 7"),
+            (0, "ring 7.5 joined 7"),
+            (3, "sync_members 7 8"),
+            (3, "ring 7.9 joined 8"),
+            (9, "down 8 0"),
+        ]
+    }
     seen = view(logs, conf=False, named=False)
     assert ring_memberships(seen, "alpha")[-1].members == ("alpha", "node8")
 
 
 def test_the_one_id_that_left_is_that_of_the_node_that_was_removed():
-    events = (*timeline({"alpha": [(50, "ring 1.d left 9")]}).events, Event("change.node_removed", "alpha", None, {"node": "omega"}))
+    events = (
+        *timeline({"alpha": [(50, "ring 1.d left 9")]}).events,
+        Event("change.node_removed", "alpha", None, {"node": "omega"}),
+    )
     seen = index_timeline(replace(timeline({}), events=events), naming(["alpha"]))
     assert seen.resolve("9") == "omega"
 
@@ -94,7 +115,8 @@ def test_pmxcfs_lists_its_own_process_beside_the_nodes_id():
     seen = timeline(logs)
     pids = {"alpha": 37, "beta": 38}
     events = tuple(
-        replace(each, evidence=(replace(each.evidence[0], text=f"{each.node} pmxcfs[{pids[each.node]}]: members"),)) for each in seen.events
+        replace(each, evidence=(replace(each.evidence[0], text=f"{each.node} pmxcfs[{pids[each.node]}]: members"),))
+        for each in seen.events
     )
     found = index_timeline(replace(seen, events=events), naming(logs, named=False))
     assert [found.resolve(number) for number in ("1", "2")] == ["beta", "alpha"]
@@ -114,7 +136,10 @@ def test_views_end_with_the_reporters_own_stop():
 def test_life_of_corosync():
     log = [*quiet_start(1), (50, "announced 1"), (51, "stopped"), (80, "started"), (83, "gained")]
     found = membership.track(view({"alpha": log}))
-    assert [(s, e, f["ended"]) for s, e, f in spans(found, "service:corosync@alpha", "running")] == [(0, 50, "clean"), (80, None, "")]
+    assert [(s, e, f["ended"]) for s, e, f in spans(found, "service:corosync@alpha", "running")] == [
+        (0, 50, "clean"),
+        (80, None, ""),
+    ]
     assert [(s, e, f["ended"]) for s, e, f in spans(found, "service:corosync@alpha", "down")] == [(50, 80, "clean")]
 
 
@@ -129,7 +154,9 @@ def test_crash_by_the_units_word():
 
 
 def test_a_start_in_the_second_of_the_crash_comes_after_it():
-    found = membership.track(view({"alpha": [*quiet_start(1), (50, "failed_unit"), (50, "started"), (51, "members 1 2 3")]}))
+    found = membership.track(
+        view({"alpha": [*quiet_start(1), (50, "failed_unit"), (50, "started"), (51, "members 1 2 3")]})
+    )
     assert [(s, e, f["ended"]) for s, e, f in spans(found, "service:corosync@alpha", "down")] == [(50, 50, "crash")]
 
 

@@ -10,7 +10,9 @@ KEYS = ("shape", "explained_by", "redundancy", "quorum")
 def troubles(logs, **more):
     found = network.track(view(logs, **more))
     return {
-        node: [(start, end, *(f[key] for key in KEYS)) for start, end, f in spans(found, f"node:{node}", "network_trouble")]
+        node: [
+            (start, end, *(f[key] for key in KEYS)) for start, end, f in spans(found, f"node:{node}", "network_trouble")
+        ]
         for node in NAMES
         if spans(found, f"node:{node}", "network_trouble")
     }
@@ -42,7 +44,11 @@ def stop(number, when):
             logs[NAMES[n - 1]] += [(when, f"announced {n}"), (when + 1, f"alone {others[0]}"), (when + 1, "stopped")]
         else:
             rest = " ".join(map(str, others))
-            logs[NAMES[n - 1]] += [(when, f"announced {number}"), (when, f"sync_members {rest}"), (when, f"sync_left {number}")]
+            logs[NAMES[n - 1]] += [
+                (when, f"announced {number}"),
+                (when, f"sync_members {rest}"),
+                (when, f"sync_left {number}"),
+            ]
             logs[NAMES[n - 1]] += [
                 (when, f"ring {others[0]}.d left {number}"),
                 (when + 1, f"down {number} 0"),
@@ -57,7 +63,14 @@ def test_orderly_stop_explains_the_links_that_follow():
 
 
 def test_orderly_stop_is_explained_from_a_peers_log_alone_without_announcement():
-    log = [*quiet_start(1), (60, "ring 1.d left 2"), (60, "members 1 3"), (61, "down 2 0"), (61, "alone 2"), (62, "warning")]
+    log = [
+        *quiet_start(1),
+        (60, "ring 1.d left 2"),
+        (60, "members 1 3"),
+        (61, "down 2 0"),
+        (61, "alone 2"),
+        (62, "warning"),
+    ]
     assert [t[3] for t in troubles({"alpha": log})["beta"]] == ["planned_stop"]
 
 
@@ -65,8 +78,12 @@ def test_everybody_lost_everybody():
     logs = starts()
     for n in (1, 2, 3):
         others = [o for o in (1, 2, 3) if o != n]
-        logs[NAMES[n - 1]] += [(100, f"down {o} 0") for o in others] + [(107, f"ring {n}.d left {others[0]} {others[1]}")]
-        logs[NAMES[n - 1]] += [(107, f"unheard {others[0]} {others[1]}"), (107.1, "lost")] + [(130, f"up {o} 0") for o in others]
+        logs[NAMES[n - 1]] += [(100, f"down {o} 0") for o in others] + [
+            (107, f"ring {n}.d left {others[0]} {others[1]}")
+        ]
+        logs[NAMES[n - 1]] += [(107, f"unheard {others[0]} {others[1]}"), (107.1, "lost")] + [
+            (130, f"up {o} 0") for o in others
+        ]
         logs[NAMES[n - 1]] += [(132, "sync_members 1 2 3"), (132, "ring 1.11 joined 1 2 3"), (132, "gained")]
     assert {node: ts[0][2] for node, ts in troubles(logs).items()} == dict.fromkeys(NAMES[:3], "outage")
 
@@ -84,7 +101,11 @@ def test_minority_of_a_split_is_named():
         ]
         if n > 3:
             log += [(110.1, "lost")]
-        log += [(150, f"up {o} 0") for o in theirs] + [(152, "sync_members 1 2 3 4 5"), (152, f"ring 1.11 joined {left}"), (152, "gained")]
+        log += [(150, f"up {o} 0") for o in theirs] + [
+            (152, "sync_members 1 2 3 4 5"),
+            (152, f"ring 1.11 joined {left}"),
+            (152, "gained"),
+        ]
         logs[NAMES[n - 1]] = log
     found = troubles(logs, nodes=5)
     assert {node: ts[0][2] for node, ts in found.items()} == {"delta": "partition", "epsilon": "partition"}
@@ -102,7 +123,14 @@ def test_flapping_with_a_second_link_that_holds():
 
 def test_pause_of_the_process_is_not_the_networks_fault():
     logs = starts()
-    logs["beta"] += [(108, "miss 8795.1"), (108, "token"), (108, "down 1 0"), (108, "down 3 0"), (110, "up 1 0"), (110, "up 3 0")]
+    logs["beta"] += [
+        (108, "miss 8795.1"),
+        (108, "token"),
+        (108, "down 1 0"),
+        (108, "down 3 0"),
+        (110, "up 1 0"),
+        (110, "up 3 0"),
+    ]
     for peer, number in (("alpha", 3), ("gamma", 1)):
         logs[peer] += [
             (101, "down 2 0"),
@@ -112,7 +140,12 @@ def test_pause_of_the_process_is_not_the_networks_fault():
             (107.5, "ring 1.d left 2"),
             (107.5, "unheard 2"),
         ]
-        logs[peer] += [(110, "up 2 0"), (110, "sync_members 1 2 3"), (110, f"ring 1.11 joined {number}"), (110, "ring 1.11 joined 2")]
+        logs[peer] += [
+            (110, "up 2 0"),
+            (110, "sync_members 1 2 3"),
+            (110, f"ring 1.11 joined {number}"),
+            (110, "ring 1.11 joined 2"),
+        ]
     found = troubles(logs)
     assert list(found) == ["beta"]
     assert found["beta"][0][2:4] == ("pause", "pause")
@@ -127,7 +160,9 @@ def test_two_troubles_soon_after_each_other_keep_their_nodes():
             if peer != number:
                 logs[NAMES[peer - 1]] += [(when, f"down {number} 0"), (when + 3, f"up {number} 0")]
             else:
-                logs[NAMES[peer - 1]] += [e for o in (1, 2, 3) if o != number for e in ((when, f"down {o} 0"), (when + 3, f"up {o} 0"))]
+                logs[NAMES[peer - 1]] += [
+                    e for o in (1, 2, 3) if o != number for e in ((when, f"down {o} 0"), (when + 3, f"up {o} 0"))
+                ]
     assert {node: len(ts) for node, ts in troubles(logs).items()} == {"alpha": 1, "beta": 1}
 
 
@@ -158,7 +193,13 @@ def test_two_nodes_that_lost_each_other_are_both_named_unless_one_kept_quorum():
     def two(lost):
         logs = {}
         for n, other in ((1, 2), (2, 1)):
-            log = [(0, "started"), (2, f"up {other} 0"), (3, "sync_members 1 2"), (3, "ring 1.9 joined 1 2"), (3, "gained")]
+            log = [
+                (0, "started"),
+                (2, f"up {other} 0"),
+                (3, "sync_members 1 2"),
+                (3, "ring 1.9 joined 1 2"),
+                (3, "gained"),
+            ]
             log += [
                 (100, f"down {other} 0"),
                 (100, f"alone {other}"),
@@ -202,4 +243,6 @@ def test_a_spare_card_that_loses_its_link_is_no_trouble():
     for bridge, expected in (({"bridge-ports": "eno1"}, []), ({"bridge-ports": "eno1 eno4"}, [""])):
         rows = [{"iface": "eno1"}, {"iface": "eno4"}, {"iface": "vmbr0", "address": "192.0.2.11/24", **bridge}]
         found = network.track(log(lost, snapshots=[dump("interfaces", rows=rows)]))
-        assert [f["explained_by"] for _, _, f in spans(found, "node:alpha", "network_trouble") if not f["explained_by"]] == expected
+        assert [
+            f["explained_by"] for _, _, f in spans(found, "node:alpha", "network_trouble") if not f["explained_by"]
+        ] == expected

@@ -86,12 +86,27 @@ def test_a_separator_as_last_line_tells_of_a_boot_at_an_unknown_time():
 
 
 def test_separator_and_first_line_are_in_two_files():
-    view = story({"alpha/b1": [(10, "line"), (100, "line"), (None, "separator")], "alpha/b0": [(205, "line"), (300, "line")]})
+    view = story(
+        {"alpha/b1": [(10, "line"), (100, "line"), (None, "separator")], "alpha/b0": [(205, "line"), (300, "line")]}
+    )
     assert boots(view) == [(None, 100, "unclean"), (205, 300, "open")]
 
 
 def test_clean_markers_outweigh_a_journal_found_open():
-    found = ended(story({"alpha": [*OLD, (870, "rebooting"), (880, "reboot_target"), *BOOT[:3], (1003, "unclean_journal"), *BOOT[3:]]}))
+    found = ended(
+        story(
+            {
+                "alpha": [
+                    *OLD,
+                    (870, "rebooting"),
+                    (880, "reboot_target"),
+                    *BOOT[:3],
+                    (1003, "unclean_journal"),
+                    *BOOT[3:],
+                ]
+            }
+        )
+    )
     assert found[0][2]["manner"] == "clean"
 
 
@@ -111,7 +126,15 @@ def test_a_shutdown_that_was_called_off_long_before_does_not_count():
 
 
 def test_restarted_log_daemons_are_no_boot_and_no_shutdown():
-    log = [*OLD, (900, "rsyslog_stop"), (901, "rsyslog"), (902, "journal_stop"), (903, "journal"), (904, "systemd"), (960, "line")]
+    log = [
+        *OLD,
+        (900, "rsyslog_stop"),
+        (901, "rsyslog"),
+        (902, "journal_stop"),
+        (903, "journal"),
+        (904, "systemd"),
+        (960, "line"),
+    ]
     assert boots(story({"alpha": log})) == [(0, 960, "open")]
     assert ended(story({"alpha": [*log, *BOOT]}))[0][2]["manner"] == "unclean"
 
@@ -155,19 +178,34 @@ def test_a_crash_of_corosync_alone_is_no_boot():
 
 @pytest.mark.parametrize("expiry", ["expired", "died"])
 def test_an_expiry_at_the_end_is_an_unclean_end(expiry):
-    log = [(800, "armed"), (801, "lrm:wait_for_agent_lock>active"), (880, expiry), (881, "left"), (883, "not_stopped"), (888, "line")]
+    log = [
+        (800, "armed"),
+        (801, "lrm:wait_for_agent_lock>active"),
+        (880, expiry),
+        (881, "left"),
+        (883, "not_stopped"),
+        (888, "line"),
+    ]
     _, _, fields = one(*log)
     assert (fields["manner"], fields["expired"], fields["armed"]) == ("unclean", "yes", "yes")
 
 
 def test_the_kernels_word_that_the_watchdog_did_not_stop_ends_clean_shutdowns_too():
-    _, _, fields = one((870, "rebooting"), (880, "mux_term"), (880, "mux_exit"), (882, "reboot_target"), (883, "not_stopped"))
+    _, _, fields = one(
+        (870, "rebooting"), (880, "mux_term"), (880, "mux_exit"), (882, "reboot_target"), (883, "not_stopped")
+    )
     assert (fields["manner"], fields["expired"]) == ("clean", "no")
 
 
 def test_a_shutdown_cut_by_the_watchdog_is_unclean():
     _, _, fields = one(
-        (800, "armed"), (810, "rebooting"), (811, "policy"), (812, "blocked"), (860, "about"), (870, "expired"), (871, "left")
+        (800, "armed"),
+        (810, "rebooting"),
+        (811, "policy"),
+        (812, "blocked"),
+        (860, "about"),
+        (870, "expired"),
+        (871, "left"),
     )
     assert fields["manner"] == "unclean"
     assert "lrm_shutdown_blocked" in fields["unclean_markers"]
@@ -192,7 +230,15 @@ def test_corosync_that_is_stopped_beneath_a_running_lrm_is_no_shutdown(later, ma
 
 @pytest.mark.parametrize(("last", "manner"), [(905, "unclean"), (872, "clean")])
 def test_the_exit_of_rsyslog_ends_a_shutdown_only_where_no_line_follows(last, manner):
-    log = [*OLD, (870, "rebooting"), (871, "rsyslog_stop"), (last, "line"), *BOOT[:3], (1003, "unclean_journal"), (1003, "recovery")]
+    log = [
+        *OLD,
+        (870, "rebooting"),
+        (871, "rsyslog_stop"),
+        (last, "line"),
+        *BOOT[:3],
+        (1003, "unclean_journal"),
+        (1003, "recovery"),
+    ]
     assert ended(story({"alpha": log}))[0][2]["manner"] == manner
 
 
@@ -218,8 +264,17 @@ def test_the_log_ends_at_the_expiry():
 
 def test_files_of_one_node_agree_on_one_boot():
     syslog = [(0, "line"), (900, "line"), (1035, "kernel"), (1035, "rsyslog"), (1100, "line")]
-    journal = [(0, "line"), (905, "line"), (None, "separator", {"boot_id": "b" * 32}), (1000, "kernel"), (1002, "journal"), (1100, "line")]
-    view = story({"alpha/syslog": syslog, "alpha/journal.txt": journal}, snapshots=[wtmp("alpha", ("reboot", 990, "still"))])
+    journal = [
+        (0, "line"),
+        (905, "line"),
+        (None, "separator", {"boot_id": "b" * 32}),
+        (1000, "kernel"),
+        (1002, "journal"),
+        (1100, "line"),
+    ]
+    view = story(
+        {"alpha/syslog": syslog, "alpha/journal.txt": journal}, snapshots=[wtmp("alpha", ("reboot", 990, "still"))]
+    )
     assert boots(view) == [(None, 905, "unclean"), (990, 1100, "open")]
     assert node_life.find_boots(view)[1].boot_id == "b" * 32
 
@@ -247,12 +302,17 @@ def test_the_time_of_a_list_of_logins_tells_the_year_of_its_rows():
     saved = Instant(parse_local("2026-12-01 10:00:00"))
     dump = Snapshot("last", "alpha", None, rows=tuple(rows), evidence=evidence, saved=saved)
     records = wtmp_records(story({}, snapshots=[dump]), "alpha")
-    assert [(each.at.iso()[:16], each.what) for each in records][:2] == [("2026-03-13T12:34", "reboot"), ("2026-03-13T12:34", "crash")]
+    assert [(each.at.iso()[:16], each.what) for each in records][:2] == [
+        ("2026-03-13T12:34", "reboot"),
+        ("2026-03-13T12:34", "crash"),
+    ]
     assert not wtmp_records(story({}, snapshots=[replace(dump, saved=None)]), "alpha")
 
 
 def test_a_wtmp_row_inside_a_log_that_shows_no_boot_is_ignored():
-    view = story({"alpha": [(0, "line"), (1000, "line"), (2000, "line")]}, snapshots=[wtmp("alpha", ("reboot", 900, ""))])
+    view = story(
+        {"alpha": [(0, "line"), (1000, "line"), (2000, "line")]}, snapshots=[wtmp("alpha", ("reboot", 900, ""))]
+    )
     assert len(boots(view)) == 1
 
 
@@ -289,29 +349,54 @@ def _parts(timeline, view):
 
 
 def test_ha_daemons_that_come_up_anew_after_a_lost_lock_tell_of_a_reset():
-    log = [(20, "lrm:startup>wait_for_agent_lock"), (20, "crm:startup>wait_for_quorum"), (25, "lrm:wait_for_agent_lock>active"),
-           (120, "crm:slave>wait_for_quorum"), (123, "lrm:active>lost_agent_lock"), (300, "lrm:startup>wait_for_agent_lock"),
-           (301, "crm:startup>wait_for_quorum"), (400, "crm:wait_for_quorum>slave")]  # fmt: skip
+    log = [
+        (20, "lrm:startup>wait_for_agent_lock"),
+        (20, "crm:startup>wait_for_quorum"),
+        (25, "lrm:wait_for_agent_lock>active"),
+        (120, "crm:slave>wait_for_quorum"),
+        (123, "lrm:active>lost_agent_lock"),
+        (300, "lrm:startup>wait_for_agent_lock"),
+        (301, "crm:startup>wait_for_quorum"),
+        (400, "crm:wait_for_quorum>slave"),
+    ]
     found = ended(story({"alpha": log}, whole=False))
     assert found[0][:2] == (123, 300)
     assert (found[0][2]["manner"], found[0][2]["restarted_by"]) == ("unclean", "ha_daemons")
 
 
 def test_ha_daemons_that_come_up_anew_say_nothing_of_how_the_node_ended():
-    log = [(20, "lrm:startup>wait_for_agent_lock"), (20, "crm:startup>wait_for_quorum"), (120, "crm:wait_for_quorum>slave"),
-           (300, "lrm:startup>wait_for_agent_lock"), (301, "crm:startup>wait_for_quorum")]  # fmt: skip
+    log = [
+        (20, "lrm:startup>wait_for_agent_lock"),
+        (20, "crm:startup>wait_for_quorum"),
+        (120, "crm:wait_for_quorum>slave"),
+        (300, "lrm:startup>wait_for_agent_lock"),
+        (301, "crm:startup>wait_for_quorum"),
+    ]
     assert ended(story({"alpha": log}, whole=False))[0][2]["manner"] == "unknown"
 
 
 def test_restarted_ha_daemons_are_no_boot():
-    log = [(20, "lrm:startup>wait_for_agent_lock"), (20, "crm:startup>wait_for_quorum"), (100, "lrm_restart"), (101, "lrm_stop"),
-           (102, "crm_stop"), (200, "crm:startup>wait_for_quorum"), (201, "lrm:startup>wait_for_agent_lock")]  # fmt: skip
+    log = [
+        (20, "lrm:startup>wait_for_agent_lock"),
+        (20, "crm:startup>wait_for_quorum"),
+        (100, "lrm_restart"),
+        (101, "lrm_stop"),
+        (102, "crm_stop"),
+        (200, "crm:startup>wait_for_quorum"),
+        (201, "lrm:startup>wait_for_agent_lock"),
+    ]
     assert len(boots(story({"alpha": log}, whole=False))) == 1
 
 
 def test_a_node_shutdown_told_by_the_lrm_is_clean():
-    log = [(20, "lrm:startup>wait_for_agent_lock"), (20, "crm:startup>wait_for_quorum"), (120, "policy"), (120, "poweroff_lrm"),
-           (300, "lrm:startup>wait_for_agent_lock"), (301, "crm:startup>wait_for_quorum")]  # fmt: skip
+    log = [
+        (20, "lrm:startup>wait_for_agent_lock"),
+        (20, "crm:startup>wait_for_quorum"),
+        (120, "policy"),
+        (120, "poweroff_lrm"),
+        (300, "lrm:startup>wait_for_agent_lock"),
+        (301, "crm:startup>wait_for_quorum"),
+    ]
     assert ended(story({"alpha": log}, whole=False))[0][2]["manner"] == "clean"
 
 
@@ -335,7 +420,10 @@ def test_running_spans_lie_between_the_ends():
 
 
 @settings(max_examples=150)
-@given(st.lists(st.tuples(st.one_of(st.none(), st.integers(0, 3000)), st.sampled_from(sorted(WORDS))), max_size=25), st.booleans())
+@given(
+    st.lists(st.tuples(st.one_of(st.none(), st.integers(0, 3000)), st.sampled_from(sorted(WORDS))), max_size=25),
+    st.booleans(),
+)
 def test_any_log_gives_boots_in_order(log, whole):
     view = with_boots(story({"alpha": log}, whole=whole))
     for boot in view.boots:
@@ -352,13 +440,17 @@ def stopping(*log):
 
 
 def test_a_shutdown_begins_with_its_order_not_with_the_last_line():
-    assert stopping((600, "rebooting"), (601, "policy"), (880, "reboot_target"), (881, "journal_stop")) == [(600, 881, "reboot")]
+    assert stopping((600, "rebooting"), (601, "policy"), (880, "reboot_target"), (881, "journal_stop")) == [
+        (600, 881, "reboot")
+    ]
     assert stopping((880, "reboot_target"), (881, "journal_stop")) == []
 
 
 def test_the_order_of_the_boot_before_begins_no_later_shutdown():
     log = [(0, "kernel"), (50, "rebooting"), (60, "reboot_target"), (100, "kernel"), (101, "systemd"), (300, "line")]
-    found = node_life.track(story({"alpha": [*log, (310, "reboot_target"), (400, "kernel"), (401, "systemd"), (500, "line")]}))
+    found = node_life.track(
+        story({"alpha": [*log, (310, "reboot_target"), (400, "kernel"), (401, "systemd"), (500, "line")]})
+    )
     assert [(seconds(i.start), seconds(i.end)) for i in found if i.state == "stopping"] == [(50, 60)]
 
 
@@ -399,14 +491,21 @@ def test_a_node_that_crashes_every_few_minutes_is_told_of_each_time():
     ("stopped", "rule"),
     [
         ("02:10:01 alpha systemd[1]: Stopped target local-fs.target - Local File Systems.", "boot-without-shutdown"),
-        ("02:10:01 alpha systemd[1]: Stopped systemd-fsck@dev-sdb1.service - File System Check on /dev/sdb1.", "boot-without-shutdown"),
+        (
+            "02:10:01 alpha systemd[1]: Stopped systemd-fsck@dev-sdb1.service - File System Check on /dev/sdb1.",
+            "boot-without-shutdown",
+        ),
         ("02:05:01 alpha pvestatd[1501]: server stopped", "boot-without-shutdown"),
         ("02:12:31 alpha rpcbind[700]: rpcbind terminating on signal.", "boot-end-unknown"),
     ],
 )
 def test_what_a_vanished_disk_or_an_upgrade_stops_is_no_shutdown(stopped, rule):
     """Three daemons of the system that do not say that they are back might be either."""
-    others = ("blkmapd[500]: exit on signal(15)", "auditd[600]: The audit daemon is exiting.") if "rpcbind" in stopped else ()
+    others = (
+        ("blkmapd[500]: exit on signal(15)", "auditd[600]: The audit daemon is exiting.")
+        if "rpcbind" in stopped
+        else ()
+    )
     log = (
         "Mar 14 01:50:00 alpha CRON[2201]: (root) CMD (true)",
         f"Mar 14 {stopped}",

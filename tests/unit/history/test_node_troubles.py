@@ -45,14 +45,19 @@ def test_disk_of_a_partition_fails():
 def test_drives_without_a_medium_and_empty_ports_are_no_failure():
     assert (
         disks.track(
-            log((100, "kernel: I/O error, dev sr0, sector 0 op 0x0:(READ)"), (101, "kernel: ata3: SATA link down (SStatus 0 SControl 300)"))
+            log(
+                (100, "kernel: I/O error, dev sr0, sector 0 op 0x0:(READ)"),
+                (101, "kernel: ata3: SATA link down (SStatus 0 SControl 300)"),
+            )
         )
         == ()
     )
 
 
 def test_disk_behind_a_lost_session_is_marked():
-    lost = "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297"
+    lost = (
+        "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297"
+    )
     [(_, _, fields)] = told(disks.track(log((90, lost), (100, MEDIUM))), "disk:sda@alpha", "failing")
     assert fields["remote"] == "yes"
 
@@ -71,7 +76,12 @@ def test_failed_task_is_told_once_whoever_tells_it():
         "tid": "206",
         "user": "root@pam",
     }
-    log_of_task = dump("task_log", {**fields, "result": "error", "error": "start failed: QEMU exited with code 1"}, when=0, path="alpha/t")
+    log_of_task = dump(
+        "task_log",
+        {**fields, "result": "error", "error": "start failed: QEMU exited with code 1"},
+        when=0,
+        path="alpha/t",
+    )
     row = {
         **fields,
         "upid": UPID.format("qmstart"),
@@ -80,7 +90,10 @@ def test_failed_task_is_told_once_whoever_tells_it():
         "line": "7",
         "text": "x",
     }
-    view = log((30, end_of("qmstart", "start failed: QEMU exited with code 1")), snapshots=[log_of_task, dump("task_list", {}, [row])])
+    view = log(
+        (30, end_of("qmstart", "start failed: QEMU exited with code 1")),
+        snapshots=[log_of_task, dump("task_list", {}, [row])],
+    )
     [(_, _, found)] = told(tasks.track(view), "task:qmstart:206@alpha", "failed")
     assert (found["how"], found["guest"]) == ("start", "vm:206")
 
@@ -88,12 +101,17 @@ def test_failed_task_is_told_once_whoever_tells_it():
 def test_commands_that_failed_in_one_terminal_are_a_task_each():
     typed = [
         dump(
-            "task_log", {"type": kind, "tid": number, "result": "error", "error": f"no disk of {number}"}, when=0, path="alpha/terminal.txt"
+            "task_log",
+            {"type": kind, "tid": number, "result": "error", "error": f"no disk of {number}"},
+            when=0,
+            path="alpha/terminal.txt",
         )
         for kind, number in (("qmstart", "101"), ("qmstart", "103"), ("vzstart", "205"))
     ]
     found = {interval.subject: interval.fields["error"] for interval in tasks.track(log(snapshots=typed))}
-    assert found == {f"task:{kind}@alpha": f"no disk of {kind[-3:]}" for kind in ("qmstart:101", "qmstart:103", "vzstart:205")}
+    assert found == {
+        f"task:{kind}@alpha": f"no disk of {kind[-3:]}" for kind in ("qmstart:101", "qmstart:103", "vzstart:205")
+    }
 
 
 def test_good_warned_stopped_and_closed_tasks_did_not_fail():
@@ -126,14 +144,18 @@ LOCKED = "pvedaemon: VM 101 is locked (backup)"
 
 
 def test_lock_that_nobody_holds():
-    [(_, _, fields)] = told(tasks.track(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met")
+    [(_, _, fields)] = told(
+        tasks.track(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met"
+    )
     assert fields["held"] == "no"
 
 
 def test_lock_of_a_running_backup():
     begun = "pvescheduler: INFO: Starting Backup of VM 101 (qemu)"
     [(_, _, fields)] = told(
-        tasks.track(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met"
+        tasks.track(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
+        "lock:vm:101@alpha",
+        "met",
     )
     assert fields["held"] == "yes"
 
@@ -151,10 +173,10 @@ def test_hibernated_guest_and_a_log_that_does_not_reach_back():
 
 
 def test_job_fails_with_its_cause_and_recovers_in_silence():
-    failed = (
-        "pvescheduler: 101-0: got unexpected replication job error - command '/usr/bin/ssh root@192.0.2.2 -- pvesr' failed: exit code 255"
+    failed = "pvescheduler: 101-0: got unexpected replication job error - command '/usr/bin/ssh root@192.0.2.2 -- pvesr' failed: exit code 255"
+    [(start, end, fields)] = told(
+        replication.track(log((100, failed), (400, failed), until=9000)), "job:101-0@alpha", "failed"
     )
-    [(start, end, fields)] = told(replication.track(log((100, failed), (400, failed), until=9000)), "job:101-0@alpha", "failed")
     assert (start, end, fields["cause"], fields["count"]) == (100, 400, "unreachable", "2")
 
 
@@ -184,11 +206,16 @@ def test_log_of_a_job_without_an_end():
 
 def test_log_of_a_job_with_an_end_is_finished():
     for end in ("101-0: end replication job", "101-0: end replication job with error: got timeout"):
-        assert not told(replication.track(log(*file_log("101-0: start replication job", end))), "job:101-0@alpha", "unfinished")
+        assert not told(
+            replication.track(log(*file_log("101-0: start replication job", end))), "job:101-0@alpha", "unfinished"
+        )
 
 
 def test_signatures_give_the_kinds_that_the_trackers_read():
-    assert event(0, ": 101-0: end replication job with error: No common base snapshot on volume(s) x").kind == "replication.job_failed"
+    assert (
+        event(0, ": 101-0: end replication job with error: No common base snapshot on volume(s) x").kind
+        == "replication.job_failed"
+    )
 
 
 def test_card_that_fell_off_its_bus_is_away_until_its_link_is_up():
@@ -199,7 +226,12 @@ def test_card_that_fell_off_its_bus_is_away_until_its_link_is_up():
 
 
 def test_a_killed_worker_of_proxmox_ve_is_told_by_what_it_did():
-    task = dump("task_log", {"type": "vzdump", "node": "alpha", "pid": "00003CEF", "pstart": "01EB9DE4", "starttime": "6A1AA280"})
+    task = dump(
+        "task_log",
+        {"type": "vzdump", "node": "alpha", "pid": "00003CEF", "pstart": "01EB9DE4", "starttime": "6A1AA280"},
+    )
     killed = "kernel: Out of memory: Killed process 15599 (task UPID:alpha) total-vm:9123456kB, anon-rss:8123456kB"
-    [(_, _, fields)] = told(resources.track(log((100, killed), snapshots=[task])), "memory:task UPID:alpha@alpha", "exhausted")
+    [(_, _, fields)] = told(
+        resources.track(log((100, killed), snapshots=[task])), "memory:task UPID:alpha@alpha", "exhausted"
+    )
     assert fields["comm"] == "a backup task"

@@ -6,7 +6,9 @@ from pveforensics.history.trackers import partitions, quorum
 def parts(logs, **more):
     seen = view(logs, **more)
     found = partitions.find_partitions(seen, quorum.track(seen))
-    return [(seconds(p.start), seconds(p.end), [(g.ring, g.nodes, g.votes, g.quorate) for g in p.groups]) for p in found]
+    return [
+        (seconds(p.start), seconds(p.end), [(g.ring, g.nodes, g.votes, g.quorate) for g in p.groups]) for p in found
+    ]
 
 
 def test_split_and_merge():
@@ -29,8 +31,14 @@ def test_stopped_node_is_in_no_group():
 
 
 def test_a_node_whose_log_ends_with_its_stop_is_in_the_group_that_lists_it_later():
-    leaves, comes = [(50, "sync_members 1"), (50, "ring 1.d left 2")], [(90, "sync_members 1 2"), (90, "ring 1.11 joined 2")]
-    logs = {"alpha": [*quiet_start(1), *leaves, *comes], "beta": [*quiet_start(2), (49, "announced 2"), (50, "stopped")]}
+    leaves, comes = (
+        [(50, "sync_members 1"), (50, "ring 1.d left 2")],
+        [(90, "sync_members 1 2"), (90, "ring 1.11 joined 2")],
+    )
+    logs = {
+        "alpha": [*quiet_start(1), *leaves, *comes],
+        "beta": [*quiet_start(2), (49, "announced 2"), (50, "stopped")],
+    }
     assert [groups[0][1] for _, _, groups in parts(logs, nodes=2)][-2:] == [("alpha",), ("alpha", "beta")]
 
 

@@ -111,7 +111,9 @@ def test_late_words_of_pmxcfs_open_no_second_window():
 
 def test_votes_decide_only_while_the_log_has_said_nothing():
     assert windows({"alpha": [(10, "members 1")]}) == [(None, None, "first_line", "")]
-    assert windows({"alpha": [(9, "sync_members 1"), (9, "sync_left 2 3"), (10, "members 1")]}) == [(10, None, "lost", "")]
+    assert windows({"alpha": [(9, "sync_members 1"), (9, "sync_left 2 3"), (10, "members 1")]}) == [
+        (10, None, "lost", "")
+    ]
     assert windows({"alpha": [*quiet_start(1), (60, "members 1")]}) == [(0, 3.01, "start", "gained")]
 
 
@@ -161,5 +163,9 @@ Mar 14 02:20:14 alpha corosync[1502]:   [QUORUM] Members[4]: 1 2
 Mar 14 02:30:00 alpha CRON[2202]: (root) CMD (true)
 """
     files = {"alpha/etc/corosync/corosync.conf": corosync(("alpha", "beta", "gamma", "delta", "omega"))}
-    for cut, lost in (("", False), (": 1 2", False), (": 1 2\nMar 14 02:20:14 alpha corosync[1502]:   [QUORUM] Members[2]: 1 2", True)):
+    for cut, lost in (
+        ("", False),
+        (": 1 2", False),
+        (": 1 2\nMar 14 02:20:14 alpha corosync[1502]:   [QUORUM] Members[2]: 1 2", True),
+    ):
         assert ("lost-quorum" in fired({**files, "alpha/var/log/syslog": log.format(cut)})) is lost

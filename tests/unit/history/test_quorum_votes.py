@@ -12,7 +12,8 @@ A, B, C, D, E = NAMES
 
 
 @pytest.mark.parametrize(
-    ("expected", "two_node", "needed"), [(1, False, 1), (2, False, 2), (2, True, 1), (3, False, 2), (4, False, 3), (5, False, 3)]
+    ("expected", "two_node", "needed"),
+    [(1, False, 1), (2, False, 2), (2, True, 1), (3, False, 2), (4, False, 3), (5, False, 3)],
 )
 def test_votes_needed(expected, two_node, needed):
     assert needed_votes(expected, two_node=two_node) == needed
@@ -57,7 +58,9 @@ def test_an_even_split_without_a_known_tie_breaker_is_not_decided():
     assert quorum_by_votes(made_cluster(4, {"auto_tie_breaker": True}), (A, B)).quorate is None
 
 
-@pytest.mark.parametrize(("setting", "breakers"), [(None, {A}), ("lowest", {A}), ("highest", {D}), ("3", {C}), ("2 3", None), ("x", None)])
+@pytest.mark.parametrize(
+    ("setting", "breakers"), [(None, {A}), ("lowest", {A}), ("highest", {D}), ("3", {C}), ("2 3", None), ("x", None)]
+)
 def test_who_breaks_a_tie(setting, breakers):
     assert tie_breakers(made_cluster(4), setting) == (breakers if breakers is None else frozenset(breakers))
 
@@ -81,7 +84,11 @@ def history(logs, *, dumps=(), nodes=3, **flags):
 
 
 def disputed(told):
-    return [(i.node, i.fields["shown"], i.fields["computed"], i.fields["by"]) for i in told.intervals if i.state == "quorum_contradiction"]
+    return [
+        (i.node, i.fields["shown"], i.fields["computed"], i.fields["by"])
+        for i in told.intervals
+        if i.state == "quorum_contradiction"
+    ]
 
 
 def log(*more):
@@ -103,13 +110,17 @@ def test_a_configuration_whose_members_were_never_together_proves_nothing():
     assert disputed(history({A: log(*ALONE, (600, "warning"))}, nodes=5)) == []
 
 
-@pytest.mark.parametrize("flags", [{"qdevice": True, "qdevice_votes": 2, "expected_votes": 5}, {"last_man_standing": True}])
+@pytest.mark.parametrize(
+    "flags", [{"qdevice": True, "qdevice_votes": 2, "expected_votes": 5}, {"last_man_standing": True}]
+)
 def test_flags_that_make_up_for_votes_are_no_contradiction(flags):
     assert disputed(history({A: log(*ALONE, (600, "warning"))}, **flags)) == []
 
 
 def dump(when, **fields):
-    return Snapshot("quorum_status", A, at(when), {"quorate": "yes", **{key: str(value) for key, value in fields.items()}})
+    return Snapshot(
+        "quorum_status", A, at(when), {"quorate": "yes", **{key: str(value) for key, value in fields.items()}}
+    )
 
 
 @pytest.mark.parametrize(

@@ -52,7 +52,9 @@ def test_newest_configuration_counts():
 
 def test_without_configuration_a_status_dump_states_the_votes():
     status = dump("alpha", 5, "Yes")
-    told = type(status)(status.kind, status.node, status.at, {**status.fields, "expected_votes": "5", "quorum": "3", "flags": "Quorate"})
+    told = type(status)(
+        status.kind, status.node, status.at, {**status.fields, "expected_votes": "5", "quorum": "3", "flags": "Quorate"}
+    )
     chosen = choose_cluster_configuration(timeline({}, snapshots=[told]), naming({}))
     assert (chosen.expected_votes, chosen.quorum, chosen.qdevice) == (5, 3, False)
     assert choose_cluster_configuration(timeline({}), naming({})).expected_votes is None
@@ -67,7 +69,20 @@ def test_votes_of_two_nodes_and_of_a_device():
     assert quorum_by_votes(device, ("alpha",)).quorate is None
 
 
-WORDS = ["started", "lost", "gained", "plost", "pgained", "cut", "nocorosync", "clinfo", "warning", "token", "signal", "stopped"]
+WORDS = [
+    "started",
+    "lost",
+    "gained",
+    "plost",
+    "pgained",
+    "cut",
+    "nocorosync",
+    "clinfo",
+    "warning",
+    "token",
+    "signal",
+    "stopped",
+]
 WORDS += [
     "failed_unit",
     "expired",
@@ -97,7 +112,9 @@ MOMENTS = st.one_of(st.none(), st.integers(0, 400))
 
 @settings(max_examples=150)
 @given(
-    st.dictionaries(st.sampled_from(NAMES[:4]), st.lists(st.tuples(MOMENTS, st.sampled_from(WORDS)), max_size=14), max_size=4),
+    st.dictionaries(
+        st.sampled_from(NAMES[:4]), st.lists(st.tuples(MOMENTS, st.sampled_from(WORDS)), max_size=14), max_size=4
+    ),
     st.booleans(),
 )
 def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(logs, conf):
@@ -113,7 +130,9 @@ def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(lo
 
 @settings(max_examples=50)
 @given(
-    st.dictionaries(st.sampled_from(["node", "ids", "ring_rep", "link", "ms", "members"]), st.text(max_size=12), max_size=4),
+    st.dictionaries(
+        st.sampled_from(["node", "ids", "ring_rep", "link", "ms", "members"]), st.text(max_size=12), max_size=4
+    ),
     st.sampled_from(WORDS),
 )
 def test_fields_of_any_text_raise_nothing(fields, words):

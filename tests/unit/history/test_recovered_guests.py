@@ -55,8 +55,12 @@ BLOCKED = {
         },
         "device-in-the-way",
     ),
-    "no mapping": (vm(scsi0=NAS, hostpci0="mapping=gpu"), {"alpha__etc__pve__mapping__pci.cfg": "gpu\n\tmap id=10de:1b80,node=alpha,path=0000:01:00.0\n"}, "device-in-the-way"),
-}  # fmt: skip
+    "no mapping": (
+        vm(scsi0=NAS, hostpci0="mapping=gpu"),
+        {"alpha__etc__pve__mapping__pci.cfg": "gpu\n\tmap id=10de:1b80,node=alpha,path=0000:01:00.0\n"},
+        "device-in-the-way",
+    ),
+}
 
 
 @pytest.mark.parametrize("why", BLOCKED)
@@ -71,7 +75,9 @@ def test_what_kept_a_guest_from_starting_is_linked_to_its_failure(why, home):
 
 
 def test_a_weak_setting_that_has_nothing_to_do_with_it_is_no_cause():
-    assert not {cause for cause, effect in led_to(after(vm(scsi0=ZFS), IN_VAIN)) if effect == "service-in-error"} & {"one-corosync-link"}
+    assert not {cause for cause, effect in led_to(after(vm(scsi0=ZFS), IN_VAIN)) if effect == "service-in-error"} & {
+        "one-corosync-link"
+    }
 
 
 def test_a_mismatch_of_another_guest_is_not_linked():
@@ -111,7 +117,9 @@ def test_each_disk_has_its_own_age():
         f"rpool/data/vm-100-disk-{number}@__replicate_100-0_{EPOCH - age}__\t123456789012345678{number}\t{EPOCH - age}\n"
         for number, age in ((0, 260), (1, 1160))
     )
-    came = the(back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "beta__zfs.txt": snaps}), "came-back-with-old-data")
+    came = the(
+        back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "beta__zfs.txt": snaps}), "came-back-with-old-data"
+    )
     assert "data 29 min 20 s old" in came.title
     assert "by disk: scsi0 14 min 20 s, scsi1 29 min 20 s" in came.summary
 
@@ -120,7 +128,10 @@ def test_the_log_of_the_last_run_tells_its_age_where_the_state_is_gone():
     stamp = "2026-03-14 00:55:4"
     run = f"{stamp}0 100-0: start replication job\n{stamp}1 100-0: create snapshot '__replicate_100-0_{EPOCH - 260}__' on local-zfs:vm-100-disk-0\n"
     path = "alpha__var__log__pve__replicate__100-0"
-    assert "data 14 min 20 s old" in the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "came-back-with-old-data").title
+    assert (
+        "data 14 min 20 s old"
+        in the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "came-back-with-old-data").title
+    )
     assert "data of unknown age" in the(back(**{path: run}), "came-back-with-old-data").title
 
 
@@ -138,9 +149,7 @@ Mar 14 01:13:09 alpha systemd[1]: Started x.service.
 
 def test_a_failed_transfer_names_the_last_copy_that_both_sides_have():
     sent = f"pvesm export local-zfs:vm-100-disk-0 zfs - -with-snapshots 1 -snapshot __replicate_100-0_{EPOCH}__ -base __replicate_100-0_{EPOCH - 260}__"
-    log = (
-        f"Mar 14 01:00:10 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command '{sent}' failed: exit code 255\n"
-    )
+    log = f"Mar 14 01:00:10 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command '{sent}' failed: exit code 255\n"
     assert "data 14 min 20 s old" in the(back(alpha__var__log__syslog=log), "came-back-with-old-data").title
 
 
@@ -176,7 +185,9 @@ def test_a_guest_that_no_job_copies_runs_from_what_was_left_there():
     assert old.nodes == ("beta",)
     assert "72 d" in old.summary
     for jobs, disk in ((job("beta"), ZFS), ("", NAS)):
-        assert "runs-from-left-over-disk" not in {each.rule for each in after(vm(scsi0=disk), CAME_BACK, jobs=jobs).findings}
+        assert "runs-from-left-over-disk" not in {
+            each.rule for each in after(vm(scsi0=disk), CAME_BACK, jobs=jobs).findings
+        }
 
 
 def test_a_job_that_was_removed_since_had_copied_the_guest():
@@ -197,7 +208,9 @@ def test_a_guest_that_was_restored_from_a_backup_runs_on_old_data_no_longer():
     restore = "Mar 14 02:40:00 beta pvedaemon[1701]: <root@pam> end task UPID:beta:000F4240:05F5E100:69B4C8A0:qmrestore:100:root@pam: "
     ends = {}
     for status in ("OK", "unable to restore VM 100"):
-        found = after(vm(scsi0=ZFS), f"{CAME_BACK}{restore}{status}\n", jobs="local: 200-0\n\ttarget beta\n\tsource alpha\n")
+        found = after(
+            vm(scsi0=ZFS), f"{CAME_BACK}{restore}{status}\n", jobs="local: 200-0\n\ttarget beta\n\tsource alpha\n"
+        )
         [old] = [each for each in found.findings if each.rule == "runs-from-left-over-disk"]
         ends[status] = old.end is not None
     assert ends == {"OK": True, "unable to restore VM 100": False}

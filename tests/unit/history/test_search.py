@@ -14,18 +14,38 @@ from pveforensics.model import Event, Evidence
 from pveforensics.timebase import SECOND, Instant, TimeBasis
 
 KINDS = (
-    "rsyslog_started", "rsyslog_stopped", "corosync_started", "corosync_stopped", "corosync_members", "knet_link_down", "service_failed",
-    "lrm_status_changed", "ha_daemon_started", "ha_daemon_stopped", "ha_daemon_failed", "watchdog_driver", "node_shutdown_requested",
+    "rsyslog_started",
+    "rsyslog_stopped",
+    "corosync_started",
+    "corosync_stopped",
+    "corosync_members",
+    "knet_link_down",
+    "service_failed",
+    "lrm_status_changed",
+    "ha_daemon_started",
+    "ha_daemon_stopped",
+    "ha_daemon_failed",
+    "watchdog_driver",
+    "node_shutdown_requested",
     "pmxcfs_started",
-)  # fmt: skip
+)
 PROGRAMS = ("", "corosync", "Corosync", "rsyslogd", "pve-ha-lrm", "pve-ha-crm", "watchdog-mux", "pmxcfs", "systemd")
-LOGS = st.lists(st.tuples(st.sampled_from(KINDS), st.sampled_from(PROGRAMS), st.one_of(st.none(), st.integers(0, 600))), max_size=14)
+LOGS = st.lists(
+    st.tuples(st.sampled_from(KINDS), st.sampled_from(PROGRAMS), st.one_of(st.none(), st.integers(0, 600))), max_size=14
+)
 
 
 def view_from(rows):
     """One node's lines in order of time, as a timeline has them; those without a time last."""
     events = [
-        Event(kind, "alpha", None if second is None else at(second), {"from": "startup"} if place % 2 else {}, program=program, seq=place)
+        Event(
+            kind,
+            "alpha",
+            None if second is None else at(second),
+            {"from": "startup"} if place % 2 else {},
+            program=program,
+            seq=place,
+        )
         for place, (kind, program, second) in enumerate(sorted(rows, key=lambda row: (row[2] is None, row[2] or 0)))
     ]
     empty = story({})
@@ -55,7 +75,9 @@ def unstopped(view, daemon):
             alive = moment if daemon == "rsyslog" else alive
             continue
         if event.kind in boot_marks._STARTS and event.fields.get("from", "startup") == "startup":
-            planned = stopped is not None and any(-120 * SECOND <= when.us - stopped.us <= 600 * SECOND for when in shutdowns)
+            planned = stopped is not None and any(
+                -120 * SECOND <= when.us - stopped.us <= 600 * SECOND for when in shutdowns
+            )
             again = begun is not None and moment.us - begun.us <= 10 * SECOND
             if alive is not None and not again and (stopped is None or planned):
                 yield moment, daemon, event
@@ -74,7 +96,8 @@ def test_daemons_that_were_not_stopped(rows):
 
 
 INSTANTS = st.one_of(
-    st.none(), st.builds(Instant, st.integers(0, 3), st.integers(0, 2), st.sampled_from([TimeBasis.STATED, TimeBasis.ALIGNED]))
+    st.none(),
+    st.builds(Instant, st.integers(0, 3), st.integers(0, 2), st.sampled_from([TimeBasis.STATED, TimeBasis.ALIGNED])),
 )
 
 
@@ -82,7 +105,9 @@ INSTANTS = st.one_of(
 @given(INSTANTS, INSTANTS, st.lists(INSTANTS, max_size=3), st.booleans())
 def test_the_moments_of_an_event_are_those_of_all_its_lines(moment, last, lines, shared):
     lines = [moment if shared and not place else own for place, own in enumerate(lines)]
-    event = Event("k", "alpha", moment, evidence=tuple(Evidence("p", 1, "alpha", "t", at=own) for own in lines), last=last)
+    event = Event(
+        "k", "alpha", moment, evidence=tuple(Evidence("p", 1, "alpha", "t", at=own) for own in lines), last=last
+    )
     every = (moment, last, *(line_time_on_common_clock(event, line) for line in event.evidence))
     parts = {(each.us, each.error_us, each.basis) for each in every if each is not None}
     assert {(each.us, each.error_us, each.basis) for each in line_times_of(event)} == parts
@@ -90,9 +115,21 @@ def test_the_moments_of_an_event_are_those_of_all_its_lines(moment, last, lines,
 
 def test_a_view_with_boots_is_the_one_made_with_them():
     log = [
-        (0, "rsyslog"), (1, "kernel"), (60, "corosync"), (70, "pmxcfs"), (80, "armed"), (900, "lost_lock"), (2000, "rsyslog"),
-        (2001, "kernel"), (2060, "corosync"), (2100, "line"), (3000, "rebooting"), (3010, "corosync_stop"), (3300, "kernel"), (3400, "line"),
-    ]  # fmt: skip
+        (0, "rsyslog"),
+        (1, "kernel"),
+        (60, "corosync"),
+        (70, "pmxcfs"),
+        (80, "armed"),
+        (900, "lost_lock"),
+        (2000, "rsyslog"),
+        (2001, "kernel"),
+        (2060, "corosync"),
+        (2100, "line"),
+        (3000, "rebooting"),
+        (3010, "corosync_stop"),
+        (3300, "kernel"),
+        (3400, "line"),
+    ]
     first = story({"alpha": log, "beta": log[:5]})
     boots = node_life.find_boots(first)
     assert len(boots) == 4

@@ -56,7 +56,9 @@ def test_a_failure_carries_the_daemon_s_own_words():
 
 
 def test_daemon_that_writes_again_was_started_by_somebody():
-    [(_, end, fields)] = told(services.track(log((100, SEGV), (900, "pvestatd: status update time (7.100 seconds)"))), PVESTATD, "down")
+    [(_, end, fields)] = told(
+        services.track(log((100, SEGV), (900, "pvestatd: status update time (7.100 seconds)"))), PVESTATD, "down"
+    )
     assert (end, fields["closed_by"]) == (900, "alive")
 
 
@@ -88,7 +90,9 @@ def test_units_that_do_not_matter_and_corosync_are_left_alone():
 
 def test_base_service_is_told_from_a_daemon_of_proxmox():
     [(_, _, fields)] = told(
-        services.track(log((100, "systemd: chrony.service: Failed with result 'exit-code'."))), "service:chrony@alpha", "down"
+        services.track(log((100, "systemd: chrony.service: Failed with result 'exit-code'."))),
+        "service:chrony@alpha",
+        "down",
     )
     assert fields["own"] == ""
 
@@ -99,7 +103,9 @@ PMXCFS = "service:pve-cluster@alpha"
 
 
 def test_round_after_round_skipped_is_a_stuck_cluster_file_system():
-    [(start, end, fields)] = told(services.track(log(*((when, SKIPPED) for when in (100, 120, 140)))), PMXCFS, "blocked")
+    [(start, end, fields)] = told(
+        services.track(log(*((when, SKIPPED) for when in (100, 120, 140)))), PMXCFS, "blocked"
+    )
     assert (start, end, fields["count"]) == (100, 140, "3")
     assert services.track(log((100, SKIPPED))) == ()
 
@@ -116,12 +122,16 @@ def test_without_quorum_or_corosync_it_is_a_consequence():
 
 def test_sync_heals_it():
     synced = "pmxcfs: [dcdb] notice: all data is up to date"
-    [(_, end, fields)] = told(services.track(log(*((when, SENT) for when in (100, 101, 102)), (103, synced))), PMXCFS, "blocked")
+    [(_, end, fields)] = told(
+        services.track(log(*((when, SENT) for when in (100, 101, 102)), (103, synced))), PMXCFS, "blocked"
+    )
     assert (end, fields["closed_by"]) == (103, "synced")
 
 
 def test_refusals_of_a_restart_are_none_and_those_of_a_minute_are():
     refused = "pvestatd: ipcc_send_rec[1] failed: Connection refused"
     assert services.track(log(*((when, refused) for when in (100, 101, 102)))) == ()
-    [(start, _, fields)] = told(services.track(log(*((when, refused) for when in (100, 110, 120, 160)))), PMXCFS, "blocked")
+    [(start, _, fields)] = told(
+        services.track(log(*((when, refused) for when in (100, 110, 120, 160)))), PMXCFS, "blocked"
+    )
     assert (start, fields["how"]) == (100, "refused")

@@ -19,10 +19,19 @@ SCHEDULED = "Reboot scheduled for Sat 2026-03-14 {at}:00 UTC, use 'shutdown -c' 
 @pytest.mark.parametrize(
     ("order", "who"),
     [
-        ('Mar 13 06:32:07 alpha unattended-upgrade[1991]: Shutdown msg: b"' + SCHEDULED.format(at="02:12") + '"', "automatic updates"),
-        ('Mar 13 06:32:07 alpha unattended-upgrade[1991]: Shutdown msg: b"' + SCHEDULED.format(at="05:00") + '"', "logind"),
+        (
+            'Mar 13 06:32:07 alpha unattended-upgrade[1991]: Shutdown msg: b"' + SCHEDULED.format(at="02:12") + '"',
+            "automatic updates",
+        ),
+        (
+            'Mar 13 06:32:07 alpha unattended-upgrade[1991]: Shutdown msg: b"' + SCHEDULED.format(at="05:00") + '"',
+            "logind",
+        ),
         ("Mar 13 06:32:07 alpha maintenance[1991]: " + SCHEDULED.format(at="02:12"), "a schedule"),
-        ("Mar 14 02:11:59 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/reboot", "admin (sudo)"),
+        (
+            "Mar 14 02:11:59 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/reboot",
+            "admin (sudo)",
+        ),
         ("Mar 14 02:12:00 alpha CRON[991]: (root) CMD (/sbin/shutdown -r now)", "cron"),
         ("Mar 14 02:00:00 alpha CRON[991]: (root) CMD (/sbin/shutdown -r +90)", "logind"),
     ],

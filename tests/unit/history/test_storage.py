@@ -39,7 +39,9 @@ def test_configuration_names_the_storage_behind_a_server_and_says_what_lies_on_i
 
 def test_what_waited_behind_it_is_told():
     [(_, _, fields)] = told(
-        storage.track(log((90, "pvestatd: status update time (61.000 seconds)"), (100, DOWN))), "storage:192.0.2.9@alpha", "offline"
+        storage.track(log((90, "pvestatd: status update time (61.000 seconds)"), (100, DOWN))),
+        "storage:192.0.2.9@alpha",
+        "offline",
     )
     assert fields["blocked"] == "pvestatd"
 
@@ -49,7 +51,9 @@ def test_shutdown_takes_storage_away_without_a_failure():
 
 
 def test_first_minutes_of_a_boot_are_marked():
-    [(_, _, fields)] = told(storage.track(log((60, OFFLINE), boots=[boot("alpha", 0, None, "open")])), "storage:nas@alpha", "offline")
+    [(_, _, fields)] = told(
+        storage.track(log((60, OFFLINE), boots=[boot("alpha", 0, None, "open")])), "storage:nas@alpha", "offline"
+    )
     assert fields["phase"] == "starting"
 
 
@@ -76,16 +80,26 @@ def test_suspended_pool_in_a_dump_has_no_time_whatever_its_scrub_says():
 
 
 def test_pool_without_a_device_is_degraded_and_one_taken_offline_by_hand_is_not():
-    bad, away = {"name": "sdc", "state": "FAULTED", "role": "device"}, {"name": "sdd", "state": "OFFLINE", "role": "device"}
+    bad, away = (
+        {"name": "sdc", "state": "FAULTED", "role": "device"},
+        {"name": "sdd", "state": "OFFLINE", "role": "device"},
+    )
     assert told(
-        storage.track(log(snapshots=[dump("zpool_status", {"pool": "tank", "state": "DEGRADED"}, [bad])])), "storage:tank@alpha", "degraded"
+        storage.track(log(snapshots=[dump("zpool_status", {"pool": "tank", "state": "DEGRADED"}, [bad])])),
+        "storage:tank@alpha",
+        "degraded",
     )
     assert storage.track(log(snapshots=[dump("zpool_status", {"pool": "tank", "state": "ONLINE"}, [away])])) == ()
 
 
 def test_inactive_storage_in_pvesm_status():
-    rows = [{"storage": "nas", "type": "nfs", "status": "inactive"}, {"storage": "old", "type": "nfs", "status": "disabled"}]
-    assert [each.subject for each in storage.track(log(snapshots=[dump("pvesm_status", {}, rows)]))] == ["storage:nas@alpha"]
+    rows = [
+        {"storage": "nas", "type": "nfs", "status": "inactive"},
+        {"storage": "old", "type": "nfs", "status": "disabled"},
+    ]
+    assert [each.subject for each in storage.track(log(snapshots=[dump("pvesm_status", {}, rows)]))] == [
+        "storage:nas@alpha"
+    ]
 
 
 def test_no_space_below_mnt_speaks_of_the_share():
@@ -95,15 +109,22 @@ def test_no_space_below_mnt_speaks_of_the_share():
 
 
 def test_missing_dataset_of_a_guest_is_no_missing_pool():
-    assert storage.track(log((100, "pvedaemon: zfs error: cannot open 'tank/vm-100-disk-0': dataset does not exist"))) == ()
+    assert (
+        storage.track(log((100, "pvedaemon: zfs error: cannot open 'tank/vm-100-disk-0': dataset does not exist")))
+        == ()
+    )
     [(_, _, fields)] = told(
-        storage.track(log((100, "pvestatd: zfs error: cannot open 'tank': no such pool"))), "storage:tank@alpha", "offline"
+        storage.track(log((100, "pvestatd: zfs error: cannot open 'tank': no such pool"))),
+        "storage:tank@alpha",
+        "offline",
     )
     assert fields["how"] == "missing"
 
 
 def test_iscsi_session_recovers():
-    lost = "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297"
+    lost = (
+        "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297"
+    )
     back = "iscsid: connection1:0 is operational after recovery (3 attempts)"
     [(start, end, _)] = told(storage.track(log((100, lost), (140, back))), "storage:iscsi-session1@alpha", "offline")
     assert (start, end) == (100, 140)
@@ -111,14 +132,23 @@ def test_iscsi_session_recovers():
 
 def test_one_path_of_two_is_no_outage():
     assert storage.track(log((100, "multipathd: mpatha: remaining active paths: 1"))) == ()
-    assert told(storage.track(log((100, "multipathd: mpatha: remaining active paths: 0"))), "storage:mpatha@alpha", "offline")
+    assert told(
+        storage.track(log((100, "multipathd: mpatha: remaining active paths: 0"))), "storage:mpatha@alpha", "offline"
+    )
 
 
 def test_a_session_below_a_map_of_paths_is_a_path_and_no_storage():
-    first, second = (f"kernel:  connection{number}:0: ping timeout of 5 secs expired, recv timeout 5" for number in (1, 2))
+    first, second = (
+        f"kernel:  connection{number}:0: ping timeout of 5 secs expired, recv timeout 5" for number in (1, 2)
+    )
     lines = [(100, first), (115, "multipathd: mpatha: remaining active paths: 1"), (900, second)]
-    lines += [(915, "multipathd: mpatha: remaining active paths: 0"), (1200, "multipathd: mpatha: remaining active paths: 1")]
-    san = dump("storage_cfg", rows=[{"_type": "lvm", "_id": "san", "vgname": "vg_san", "shared": "1", "content": "images"}])
+    lines += [
+        (915, "multipathd: mpatha: remaining active paths: 0"),
+        (1200, "multipathd: mpatha: remaining active paths: 1"),
+    ]
+    san = dump(
+        "storage_cfg", rows=[{"_type": "lvm", "_id": "san", "vgname": "vg_san", "shared": "1", "content": "images"}]
+    )
     found = storage.track(log(*lines, snapshots=[san]))
     assert [(start, end) for start, end, _ in told(found, "storage:san@alpha", "offline")] == [(915, 1200)]
     assert [fields["devices"] for _, _, fields in told(found, "storage:mpatha@alpha", "degraded")] == ["iscsi-session1"]
@@ -127,7 +157,9 @@ def test_a_session_below_a_map_of_paths_is_a_path_and_no_storage():
 
 def test_hung_task_of_zfs_is_a_stall_and_that_of_a_guest_is_not():
     [(_, _, fields)] = told(
-        storage.track(log((100, "kernel: INFO: task txg_sync:1234 blocked for more than 120 seconds."))), "storage:zfs@alpha", "slow"
+        storage.track(log((100, "kernel: INFO: task txg_sync:1234 blocked for more than 120 seconds."))),
+        "storage:zfs@alpha",
+        "slow",
     )
     assert fields["source"] == "kernel"
     assert storage.track(log((100, "kernel: INFO: task CPU 0/KVM:1234 blocked for more than 120 seconds."))) == ()

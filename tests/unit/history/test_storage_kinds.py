@@ -41,28 +41,55 @@ class Kind(NamedTuple):
 
 
 KINDS = {
-    "NFS": Kind("nas-not-responding", ("kernel: nfs: server 192.0.2.50 not responding, still trying",), ("kernel: nfs: server 192.0.2.50 OK",)),
-    "NFS by pvestatd": Kind("storage-offline", ("pvestatd[1501]: storage 'nas' is not online",) * 2, ("pvestatd[1501]: status update time (6.1 seconds)",)),
-    "NFS export replaced": Kind(
+    "NFS": Kind(
+        "nas-not-responding",
+        ("kernel: nfs: server 192.0.2.50 not responding, still trying",),
+        ("kernel: nfs: server 192.0.2.50 OK",),
+    ),
+    "NFS by pvestatd": Kind(
         "storage-offline",
-        ("pvestatd[1501]: unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable",),
+        ("pvestatd[1501]: storage 'nas' is not online",) * 2,
         ("pvestatd[1501]: status update time (6.1 seconds)",),
     ),
-    "CIFS": Kind("nas-not-responding", ("kernel: CIFS: VFS: \\\\192.0.2.51 has not responded in 180 seconds. Reconnecting...",), ("kernel: CIFS: Attempting to mount \\\\192.0.2.51\\pool",)),
+    "NFS export replaced": Kind(
+        "storage-offline",
+        (
+            "pvestatd[1501]: unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable",
+        ),
+        ("pvestatd[1501]: status update time (6.1 seconds)",),
+    ),
+    "CIFS": Kind(
+        "nas-not-responding",
+        ("kernel: CIFS: VFS: \\\\192.0.2.51 has not responded in 180 seconds. Reconnecting...",),
+        ("kernel: CIFS: Attempting to mount \\\\192.0.2.51\\pool",),
+    ),
     "iSCSI": Kind(
         "iscsi-lost",
-        ("kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297", "kernel:  session1: session recovery timed out after 120 secs"),
+        (
+            "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297",
+            "kernel:  session1: session recovery timed out after 120 secs",
+        ),
         ("iscsid: connection1:0 is operational after recovery (3 attempts)",),
     ),
-    "multipath": Kind("iscsi-lost", ("multipathd[700]: mpatha: remaining active paths: 0",), ("multipathd[700]: mpatha: remaining active paths: 1",)),
-    "Ceph client": Kind("ceph-unreachable", tuple(f"kernel: libceph: mon{n} (1)192.0.2.6{n}:6789 session lost, hunting for new mon" for n in range(3)), ("kernel: libceph: mon0 (1)192.0.2.60:6789 session lost, hunting for new mon",)),
+    "multipath": Kind(
+        "iscsi-lost",
+        ("multipathd[700]: mpatha: remaining active paths: 0",),
+        ("multipathd[700]: mpatha: remaining active paths: 1",),
+    ),
+    "Ceph client": Kind(
+        "ceph-unreachable",
+        tuple(f"kernel: libceph: mon{n} (1)192.0.2.6{n}:6789 session lost, hunting for new mon" for n in range(3)),
+        ("kernel: libceph: mon0 (1)192.0.2.60:6789 session lost, hunting for new mon",),
+    ),
     "ZFS pool": Kind(
         "pool-suspended",
         ("kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.",),
         ("zed[900]: eid=12 class=scrub_finish pool='tank'",),
     ),
     "ZFS pool gone": Kind(
-        "pool-missing", ("pvestatd[1501]: zfs error: cannot open 'tank': no such pool",), ("pvestatd[1501]: zfs error: cannot open 'tank/data/vm-100-disk-0': dataset does not exist",)
+        "pool-missing",
+        ("pvestatd[1501]: zfs error: cannot open 'tank': no such pool",),
+        ("pvestatd[1501]: zfs error: cannot open 'tank/data/vm-100-disk-0': dataset does not exist",),
     ),
     "ZFS device": Kind(
         "pool-degraded",
@@ -76,7 +103,9 @@ KINDS = {
     ),
     "directory mount": Kind(
         "storage-offline",
-        ("pvestatd[1501]: unable to activate storage 'disk' - directory is expected to be a mount point but is not mounted: '/mnt/disk'",),
+        (
+            "pvestatd[1501]: unable to activate storage 'disk' - directory is expected to be a mount point but is not mounted: '/mnt/disk'",
+        ),
         ("pvestatd[1501]: status update time (6.1 seconds)",),
     ),
     "slow": Kind(
@@ -91,27 +120,36 @@ KINDS = {
     ),
     "backup server": Kind(
         "backup-server-offline",
-        ("pvestatd[1501]: vault: error fetching datastores - 500 Can't connect to 192.0.2.70:8007 (Connection refused)",),
+        (
+            "pvestatd[1501]: vault: error fetching datastores - 500 Can't connect to 192.0.2.70:8007 (Connection refused)",
+        ),
         ("pvestatd[1501]: status update time (6.1 seconds)",),
     ),
     "share that is full": Kind(
         "share-full",
-        ("pvestatd[1501]: mkdir /mnt/pve/nas/template: No space left on device at /usr/share/perl5/PVE/Storage/Plugin.pm line 1323.",),
+        (
+            "pvestatd[1501]: mkdir /mnt/pve/nas/template: No space left on device at /usr/share/perl5/PVE/Storage/Plugin.pm line 1323.",
+        ),
         ("pvestatd[1501]: status update time (6.1 seconds)",),
     ),
-}  # fmt: skip
+}
 
 
 def logged(lines, *, node="alpha", every=60, minute=10):
     shown = "".join(
-        f"Mar 14 01:{minute + number * every // 60:02}:{number * every % 60:02} {node} {line}\n" for number, line in enumerate(lines)
+        f"Mar 14 01:{minute + number * every // 60:02}:{number * every % 60:02} {node} {line}\n"
+        for number, line in enumerate(lines)
     )
-    around = f"Mar 14 01:00:00 {node} CRON[2101]: (root) CMD (true)\nMar 14 01:00:30 {node} systemd[1]: Started x.service.\n"
+    around = (
+        f"Mar 14 01:00:00 {node} CRON[2101]: (root) CMD (true)\nMar 14 01:00:30 {node} systemd[1]: Started x.service.\n"
+    )
     return {f"{node}/var/log/syslog": around + shown + f"Mar 14 01:55:00 {node} CRON[2101]: (root) CMD (true)\n"}
 
 
 def stored(content="images,iso", guests=None):
-    made = {f"alpha/etc/pve/nodes/{node}/qemu-server/{vmid}.conf": text for (node, vmid), text in (guests or {}).items()}
+    made = {
+        f"alpha/etc/pve/nodes/{node}/qemu-server/{vmid}.conf": text for (node, vmid), text in (guests or {}).items()
+    }
     return {**tree(resources="ct: 7\n\tstate ignored\n"), "alpha/etc/pve/storage.cfg": STORES.format(content), **made}
 
 
@@ -151,7 +189,11 @@ def test_which_storage_since_when_how_long_and_what_waited():
         ("images,iso", {("alpha", 100): ON_NAS}, "high"),
         ("images,iso", None, "high"),
         ("backup", {("alpha", 101): ELSEWHERE}, "medium"),
-        ("iso,vztmpl", {("alpha", 101): vm(name="mail", ide2="nas:iso/debian.iso,media=cdrom", scsi0="tank:vm-101-disk-0")}, "low"),
+        (
+            "iso,vztmpl",
+            {("alpha", 101): vm(name="mail", ide2="nas:iso/debian.iso,media=cdrom", scsi0="tank:vm-101-disk-0")},
+            "low",
+        ),
     ],
 )
 def test_how_grave_it_is_goes_by_what_lies_on_it(content, guests, criticality):
@@ -165,7 +207,9 @@ def test_one_outage_on_two_nodes_is_one_incident():
     found = case(files)
     outages = {each.id for each in found.findings if each.class_ == "storage_failure"}
     assert len(outages) == 2
-    assert [outages <= set(incident.findings) for incident in found.incidents if outages & set(incident.findings)] == [True]
+    assert [outages <= set(incident.findings) for incident in found.incidents if outages & set(incident.findings)] == [
+        True
+    ]
 
 
 def test_two_storages_are_two_findings():
@@ -190,7 +234,10 @@ def ceph(*lines):
 
 
 def test_ceph_hurts_since_it_is_full_not_since_it_fills():
-    full = ceph("[WRN] Health check failed: 1 nearfull osd(s) (OSD_NEARFULL)", "[ERR] Health check failed: 1 full osd(s) (OSD_FULL)")
+    full = ceph(
+        "[WRN] Health check failed: 1 nearfull osd(s) (OSD_NEARFULL)",
+        "[ERR] Health check failed: 1 full osd(s) (OSD_FULL)",
+    )
     assert "from 01:11:00 UTC" in full.summary
 
 
@@ -205,7 +252,9 @@ def test_many_lost_osds_are_counted_with_their_hosts():
         f"Mar 14 02:13:{10 + number} alpha ceph-mon[1300]: cluster [INF] osd.{number} failed (root=default,host=beta) (2 reporters from x)"
         for number in range(7)
     ]
-    found = next(each for each in case({"alpha/syslog": "\n".join(lost)}).history.intervals if each.state == "unhealthy")
+    found = next(
+        each for each in case({"alpha/syslog": "\n".join(lost)}).history.intervals if each.state == "unhealthy"
+    )
     assert found.fields["lost"] == "7 OSDs on beta"
 
 
@@ -219,6 +268,10 @@ def test_many_lost_osds_are_counted_with_their_hosts():
 def test_guests_of_a_file_system_that_failed(mounts, guests):
     on_disk = vm(scsi0="disk:100/vm-100-disk-0.qcow2")
     lines = ("kernel: EXT4-fs (sdb1): Remounting filesystem read-only",)
-    files = {**stored(guests={("alpha", 100): on_disk, ("alpha", 101): ELSEWHERE}), **logged(lines), "alpha/etc/fstab": mounts}
+    files = {
+        **stored(guests={("alpha", 100): on_disk, ("alpha", 101): ELSEWHERE}),
+        **logged(lines),
+        "alpha/etc/fstab": mounts,
+    }
     (found,) = [each for each in case(files).findings if each.rule == "filesystem-damaged"]
     assert found.guests == guests

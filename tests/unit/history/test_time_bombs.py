@@ -62,7 +62,9 @@ def test_a_time_bomb_says_why_and_what_mends_it(name):
     assert any("pve.proxmox.com" in each or "freedesktop.org" in each for each in rule.references)
 
 
-@pytest.mark.parametrize("rule", [rule for rule in RULES.values() if rule.class_ == "misconfiguration"], ids=lambda rule: rule.id)
+@pytest.mark.parametrize(
+    "rule", [rule for rule in RULES.values() if rule.class_ == "misconfiguration"], ids=lambda rule: rule.id
+)
 def test_what_has_done_no_harm_is_never_graver_than_medium(rule):
     """A condition may raise it where harm is shown."""
     assert rule.criticality.rank <= Criticality.MEDIUM.rank
@@ -74,10 +76,21 @@ def conf(nodes, **more):
 
 @pytest.mark.parametrize(
     ("nodes", "token", "coefficient", "small"),
-    [(3, 1000, 650, False), (3, 400, 650, True), (20, 1000, 0, True), (20, 3000, 125, False), (16, None, 0, False), (3, None, None, False)],
+    [
+        (3, 1000, 650, False),
+        (3, 400, 650, True),
+        (20, 1000, 0, True),
+        (20, 3000, 125, False),
+        (16, None, 0, False),
+        (3, None, None, False),
+    ],
 )
 def test_a_token_is_small_for_the_size_of_the_cluster(nodes, token, coefficient, small):
-    extra = "".join(f"  {key}: {value}\n" for key, value in (("token", token), ("token_coefficient", coefficient)) if value is not None)
+    extra = "".join(
+        f"  {key}: {value}\n"
+        for key, value in (("token", token), ("token_coefficient", coefficient))
+        if value is not None
+    )
     names = tuple(f"n{number}" for number in range(nodes))
     assert ("token-too-small" in fired(conf(names, extra=extra))) is small
 

@@ -30,7 +30,10 @@ def test_the_end_of_the_loss_may_stand_in_the_quote():
 
 def test_one_lost_peer_is_named_beside_its_reporter():
     found = told("unheard 1")
-    assert {(each.subject, each.fields["peers"]) for each in found} == {("node:gamma", "alpha"), ("node:alpha", "gamma")}
+    assert {(each.subject, each.fields["peers"]) for each in found} == {
+        ("node:gamma", "alpha"),
+        ("node:alpha", "gamma"),
+    }
 
 
 def test_what_a_stop_or_start_explains_is_no_loss():
@@ -53,7 +56,12 @@ def named(*words, gap=1.0):
     """A view of gamma's log in which id 1 leaves and pacemaker then says the words, a gap apart."""
     made = view({"gamma": [(10, "members 1 2 3"), (20, "ring 2.a left 1")]}, named=False, conf=False)
     peers = [
-        replace(event("gamma", 20 + gap, "lost", 9 + k), kind="pacemaker_peer_state", program="pacemakerd", fields={"node": n, "state": s})
+        replace(
+            event("gamma", 20 + gap, "lost", 9 + k),
+            kind="pacemaker_peer_state",
+            program="pacemakerd",
+            fields={"node": n, "state": s},
+        )
         for k, (n, s) in enumerate(words)
     ]
     return index_timeline(replace(made.timeline, events=(*made.timeline.events, *peers)), made.naming)
@@ -73,7 +81,10 @@ def test_a_quote_adds_no_window_to_one_that_dated_lines_open():
 
 @pytest.mark.parametrize(("more", "found"), [(0, 1), (300, 0)])
 def test_one_lost_link_is_news_in_a_few_picked_lines_but_not_in_the_whole_buffer_of_a_kernel(more, found):
-    lines = ["[2000000.1] e1000e 0000:00:1f.6 eno1: NIC Link is Down", "[2000003.1] e1000e 0000:00:1f.6 eno1: NIC Link is Up 1000 Mbps"]
+    lines = [
+        "[2000000.1] e1000e 0000:00:1f.6 eno1: NIC Link is Down",
+        "[2000003.1] e1000e 0000:00:1f.6 eno1: NIC Link is Up 1000 Mbps",
+    ]
     lines += [f"[{2000100 + number}.1] device tap101i0 entered promiscuous mode" for number in range(more)]
     told = case({"alpha/dmesg.txt": "\n".join(lines)}).findings
     assert len([each for each in told if each.rule == "nic-trouble"]) == found

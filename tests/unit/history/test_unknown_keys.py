@@ -9,7 +9,9 @@ from pveforensics.sources.documents import read_document
 
 STORAGE = "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n\tbrand-new yes\n\nmystore: far\n\tlens 7\n"
 GUEST = "cores: 2\nname: web\nhostpci0: 01:00\nfancy9: 1\n\n[PENDING]\ndelete: cores\n\n[before]\ncores: 1\nsnaptime: 1773440000\n"
-CONTAINER = "arch: amd64\nhostname: proxy\nrootfs: local:8\nlxc.cgroup2.devices.allow: a\ndev0: /dev/kvm\nscsi0: local:1\n"
+CONTAINER = (
+    "arch: amd64\nhostname: proxy\nrootfs: local:8\nlxc.cgroup2.devices.allow: a\ndev0: /dev/kvm\nscsi0: local:1\n"
+)
 
 
 def snapshots(*files):
@@ -37,9 +39,14 @@ def test_raw_keys_and_devices_of_a_container_are_known_and_disks_of_a_machine_ar
 
 
 def test_what_is_known_is_not_told():
-    files = [(f"alpha/etc/pve/{name}", f"{head}\n" + "".join(f"\t{key} x\n" for key in sorted(KNOWN[kind]["keys"].split()))) for kind, name, head in (
-        ("ha_resources", "ha/resources.cfg", "vm: 100"), ("replication_cfg", "replication.cfg", "local: 100-0"), ("jobs_cfg", "jobs.cfg", "vzdump: b"),
-    )]  # fmt: skip
+    files = [
+        (f"alpha/etc/pve/{name}", f"{head}\n" + "".join(f"\t{key} x\n" for key in sorted(KNOWN[kind]["keys"].split())))
+        for kind, name, head in (
+            ("ha_resources", "ha/resources.cfg", "vm: 100"),
+            ("replication_cfg", "replication.cfg", "local: 100-0"),
+            ("jobs_cfg", "jobs.cfg", "vzdump: b"),
+        )
+    ]
     assert unknown_key_notes(log(snapshots=snapshots(*files))) == ()
 
 

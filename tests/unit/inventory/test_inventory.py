@@ -24,8 +24,12 @@ quorum {{
   provider: corosync_votequorum
 }}
 """
-NODE = "  node {{\n    name: {name}\n    nodeid: {nodeid}\n    quorum_votes: 1\n    ring0_addr: 192.0.2.{nodeid}\n  }}\n"
-CONF = COROSYNC.format(nodes="".join(NODE.format(name=name, nodeid=k) for k, name in enumerate(("alpha", "beta", "gamma"), 1)))
+NODE = (
+    "  node {{\n    name: {name}\n    nodeid: {nodeid}\n    quorum_votes: 1\n    ring0_addr: 192.0.2.{nodeid}\n  }}\n"
+)
+CONF = COROSYNC.format(
+    nodes="".join(NODE.format(name=name, nodeid=k) for k, name in enumerate(("alpha", "beta", "gamma"), 1))
+)
 
 
 def log(node, *lines):
@@ -68,8 +72,18 @@ def asked(found):
 
 
 def test_nodes_that_are_there_half_there_and_missing(take):
-    found = take({"alpha/var/log/syslog": log("alpha", *QUIET), "alpha/etc/corosync/corosync.conf": CONF, "beta/etc/hostname": "beta\n"})
-    assert [(node.name, node.has_log, node.files) for node in found.nodes] == [("alpha", True, 2), ("beta", False, 1), ("gamma", False, 0)]
+    found = take(
+        {
+            "alpha/var/log/syslog": log("alpha", *QUIET),
+            "alpha/etc/corosync/corosync.conf": CONF,
+            "beta/etc/hostname": "beta\n",
+        }
+    )
+    assert [(node.name, node.has_log, node.files) for node in found.nodes] == [
+        ("alpha", True, 2),
+        ("beta", False, 1),
+        ("gamma", False, 0),
+    ]
     assert {node.member for node in found.nodes} == {True}
     assert ("node", "gamma") in asked(found)
     assert ("system-log", "beta") in asked(found)
@@ -115,12 +129,18 @@ def test_a_log_that_begins_in_the_middle_of_a_boot_is_asked_for_none(take):
 
 
 def test_a_log_of_one_program_is_no_system_log(take):
-    only = log("alpha", *((f"09:00:{k:02}", "corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down") for k in range(20)))
-    assert ("system-log", "alpha") in asked(take({"alpha/corosync.txt": only, "alpha/etc/corosync/corosync.conf": CONF}))
+    only = log(
+        "alpha", *((f"09:00:{k:02}", "corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down") for k in range(20))
+    )
+    assert ("system-log", "alpha") in asked(
+        take({"alpha/corosync.txt": only, "alpha/etc/corosync/corosync.conf": CONF})
+    )
 
 
 def test_a_history_of_packages_is_no_log_and_makes_no_gaps(take):
-    dpkg = "".join(f"2026-0{month}-01 06:00:00 upgrade corosync:amd64 3.1.{month} 3.1.{month + 1}\n" for month in range(1, 4))
+    dpkg = "".join(
+        f"2026-0{month}-01 06:00:00 upgrade corosync:amd64 3.1.{month} 3.1.{month + 1}\n" for month in range(1, 4)
+    )
     found = take({"alpha/var/log/syslog": log("alpha", *QUIET), "alpha/var/log/dpkg.log": dpkg})
     assert {source.kind for source in found.sources} == {"syslog", "dpkg_log"}
     assert found.nodes[0].gaps == ()
@@ -129,7 +149,13 @@ def test_a_history_of_packages_is_no_log_and_makes_no_gaps(take):
 
 def test_a_history_of_packages_still_tells_the_year(take):
     bsd = "".join(f"Mar 15 09:0{k}:00 alpha CRON[1]: (root) CMD (true)\n" for k in range(5))
-    found = take({"alpha/var/log/syslog": bsd, "alpha/var/log/dpkg.log": "2021-03-14 06:00:00 upgrade corosync:amd64 3.1.2 3.1.3\n", "alpha/etc/timezone": "UTC\n"})  # fmt: skip
+    found = take(
+        {
+            "alpha/var/log/syslog": bsd,
+            "alpha/var/log/dpkg.log": "2021-03-14 06:00:00 upgrade corosync:amd64 3.1.2 3.1.3\n",
+            "alpha/etc/timezone": "UTC\n",
+        }
+    )
     assert found.nodes[0].coverage[0][0].iso() == "2021-03-15T09:00:00.000Z"
 
 
@@ -149,7 +175,9 @@ def test_what_one_node_has_of_the_cluster_no_other_is_asked_for(take):
 def test_the_zone_is_asked_for_where_stamps_carry_none(take):
     bsd = "".join(f"Mar 15 09:0{k}:00 alpha CRON[1]: (root) CMD (true)\n" for k in range(5))
     assert ("time-zone", "alpha") in asked(take({"alpha/var/log/syslog": bsd}))
-    assert ("time-zone", "alpha") not in asked(take({"alpha/var/log/syslog": bsd, "alpha/etc/timezone": "Europe/Berlin\n"}))
+    assert ("time-zone", "alpha") not in asked(
+        take({"alpha/var/log/syslog": bsd, "alpha/etc/timezone": "Europe/Berlin\n"})
+    )
 
 
 def test_what_the_collector_could_not_get_is_told(take):
@@ -164,7 +192,11 @@ def test_what_the_collector_could_not_get_is_told(take):
 
 def test_damage_and_unknown_files_are_told_apart(take):
     found = take(
-        {"alpha/var/log/syslog": log("alpha", *QUIET), "alpha/photo.bin": bytes(range(256)) * 4, "alpha/x.gz": b"\x1f\x8b\x08\x00broken"}
+        {
+            "alpha/var/log/syslog": log("alpha", *QUIET),
+            "alpha/photo.bin": bytes(range(256)) * 4,
+            "alpha/x.gz": b"\x1f\x8b\x08\x00broken",
+        }
     )
     assert not found.complete
     text = inventory_text(found)
@@ -174,7 +206,12 @@ def test_damage_and_unknown_files_are_told_apart(take):
 
 def test_hostile_names_reach_neither_the_terminal_nor_a_command(take):
     name = "a\x1b[31m;rm -rf ~"
-    found = take({f"{name}/var/log/syslog": log("alpha", *QUIET), "alpha/etc/corosync/corosync.conf": CONF.replace("gamma", "$(reboot)")})
+    found = take(
+        {
+            f"{name}/var/log/syslog": log("alpha", *QUIET),
+            "alpha/etc/corosync/corosync.conf": CONF.replace("gamma", "$(reboot)"),
+        }
+    )
     text = inventory_text(found)
     assert "\x1b" not in text
     assert "ssh root@$(reboot)" not in text
@@ -188,7 +225,11 @@ def test_the_text_fits_80_columns_and_colour_is_only_colour(take):
         for node in ("alpha", "beta", "a-node-with-a-name-as-long-as-dns-has-it-and-not-one-character-l")
     }
     found = take(
-        {**files, "alpha/etc/corosync/corosync.conf": CONF.replace("gamma", "long" * 5), f"alpha/{'x' * 200}.bin": b"\x00\x01\x02"}
+        {
+            **files,
+            "alpha/etc/corosync/corosync.conf": CONF.replace("gamma", "long" * 5),
+            f"alpha/{'x' * 200}.bin": b"\x00\x01\x02",
+        }
     )
     text = inventory_text(found)
     assert max(map(len, text.splitlines())) <= 80
@@ -203,17 +244,46 @@ def test_the_document_has_every_part_that_is_promised(take):
         rules=("/home/somebody/packs/extra/",),
     )
     told = json.loads(document.document_json(inventory_document(found)))
-    assert list(told) == ["schema", "generator", "complete", "bundles", "cluster", "nodes", "sources", "not_read", "collect", "notes"]
+    assert list(told) == [
+        "schema",
+        "generator",
+        "complete",
+        "bundles",
+        "cluster",
+        "nodes",
+        "sources",
+        "not_read",
+        "collect",
+        "notes",
+    ]
     assert told["schema"] == "pveforensics.inventory/1"
     assert told["generator"]["options"] == {"rules": ["extra"]}
-    assert list(told["nodes"][0]) == ["name", "nodeid", "member", "in_bundle", "files", "timezone", "timezone_basis", "year_basis", "coverage", "whole", "gaps", "boots", "kinds", "failed"]  # fmt: skip
+    assert list(told["nodes"][0]) == [
+        "name",
+        "nodeid",
+        "member",
+        "in_bundle",
+        "files",
+        "timezone",
+        "timezone_basis",
+        "year_basis",
+        "coverage",
+        "whole",
+        "gaps",
+        "boots",
+        "kinds",
+        "failed",
+    ]
     assert told["nodes"][0]["gaps"][0]["seconds"] == 8700.0
     assert list(told["collect"][0]) == ["id", "node", "what", "question", "why", "command", "decisive"]
 
 
 def test_sources_are_those_of_the_analysis(take, tmp_path, pack):
     found = take(
-        {"alpha/var/log/syslog": log("alpha", *QUIET, *BOOT), "beta/note.txt": "client watchdog expired - disable watchdog updates\n"}
+        {
+            "alpha/var/log/syslog": log("alpha", *QUIET, *BOOT),
+            "beta/note.txt": "client watchdog expired - disable watchdog updates\n",
+        }
     )
     case = analyze([str(tmp_path / "bundle")], pack)
     assert found.sources == case.sources

@@ -77,9 +77,17 @@ def node_info(name: str, nodeid: int, boots: tuple[Boot, ...] = (), coverage=((0
 
 
 def boot(
-    node: str, start: float, end: float, manner: str = "open", next_start: float | None = None, ended_by: str = "end_of_log", why: str = ""
+    node: str,
+    start: float,
+    end: float,
+    manner: str = "open",
+    next_start: float | None = None,
+    ended_by: str = "end_of_log",
+    why: str = "",
 ) -> Boot:
-    return Boot(node, t(start), t(end), manner, why, t(next_start) if next_start is not None else None, ended_by=ended_by)
+    return Boot(
+        node, t(start), t(end), manner, why, t(next_start) if next_start is not None else None, ended_by=ended_by
+    )
 
 
 def case(nodes: tuple[NodeInfo, ...], **parts) -> Case:
@@ -95,7 +103,9 @@ def case(nodes: tuple[NodeInfo, ...], **parts) -> Case:
         "history": History(cluster, boots=boots, **history),
         "nodes": nodes,
         "sources": tuple(
-            SourceInfo(f"{n.name}/var/log/syslog", n.name, "log", 1000, "ef" * 32, 4711, *n.coverage[0], "rsyslog", 4700)
+            SourceInfo(
+                f"{n.name}/var/log/syslog", n.name, "log", 1000, "ef" * 32, 4711, *n.coverage[0], "rsyslog", 4700
+            )
             for n in nodes
             if n.coverage
         ),
@@ -107,53 +117,108 @@ def fenced() -> Case:
     """One node of three loses its only link, is reset by its watchdog and comes back; gamma's log is not in the bundle."""
     link = line("alpha", 600, "corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down", 4711)
     lost = line(
-        "alpha", 611, "corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.", 4720
+        "alpha",
+        611,
+        "corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.",
+        4720,
     )
     lock = line("alpha", 625, "pve-ha-lrm[1700]: status change active => lost_agent_lock", 4730)
     expired = line("alpha", 671, "watchdog-mux[812]: client watchdog expired - disable watchdog updates", 4741)
     first = line("alpha", 900, "kernel: Linux version 6.8.12-4-pve", 4742)
     fence = line("beta", 730, "pve-ha-crm[1650]: fencing: acknowledged - got agent lock for node 'alpha'", 880)
     network = Finding(
-        "link-down", "network_failure", Criticality.HIGH, 0.97, "alpha lost its only cluster link",
+        "link-down",
+        "network_failure",
+        Criticality.HIGH,
+        0.97,
+        "alpha lost its only cluster link",
         "alpha saw link 0 to beta and gamma go down at 02:10:00 UTC; it has no other.",
-        ("alpha",), start=t(600), end=t(900), evidence=(link,),
+        ("alpha",),
+        start=t(600),
+        end=t(900),
+        evidence=(link,),
         causes=(
-            Cause("network", 0.91, (Reason("carrier lost on alpha alone", 3.0, (link,)),), (), "the switch port's own log"),
+            Cause(
+                "network", 0.91, (Reason("carrier lost on alpha alone", 3.0, (link,)),), (), "the switch port's own log"
+            ),
             Cause("operator", 0.06, (), (Reason("no task before it", 1.0),)),
         ),
         remedies=(Remedy("Look at cable and switch port of the cluster link.", "look", "ethtool eno1"),),
         why="With one link only, one cable can stop the cluster.",
         references=("https://pve.proxmox.com/pve-docs/chapter-pvecm.html",),
-    )  # fmt: skip
+    )
     quorum = Finding(
-        "quorum-lost", "quorum_loss", Criticality.CATASTROPHIC, 0.99, "alpha had no quorum for 60 s",
-        "alpha was alone: 1 of 3 votes, 2 needed.", ("alpha",), start=t(611), end=t(671), evidence=(lost, lock),
+        "quorum-lost",
+        "quorum_loss",
+        Criticality.CATASTROPHIC,
+        0.99,
+        "alpha had no quorum for 60 s",
+        "alpha was alone: 1 of 3 votes, 2 needed.",
+        ("alpha",),
+        start=t(611),
+        end=t(671),
+        evidence=(lost, lock),
         causes=(Cause("network", 0.95, (Reason("it follows the lost link", 3.0, (link,)),)),),
         stopwatch=(Measure("link down to quorum lost", (8.0, 12.0), 11.0, start=t(600)),),
-    )  # fmt: skip
+    )
     fencing = Finding(
-        "self-fence", "fencing", Criticality.CATASTROPHIC, 0.97, "alpha was reset by its own watchdog",
+        "self-fence",
+        "fencing",
+        Criticality.CATASTROPHIC,
+        0.97,
+        "alpha was reset by its own watchdog",
         "alpha lost its HA lock, could not renew its watchdog and was reset at 02:11:11 UTC.",
-        ("alpha",), ("vm:100",), start=t(671), end=t(900), evidence=(lock, expired, fence, first),
-        causes=(Cause("network", 0.96, (Reason("the watchdog expired 60 s after the lost link", 4.0, (expired, link)),)),),
-        ruled_out=(RuledOut("kernel_panic", "no panic line in a log that is whole up to the reset"), RuledOut("planned", "no shutdown marker", (first,))),
+        ("alpha",),
+        ("vm:100",),
+        start=t(671),
+        end=t(900),
+        evidence=(lock, expired, fence, first),
+        causes=(
+            Cause("network", 0.96, (Reason("the watchdog expired 60 s after the lost link", 4.0, (expired, link)),)),
+        ),
+        ruled_out=(
+            RuledOut("kernel_panic", "no panic line in a log that is whole up to the reset"),
+            RuledOut("planned", "no shutdown marker", (first,)),
+        ),
         remedies=(
             Remedy("Leave HA as it is until quorum is stable.", "hold"),
-            Remedy("Give corosync a second link on its own switch.", "press", "pvecm status", "editing corosync.conf wrongly stops the whole cluster"),
+            Remedy(
+                "Give corosync a second link on its own switch.",
+                "press",
+                "pvecm status",
+                "editing corosync.conf wrongly stops the whole cluster",
+            ),
         ),
-        stopwatch=(Measure("lock lost to watchdog expired", (42.0, 61.0), 46.0, start=t(625)), Measure("watchdog expired to reset", (10.0, 11.5), None, start=t(671))),
+        stopwatch=(
+            Measure("lock lost to watchdog expired", (42.0, 61.0), 46.0, start=t(625)),
+            Measure("watchdog expired to reset", (10.0, 11.5), None, start=t(671)),
+        ),
         why="All guests of alpha stopped without a shutdown.",
         references=("https://pve.proxmox.com/pve-docs/chapter-ha-manager.html",),
-    )  # fmt: skip
-    gap = Finding("gap", "evidence_gap", Criticality.INFO, 0.99, "gamma's logs are not in the bundle", "Collect them.", ("gamma",))
+    )
+    gap = Finding(
+        "gap", "evidence_gap", Criticality.INFO, 0.99, "gamma's logs are not in the bundle", "Collect them.", ("gamma",)
+    )
     incident = Incident(
-        "alpha isolated and fenced", network.id, (network.id, quorum.id, fencing.id),
-        (Link(network.id, quorum.id, "without its link alpha is alone"), Link(quorum.id, fencing.id, "without quorum the HA lock cannot be renewed")),
-        t(600), t(900), (GuestImpact("vm:100", "files", t(671), t(760), None, "alpha", "beta"),),
-    )  # fmt: skip
+        "alpha isolated and fenced",
+        network.id,
+        (network.id, quorum.id, fencing.id),
+        (
+            Link(network.id, quorum.id, "without its link alpha is alone"),
+            Link(quorum.id, fencing.id, "without quorum the HA lock cannot be renewed"),
+        ),
+        t(600),
+        t(900),
+        (GuestImpact("vm:100", "files", t(671), t(760), None, "alpha", "beta"),),
+    )
     return case(
         (
-            node_info("alpha", 1, (boot("alpha", 0, 671, "unclean", 900, "fencing"), boot("alpha", 900, 3600)), ((0, 671), (900, 3600))),
+            node_info(
+                "alpha",
+                1,
+                (boot("alpha", 0, 671, "unclean", 900, "fencing"), boot("alpha", 900, 3600)),
+                ((0, 671), (900, 3600)),
+            ),
             node_info("beta", 2, (boot("beta", 0, 3600),)),
             node_info("gamma", 3, coverage=()),
         ),
@@ -161,7 +226,9 @@ def fenced() -> Case:
         incidents=(incident,),
         intervals=(
             Interval("node:alpha", "running", t(0), t(671)),
-            Interval("node:alpha", "inquorate", t(611), t(671), {"votes": "1", "expected": "3", "needed": "2"}, (lost,)),
+            Interval(
+                "node:alpha", "inquorate", t(611), t(671), {"votes": "1", "expected": "3", "needed": "2"}, (lost,)
+            ),
             Interval("node:alpha", "inquorate", t(905), t(930), {}, ()),
             Interval("node:alpha", "no_log", t(671), t(900)),
             Interval("node:alpha", "unreachable", t(611), t(930), {"manner": "vanished", "seen_by": "beta"}),
@@ -183,10 +250,14 @@ def fenced() -> Case:
         checks=(
             Check("self-fence", Outcome.FOUND, "found"),
             Check("panic", Outcome.CLEAR, "no panic line"),
-            Check("bmc", Outcome.COULD_NOT_CHECK, "no BMC event log in the bundle: collect ipmitool sel elist", "alpha"),
+            Check(
+                "bmc", Outcome.COULD_NOT_CHECK, "no BMC event log in the bundle: collect ipmitool sel elist", "alpha"
+            ),
             Check("zfs", Outcome.NOT_APPLICABLE, "no ZFS"),
         ),
-        benign=(Benign("Retransmit List during the start of beta", "a node that joins asks for what it missed", (fence,)),),
+        benign=(
+            Benign("Retransmit List during the start of beta", "a node that joins asks for what it missed", (fence,)),
+        ),
         not_read=(NotRead("beta/var/log/blob.bin", "unknown kind", damage=False),),
         notes=("the year of alpha's stamps is stated",),
     )
@@ -196,13 +267,24 @@ def planned() -> Case:
     """A planned reboot of one node and nothing else."""
     stop = line("alpha", 600, "systemd[1]: Reached target reboot.target - System Reboot.", 10)
     found = Finding(
-        "planned-reboot", "planned_shutdown", Criticality.INFO, 0.99, "alpha was rebooted on purpose", "An orderly stop.", ("alpha",),
-        start=t(600), end=t(880), evidence=(stop,),
-    )  # fmt: skip
+        "planned-reboot",
+        "planned_shutdown",
+        Criticality.INFO,
+        0.99,
+        "alpha was rebooted on purpose",
+        "An orderly stop.",
+        ("alpha",),
+        start=t(600),
+        end=t(880),
+        evidence=(stop,),
+    )
     return case(
         (
             node_info(
-                "alpha", 1, (boot("alpha", 0, 604, "clean", 880, "clean_shutdown"), boot("alpha", 880, 3600)), ((0, 604), (880, 3600))
+                "alpha",
+                1,
+                (boot("alpha", 0, 604, "clean", 880, "clean_shutdown"), boot("alpha", 880, 3600)),
+                ((0, 604), (880, 3600)),
             ),
             node_info("beta", 2, (boot("beta", 0, 3600),)),
         ),
@@ -241,17 +323,37 @@ def many(nodes: int = 32, incidents: int = 40) -> Case:
         at, name = (k + 0.3) * 21 * day / incidents, names[k * 7 % nodes]
         down, bad = line(name, at, "corosync[1]: [KNET  ] link: host: 2 link: 0 is down", 1000 + k), k % 3 == 0
         net = Finding(
-            "link-flap", "network_failure", Criticality.HIGH, 0.8, f"link 0 of {name} was down", "A link was down.", (name,),
-            start=t(at), end=t(at + 90), evidence=(down,), causes=(Cause("network", 0.8),),
-        )  # fmt: skip
+            "link-flap",
+            "network_failure",
+            Criticality.HIGH,
+            0.8,
+            f"link 0 of {name} was down",
+            "A link was down.",
+            (name,),
+            start=t(at),
+            end=t(at + 90),
+            evidence=(down,),
+            causes=(Cause("network", 0.8),),
+        )
         found = [net]
         intervals.append(Interval(f"link:{name}/{names[(k + 3) % nodes]}/0", "down", t(at), t(at + 90), {}, (down,)))
         if bad:
             gone = line(name, at + 60, "watchdog-mux[1]: client watchdog expired - disable watchdog updates", 2000 + k)
             found.append(
-                Finding("self-fence", "fencing", Criticality.CATASTROPHIC, 0.9, f"{name} was reset by its own watchdog", "Reset.", (name,),
-                        start=t(at + 70), end=t(at + 300), evidence=(gone,), causes=(Cause("network", 0.8),))
-            )  # fmt: skip
+                Finding(
+                    "self-fence",
+                    "fencing",
+                    Criticality.CATASTROPHIC,
+                    0.9,
+                    f"{name} was reset by its own watchdog",
+                    "Reset.",
+                    (name,),
+                    start=t(at + 70),
+                    end=t(at + 300),
+                    evidence=(gone,),
+                    causes=(Cause("network", 0.8),),
+                )
+            )
             boots[name][-1] = (boots[name][-1][0], at + 70)
             boots[name].append((at + 300, None))
             intervals.append(Interval(f"node:{name}", "inquorate", t(at + 10), t(at + 70), {}, (gone,)))
@@ -262,15 +364,23 @@ def many(nodes: int = 32, incidents: int = 40) -> Case:
     for k, name in enumerate(names, 1):
         lives = boots[name]
         made = tuple(
-            boot(name, start, end if end is not None else 21 * day, "unclean" if end is not None else "open", lives[j + 1][0] if end is not None else None,
-                 "fencing" if end is not None else "")
+            boot(
+                name,
+                start,
+                end if end is not None else 21 * day,
+                "unclean" if end is not None else "open",
+                lives[j + 1][0] if end is not None else None,
+                "fencing" if end is not None else "",
+            )
             for j, (start, end) in enumerate(lives)
-        )  # fmt: skip
+        )
         infos.append(node_info(name, k, made, ((0, 21 * day),)))
     checks = tuple(Check(f"rule-{k}", Outcome.CLEAR, "") for k in range(60)) + tuple(
         Check(f"blind-{k}", Outcome.COULD_NOT_CHECK, "why") for k in range(30)
     )
-    return case(tuple(infos), findings=tuple(findings), incidents=tuple(told), intervals=tuple(intervals), checks=checks)
+    return case(
+        tuple(infos), findings=tuple(findings), incidents=tuple(told), intervals=tuple(intervals), checks=checks
+    )
 
 
 def storm(nodes: int, seconds: float) -> Case:
@@ -285,13 +395,33 @@ def storm(nodes: int, seconds: float) -> Case:
         step = seconds / 20
         lost = line(name, at, "corosync[1]: [QUORUM] This node is within the non-primary component", 100 + k)
         told.append(
-            Finding("quorum-lost", "quorum_loss", Criticality.HIGH, 0.9, f"{name} had no quorum for a while", "s", (name,),
-                    start=t(at), end=t(at + step), evidence=(lost,))
-        )  # fmt: skip
+            Finding(
+                "quorum-lost",
+                "quorum_loss",
+                Criticality.HIGH,
+                0.9,
+                f"{name} had no quorum for a while",
+                "s",
+                (name,),
+                start=t(at),
+                end=t(at + step),
+                evidence=(lost,),
+            )
+        )
         told.append(
-            Finding("self-fence", "fencing", Criticality.CATASTROPHIC, 0.9, f"{name} was reset by its own watchdog", "s", (name,),
-                    start=t(at + step), end=t(at + 2 * step), evidence=(lost,))
-        )  # fmt: skip
+            Finding(
+                "self-fence",
+                "fencing",
+                Criticality.CATASTROPHIC,
+                0.9,
+                f"{name} was reset by its own watchdog",
+                "s",
+                (name,),
+                start=t(at + step),
+                end=t(at + 2 * step),
+                evidence=(lost,),
+            )
+        )
         intervals += [
             Interval(f"node:{name}", "inquorate", t(at), t(at + step), {"opened_by": "lost"}, (lost,)),
             Interval(f"node:{name}", "unreachable", t(at), t(at + 2 * step)),
@@ -309,7 +439,10 @@ def storm(nodes: int, seconds: float) -> Case:
         lives = (boot(name, 0, at + step, "unclean", at + 2 * step, "fencing"), boot(name, at + 2 * step, span))
         infos.append(node_info(name, k + 1, lives, ((0, at + step), (at + 2 * step, span))))
     half = nodes // 2
-    groups = (Group("1.a", tuple(names[:half]), half, False), Group("2.b", tuple(names[half:]), nodes - half, nodes - half > nodes // 2))
+    groups = (
+        Group("1.a", tuple(names[:half]), half, False),
+        Group("2.b", tuple(names[half:]), nodes - half, nodes - half > nodes // 2),
+    )
     parts = (
         Partition(t(0), t(600), (Group("1.1", tuple(names), nodes, True),)),
         Partition(t(600), t(600 + seconds), groups),
@@ -317,15 +450,32 @@ def storm(nodes: int, seconds: float) -> Case:
     )
     incident = Incident("everything at once", told[0].id, tuple(f.id for f in told), (), t(600), t(600 + seconds))
     return case(
-        tuple(infos), findings=tuple(told), incidents=(incident,), intervals=tuple(intervals), events=tuple(events), partitions=parts
+        tuple(infos),
+        findings=tuple(told),
+        incidents=(incident,),
+        intervals=tuple(intervals),
+        events=tuple(events),
+        partitions=parts,
     )
 
 
 PAYLOADS = (
-    "<script>window.hit=1</script>", "</script ><img src=x onerror=window.hit=1>", '"><svg onload=window.hit=1>', "<!--<script", "{{ 7*7 }}{% raw %}",
-    "\x1b[31mred\x1b[0m\x00\x07", "\u202eexe.cod\u2066", "\udcff\udc80 bytes", "\ud83d\ude00 pair", "javascript:window.hit=1", "x" * 20_000, "名前\u2028\u2029\ufeff",
-    "a\nb\r\nc\td", "`` ``` `", "[x](javascript:alert(1)) <b> @all #1",
-)  # fmt: skip
+    "<script>window.hit=1</script>",
+    "</script ><img src=x onerror=window.hit=1>",
+    '"><svg onload=window.hit=1>',
+    "<!--<script",
+    "{{ 7*7 }}{% raw %}",
+    "\x1b[31mred\x1b[0m\x00\x07",
+    "\u202eexe.cod\u2066",
+    "\udcff\udc80 bytes",
+    "\ud83d\ude00 pair",
+    "javascript:window.hit=1",
+    "x" * 20_000,
+    "名前\u2028\u2029\ufeff",
+    "a\nb\r\nc\td",
+    "`` ``` `",
+    "[x](javascript:alert(1)) <b> @all #1",
+)
 
 
 def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
@@ -333,11 +483,27 @@ def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
     base = fenced()
     bad = Evidence(payload, 1, payload, payload, payload, t(600), (0, 3), (payload,), (payload,))
     finding = Finding(
-        payload, payload, Criticality.CATASTROPHIC, 0.9, payload, payload, (payload, "alpha"), (payload,), (payload,), (payload,), t(600), t(700), (bad,),
-        (Cause(payload, 0.5, (Reason(payload, 1.0, (bad,)),), (Reason(payload, 1.0, (bad,)),), payload),), (RuledOut(payload, payload, (bad,)),),
-        (Remedy(payload, "hold", payload, payload), Remedy(payload, "look", payload, payload)), (Measure(payload, (1.0, 2.0), None, payload),), payload, payload,
+        payload,
+        payload,
+        Criticality.CATASTROPHIC,
+        0.9,
+        payload,
+        payload,
+        (payload, "alpha"),
+        (payload,),
+        (payload,),
+        (payload,),
+        t(600),
+        t(700),
+        (bad,),
+        (Cause(payload, 0.5, (Reason(payload, 1.0, (bad,)),), (Reason(payload, 1.0, (bad,)),), payload),),
+        (RuledOut(payload, payload, (bad,)),),
+        (Remedy(payload, "hold", payload, payload), Remedy(payload, "look", payload, payload)),
+        (Measure(payload, (1.0, 2.0), None, payload),),
+        payload,
+        payload,
         (payload, "javascript:window.hit=1", "https://example.org/" + payload),
-    )  # fmt: skip
+    )
     subjects = ("node", "link", "ha", "guest", "storage", "service", "moon")
     return case(
         (
@@ -355,13 +521,17 @@ def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
         findings=(finding, *base.findings),
         incidents=(Incident(payload, finding.id, (finding.id,), (), t(600), t(700), (GuestImpact(payload, payload),)),),
         intervals=tuple(
-            Interval(f"{kind}:{payload}", payload, t(600), t(650), {payload: payload, "votes": payload}, (bad,)) for kind in subjects
+            Interval(f"{kind}:{payload}", payload, t(600), t(650), {payload: payload, "votes": payload}, (bad,))
+            for kind in subjects
         ),
         partitions=(Partition(t(0), t(600), (Group(payload, (payload,), 1, True),)),),
         events=(Event(payload, payload, t(600), {payload: payload}, (bad,)),),
         sources=(SourceInfo(payload, payload, payload, 1, payload, 1, t(0), t(1), payload),),
         not_read=(NotRead(payload, payload),),
-        checks=(Check(payload, Outcome.COULD_NOT_CHECK, payload, payload), Check(payload + "2", Outcome.CLEAR, payload)),
+        checks=(
+            Check(payload, Outcome.COULD_NOT_CHECK, payload, payload),
+            Check(payload + "2", Outcome.CLEAR, payload),
+        ),
         benign=(Benign(payload, payload, (bad,), payload),),
         notes=(payload,),
     )

@@ -33,7 +33,10 @@ def test_of_the_same_trouble_on_one_node_the_last_leads_even_if_it_hit_fewer_gue
 
 def test_a_long_row_of_node_names_is_counted():
     names = ["n1", "n10", *(f"n{k}" for k in range(2, 10))]
-    assert count_named_nodes("n1 and the others (n10 n2 n3 n4 n5 n6 n7) are apart", names) == "n1 and the others (7 nodes) are apart"
+    assert (
+        count_named_nodes("n1 and the others (n10 n2 n3 n4 n5 n6 n7) are apart", names)
+        == "n1 and the others (7 nodes) are apart"
+    )
     assert count_named_nodes("n1, n2, n3, n4, n5 and n6 run", names) == "6 nodes run"
     assert count_named_nodes("n1, n2 and n3 run", names) == "n1, n2 and n3 run"
     assert count_named_nodes("a, b, a, b, a, b, a", ["a", "b"]) == "a, b, a, b, a, b, a"
@@ -43,7 +46,9 @@ def test_the_logs_of_the_only_node_are_not_counted():
     whole = document.make_document(cases.fenced())
 
     def missing(*nodes):
-        return summarize(replace(whole, nodes=[replace(whole.nodes[0], name=name, in_bundle=False) for name in nodes])).answers[-1]
+        return summarize(
+            replace(whole, nodes=[replace(whole.nodes[0], name=name, in_bundle=False) for name in nodes])
+        ).answers[-1]
 
     assert (missing("unknown").short, missing("unknown").more) == ("The logs of this node.", "")
     assert (missing("a", "b").short, missing("a", "b").more) == ("The logs of a and b.", "0 of 2 nodes sent theirs.")
@@ -83,8 +88,13 @@ def test_a_document_without_steps_gets_them_from_its_findings():
     mend = schema.Remedy(step="press", text="Ask for a third vote", command="pvecm qdevice setup 192.0.2.50")
     findings = [replace(finding, headline=Headline(), remedies=[look, mend]) for finding in whole.findings]
     older = complete_document(replace(whole, findings=findings, steps=[]))
-    assert [step.remedy.text for step in older.steps] == ["Look at the links as corosync sees them", "Ask for a third vote"]
-    assert older.steps[0].findings == [finding.id for finding in sorted(findings, key=lambda each: each.class_ == "misconfiguration")]
+    assert [step.remedy.text for step in older.steps] == [
+        "Look at the links as corosync sees them",
+        "Ask for a third vote",
+    ]
+    assert older.steps[0].findings == [
+        finding.id for finding in sorted(findings, key=lambda each: each.class_ == "misconfiguration")
+    ]
     assert older.steps[1].remedy.command == ""
     assert complete_document(older) is older
 
@@ -109,7 +119,9 @@ def test_lost_data_is_told_beside_a_guest_that_is_still_off():
     off = replace(files, guest="vm:105", name="", down_to=None, node_after="")
     impact = replace(incident.impact, guests=[old, off])
     told = first_sentence(
-        replace(whole, incidents=[replace(each, impact=impact) if each is incident else each for each in whole.incidents])
+        replace(
+            whole, incidents=[replace(each, impact=impact) if each is incident else each for each in whole.incidents]
+        )
     )
     assert told.endswith("; files (vm 100) runs on data 9 days old, vm 105 is still off.")
 
@@ -117,7 +129,9 @@ def test_lost_data_is_told_beside_a_guest_that_is_still_off():
 def test_the_moments_of_an_old_cause_leave_out_what_lay_between():
     whole = document.make_document(cases.fenced())
     view = lead_incident(view_incidents(whole))
-    cause = replace(whole.findings[0], id="f-old", class_="replication_failure", start="2026-03-05T02:00:00.000Z", end=None)
+    cause = replace(
+        whole.findings[0], id="f-old", class_="replication_failure", start="2026-03-05T02:00:00.000Z", end=None
+    )
     between = replace(
         next(each for each in whole.intervals if each.state == "inquorate"),
         start="2026-03-09T02:00:00.000Z",
@@ -153,7 +167,9 @@ def test_one_storage_that_two_nodes_missed_is_one_moment_and_no_setting_of_coros
         )
         for node in ("alpha", "beta")
     ]
-    setting = replace(first, id="f-ring", rule="ring", class_="misconfiguration", criticality="medium", start=None, end=None)
+    setting = replace(
+        first, id="f-ring", rule="ring", class_="misconfiguration", criticality="medium", start=None, end=None
+    )
     incident = replace(whole.incidents[0], root=missed[0].id, findings=[each.id for each in missed])
     summary = summarize(replace(whole, findings=[*missed, setting], incidents=[incident]))
     assert [each.short for each in summary.moments if "nas" in each.short] == ["nas did not respond to alpha and beta"]
@@ -176,7 +192,9 @@ def test_a_node_is_not_back_because_the_corosync_that_missed_it_ended():
     run = schema.Interval(subject="service:corosync@alpha", state="running", node="alpha", end=end)
 
     def state(*intervals):
-        return ClusterNow(replace(whole, nodes=[*whole.nodes[:-1], silent], partitions=[], intervals=list(intervals))).nodes[silent.name]
+        return ClusterNow(
+            replace(whole, nodes=[*whole.nodes[:-1], silent], partitions=[], intervals=list(intervals))
+        ).nodes[silent.name]
 
     assert state(loss) == "runs"
     assert state(loss, run) == "unknown"
@@ -185,11 +203,18 @@ def test_a_node_is_not_back_because_the_corosync_that_missed_it_ended():
 def test_a_node_that_only_a_lonely_one_misses_still_runs():
     whole = document.make_document(cases.fenced())
     gone = schema.Interval(
-        subject="node:beta", state="unreachable", node="beta", start="2026-03-14T02:50:00.000Z", end=None, fields={"side": "inquorate"}
+        subject="node:beta",
+        state="unreachable",
+        node="beta",
+        start="2026-03-14T02:50:00.000Z",
+        end=None,
+        fields={"side": "inquorate"},
     )
     assert ClusterNow(replace(whole, intervals=[*whole.intervals, gone])).nodes["beta"] == "runs"
     gone = replace(gone, fields={"side": "quorate"})
-    assert ClusterNow(replace(whole, intervals=[*whole.intervals, gone])).nodes["beta"] == "runs"  # its own log goes on for long
+    assert (
+        ClusterNow(replace(whole, intervals=[*whole.intervals, gone])).nodes["beta"] == "runs"
+    )  # its own log goes on for long
     gone = replace(gone, start=next(node.coverage[-1].end for node in whole.nodes if node.name == "beta"))
     assert ClusterNow(replace(whole, intervals=[*whole.intervals, gone])).nodes["beta"] == "unknown"
 
@@ -219,16 +244,25 @@ def test_trouble_that_goes_on_is_no_moment_in_the_form():
 
 
 def test_a_guest_that_somebody_rolled_back_is_told_where_nothing_failed():
-    back = schema.Change(at="2026-03-14T02:12:03.000Z", node="alpha", what="vm 101 rolled back to a snapshot", kind="task")
+    back = schema.Change(
+        at="2026-03-14T02:12:03.000Z", node="alpha", what="vm 101 rolled back to a snapshot", kind="task"
+    )
     other = replace(back, what="vm 102 rolled back to a snapshot")
     calm = replace(document.make_document(cases.fenced()), findings=[], incidents=[], unexplained=[])
-    assert "; vm 101 was rolled back to a snapshot on 14 March at 03:12" in plain_text(summarize(replace(calm, changes=[back])).sentence)
-    assert "rolled back" not in plain_text(summarize(replace(calm, changes=[back, other])).sentence)  # tests do so with many
+    assert "; vm 101 was rolled back to a snapshot on 14 March at 03:12" in plain_text(
+        summarize(replace(calm, changes=[back])).sentence
+    )
+    assert "rolled back" not in plain_text(
+        summarize(replace(calm, changes=[back, other])).sentence
+    )  # tests do so with many
 
 
 def test_changes_are_counted_from_the_week_before_the_end_of_logs_in_which_nothing_failed():
     whole = document.make_document(cases.fenced())
-    old, new = (schema.Change(at=f"2026-{day}T10:00:00.000Z", node="alpha", what=f"corosync {day}") for day in ("01-05", "03-12"))
+    old, new = (
+        schema.Change(at=f"2026-{day}T10:00:00.000Z", node="alpha", what=f"corosync {day}")
+        for day in ("01-05", "03-12")
+    )
     changed = summarize(replace(whole, findings=[], incidents=[], changes=[old, new])).answers[1]
     assert changed.short == "Corosync 03-12,"
     assert "more change" not in changed.more
@@ -248,7 +282,11 @@ def test_a_fenced_node_that_is_restarted_on_purpose_soon_after_is_not_reset_twic
     whole = document.make_document(cases.fenced())
     ends = [
         schema.Interval(
-            subject="node:alpha", state="ended", node="alpha", start=f"2026-03-14T02:{minute}:11.000Z", fields={"manner": manner}
+            subject="node:alpha",
+            state="ended",
+            node="alpha",
+            start=f"2026-03-14T02:{minute}:11.000Z",
+            fields={"manner": manner},
         )
         for minute, manner in (("11", "unclean"), ("17", "clean"))
     ]
@@ -271,7 +309,9 @@ def test_nodes_that_were_stopped_one_after_the_other_were_not_all_stopped_when_t
     whole = document.make_document(cases.planned())
     stop = whole.findings[0]
     at = {"beta": "2026-03-01T02:10:00.000Z", "alpha": "2026-03-14T02:10:00.000Z", "gamma": "2026-03-14T02:18:00.000Z"}
-    told = first_sentence(replace(whole, findings=[replace(stop, nodes=[node], start=start) for node, start in at.items()]))
+    told = first_sentence(
+        replace(whole, findings=[replace(stop, nodes=[node], start=start) for node, start in at.items()])
+    )
     assert "between" in told
     assert "gamma" in told
     assert "beta" not in told
@@ -293,7 +333,12 @@ def test_what_fails_only_as_long_as_a_node_is_off_on_purpose_does_not_lead():
         return first_sentence(replace(whole, findings=[stop, found], incidents=[incident]))
 
     assert told().startswith("Nothing failed: alpha ")
-    for grave in ({"end": None}, {"end": "2026-03-14T02:50:00.000Z"}, {"criticality": "high"}, {"class_": "quorum_loss"}):
+    for grave in (
+        {"end": None},
+        {"end": "2026-03-14T02:50:00.000Z"},
+        {"criticality": "high"},
+        {"class_": "quorum_loss"},
+    ):
         assert told(**grave).startswith("The copy failed")
 
 
@@ -302,7 +347,9 @@ def test_guests_that_ha_started_elsewhere_are_told_where_nothing_failed():
 
     def told(after, end="2026-03-14T02:16:00.000Z"):
         fields = {"state": "recovery", "node_before": "alpha", "node_after": after}
-        down = [schema.Interval(subject=f"guest:vm:{number}", state="down", end=end, fields=fields) for number in (110, 20)]
+        down = [
+            schema.Interval(subject=f"guest:vm:{number}", state="down", end=end, fields=fields) for number in (110, 20)
+        ]
         hit = summarize(replace(whole, intervals=down)).answers[2]
         return f"{hit.short} {hit.more}"
 
@@ -314,19 +361,30 @@ def test_guests_that_ha_started_elsewhere_are_told_where_nothing_failed():
 def test_a_change_after_the_last_line_of_a_node_that_went_down_came_before_its_end():
     whole = document.make_document(cases.fenced())
     lost = replace(
-        whole.findings[0], class_="unclean_boot", nodes=["alpha"], start="2026-03-14T02:12:00.000Z", end="2026-03-14T02:40:00.000Z"
+        whole.findings[0],
+        class_="unclean_boot",
+        nodes=["alpha"],
+        start="2026-03-14T02:12:00.000Z",
+        end="2026-03-14T02:40:00.000Z",
     )
     died = schema.Boot(start=None, end=lost.start, next_start=lost.end, manner="unclean")
     nodes = [replace(each, boots=[died]) if each.name == "alpha" else each for each in whole.nodes]
     changes = [schema.Change(at="2026-03-14T02:12:03.000Z", node="alpha", what="kernel 6.8 installed", kind="kernel")]
-    changed = summarize(replace(whole, nodes=nodes, events=[], findings=[lost], incidents=[], changes=changes)).answers[1]
+    changed = summarize(replace(whole, nodes=nodes, events=[], findings=[lost], incidents=[], changes=changes)).answers[
+        1
+    ]
     assert changed.short == "Kernel 6.8 installed,"
 
 
 def test_a_sentence_about_all_nodes_begins_with_a_capital_and_one_about_a_node_with_its_name():
     whole = document.make_document(cases.fenced())
     names = [node.name for node in whole.nodes]
-    lost = replace(whole.findings[0], class_="quorum_loss", guests=[], headline=Headline(says="has no quorum", many="have no quorum"))
+    lost = replace(
+        whole.findings[0],
+        class_="quorum_loss",
+        guests=[],
+        headline=Headline(says="has no quorum", many="have no quorum"),
+    )
 
     def told(*nodes):
         return first_sentence(replace(whole, findings=[replace(lost, nodes=list(nodes))], incidents=[]))
@@ -341,7 +399,12 @@ def test_a_row_of_incidents_names_whom_it_is_about():
 
     def row(subject):
         told = copy.copy(view)
-        told.head = replace(view.head, nodes=["beta"], title="a claim", headline=schema.Headline(subject=subject, says="runs on old data"))
+        told.head = replace(
+            view.head,
+            nodes=["beta"],
+            title="a claim",
+            headline=schema.Headline(subject=subject, says="runs on old data"),
+        )
         return told
 
     assert IncidentKind([row("vm:100")], None).what == "vm 100 runs on old data"

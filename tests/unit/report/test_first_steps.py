@@ -6,7 +6,9 @@ from pveforensics.report.answers.first_steps import _without_repeats
 
 def step(node, command, finding, text="See which votes {} counts now"):
     return schema.AdvisedStep(
-        haste="cause", findings=[finding], remedy=schema.Remedy(step="look", node=node, text=text.format(node), command=command)
+        haste="cause",
+        findings=[finding],
+        remedy=schema.Remedy(step="look", node=node, text=text.format(node), command=command),
     )
 
 
@@ -15,7 +17,9 @@ def told(*steps):
 
 
 def test_one_look_at_several_nodes_is_one_step():
-    steps = [step(node, "pvecm status", finding) for node, finding in (("alpha", "F1"), ("beta", "F2"), ("gamma", "F3"))]
+    steps = [
+        step(node, "pvecm status", finding) for node, finding in (("alpha", "F1"), ("beta", "F2"), ("gamma", "F3"))
+    ]
     assert told(*steps) == [("alpha", "See which votes alpha counts now, and the same on beta and gamma")]
 
 
@@ -40,6 +44,9 @@ def test_two_looks_with_different_commands_stay_two():
 
 
 def test_a_look_at_a_part_is_a_repeat_on_its_own_node_alone():
-    whole, part = ("zpool status -v", "See which disk is missing"), ("zpool status -v tank", "See which files are damaged")
+    whole, part = (
+        ("zpool status -v", "See which disk is missing"),
+        ("zpool status -v tank", "See which files are damaged"),
+    )
     assert len(told(*(step("alpha", command, "F1", text) for command, text in (whole, part)))) == 1
     assert len(told(step("alpha", whole[0], "F1", whole[1]), step("beta", part[0], "F2", part[1]))) == 2

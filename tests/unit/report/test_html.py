@@ -49,7 +49,9 @@ def page(name):
 
 def test_the_policy_allows_the_style_and_the_script_of_the_file_and_nothing_else():
     parsed = page("fenced")
-    policy = next(attrs["content"] for tag, attrs in parsed.tags if attrs.get("http-equiv") == "Content-Security-Policy")
+    policy = next(
+        attrs["content"] for tag, attrs in parsed.tags if attrs.get("http-equiv") == "Content-Security-Policy"
+    )
     for kind in ("style", "script"):
         digest = base64.b64encode(hashlib.sha256(parsed.raw[kind].encode()).digest()).decode()
         assert f"{kind}-src 'sha256-{digest}'" in policy
@@ -117,7 +119,9 @@ def test_hostile_text_is_text(payload):
     assert not any(key.startswith("on") for _, attrs in parsed.tags for key in attrs)
     assert [tag for tag, _ in parsed.tags if tag in ("script", "style")] == ["style", "script"]
     shown = "".join(parsed.text)
-    assert not re.search("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\u2028\u2029\ud800-\udfff]", shown)
+    assert not re.search(
+        "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\u2028\u2029\ud800-\udfff]", shown
+    )
 
 
 def test_what_cannot_be_seen_is_written_out():

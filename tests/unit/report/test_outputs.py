@@ -49,10 +49,14 @@ def test_hostile_text_renders_no_markup_in_markdown(payload):
 @pytest.mark.parametrize(
     ("text", "parted"),
     [
-        ("www.evil.example", "www|.evil.example"), ("see https://evil.example", "see https:|//evil.example"), ("(@octocat)", "(\\@|octocat)"),
-        ("to root@evil.example", "to root\\@|evil.example"), ("as #12 and !7", "as \\#|12 and \\!|7"), ("root@pam at 5 % of CPU#3", "root\\@pam at 5 % of CPU\\#3"),
+        ("www.evil.example", "www|.evil.example"),
+        ("see https://evil.example", "see https:|//evil.example"),
+        ("(@octocat)", "(\\@|octocat)"),
+        ("to root@evil.example", "to root\\@|evil.example"),
+        ("as #12 and !7", "as \\#|12 and \\!|7"),
+        ("root@pam at 5 % of CPU#3", "root\\@pam at 5 % of CPU\\#3"),
     ],
-)  # fmt: skip
+)
 def test_nothing_of_the_evidence_is_a_link_or_mentions_somebody(text, parted):
     base = cases.fenced()
     remedy = Remedy(text, "look", caution=text)

@@ -38,7 +38,13 @@ def test_a_clock_goes_by_an_offset_where_no_zone_is_named(zone, label, time):
 
 
 def test_ranks_follow_the_scale_and_a_word_of_another_version_is_the_least():
-    assert [phrases.criticality_rank(word) for word in ("info", "low", "medium", "high", "catastrophic")] == [0, 1, 2, 3, 4]
+    assert [phrases.criticality_rank(word) for word in ("info", "low", "medium", "high", "catastrophic")] == [
+        0,
+        1,
+        2,
+        3,
+        4,
+    ]
     assert phrases.criticality_rank("apocalyptic") == 0
 
 

@@ -30,7 +30,11 @@ def test_files_of_an_example_replace_those_of_its_base(tmp_path):
     (tmp_path / "bases.yaml").write_text(BASES)
     pack = load_pack([str(tmp_path)])
     example = Example("x", fires=True, base="node", lines={"alpha": "line"}, files={"alpha/etc/hostname": "beta"})
-    assert example_files(example, pack) == {"alpha/etc/hostname": "beta", "alpha/etc/timezone": "UTC", "alpha/var/log/syslog": "line\n"}
+    assert example_files(example, pack) == {
+        "alpha/etc/hostname": "beta",
+        "alpha/etc/timezone": "UTC",
+        "alpha/var/log/syslog": "line\n",
+    }
 
 
 @pytest.mark.parametrize(

@@ -67,7 +67,9 @@ def test_a_changed_file_is_seen(extra):
     assert "A lamp shone." in {each.says for each in load_pack([str(extra)]).signatures}
 
 
-@pytest.mark.parametrize("damage", [lambda _: b"", lambda data: data[:-9], lambda data: data[:40] + bytes(4) + data[44:]])
+@pytest.mark.parametrize(
+    "damage", [lambda _: b"", lambda data: data[:-9], lambda data: data[:40] + bytes(4) + data[44:]]
+)
 def test_a_damaged_entry_is_passed_over(folder, damage):
     first = load_pack()
     (entry,) = folder.iterdir()

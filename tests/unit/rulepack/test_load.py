@@ -19,7 +19,10 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        (("criticality: high", "criticality: severe"), "a-rule.yaml:6: criticality: expected one of catastrophic, high, info, low, medium"),
+        (
+            ("criticality: high", "criticality: severe"),
+            "a-rule.yaml:6: criticality: expected one of catastrophic, high, info, low, medium",
+        ),
         (("why:", "wy:"), "a-rule.yaml:7: wy: unknown key; did you mean 'why'?"),
         (("class: quorum_loss", "class: loss"), "a-rule.yaml:3: class: expected one of"),
         (("confidence: 0.8", "confidence: 8"), "a-rule.yaml:8: confidence: expected a number from 0 to 1; got 8"),
@@ -27,7 +30,10 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         (('title: "{node} lost it"\n', ""), "title: is missing"),
         (("{node} lost", "{nide} lost"), "a-rule.yaml:4: title: placeholder {nide} is no step of this rule"),
         (("class:", "phrases: {x.start: {a: b}}\nclass:"), "x.start: expected a step's field"),
-        (("class:", "phrases: {y.fields.a: {a: b}}\nclass:"), "y.fields.a: placeholder {y.fields.a} is no step of this rule"),
+        (
+            ("class:", "phrases: {y.fields.a: {a: b}}\nclass:"),
+            "y.fields.a: placeholder {y.fields.a} is no step of this rule",
+        ),
         (("{x.start}.", "{x}."), "summary: placeholder {x} needs a part such as .start"),
         (("{x.start}.", "{x.begin}."), "summary: expected placeholders"),
         (("{as: x, state: node.inquorate}", "{as: x}"), "find: expected exactly one of event, state, absence"),
@@ -35,25 +41,49 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         (("state: node.inquorate", "state: inquorate"), "state: expected a state such as node.inquorate"),
         (("state: node.inquorate", "state: node.inquorate, min: five"), "min: expected a duration such as"),
         (("state: node.inquorate", "state: node.inquorate, min: 30"), "min: expected a duration such as"),
-        (("state: node.inquorate", "state: node.inquorate, on: self"), "on: expected one of any, other, same; got 'self'"),
+        (
+            ("state: node.inquorate", "state: node.inquorate, on: self"),
+            "on: expected one of any, other, same; got 'self'",
+        ),
         (("state: node.inquorate", "state: node.inquorate, wehre: {}"), "wehre: unknown key; did you mean 'where'?"),
         (
             ("state: node.inquorate", "state: node.inquorate, where: {a: {is: 3}}"),
             "a: expected one of above, below, bit, contains, has, not",
         ),
         (("state: node.inquorate", "state: node.inquorate, where: {a: {below: x}}"), "a.below: expected a number"),
-        (("state: node.inquorate", "state: node.inquorate, where: {a: '{y.start}'}"), "a: placeholder {y.start} is no step of this rule"),
-        (("state: node.inquorate", "setting: totem.token, missing: false"), "missing: expected true, or the key left out; got False"),
+        (
+            ("state: node.inquorate", "state: node.inquorate, where: {a: '{y.start}'}"),
+            "a: placeholder {y.start} is no step of this rule",
+        ),
+        (
+            ("state: node.inquorate", "setting: totem.token, missing: false"),
+            "missing: expected true, or the key left out; got False",
+        ),
         (("as: x, state", "as: node, state"), "as: expected a name"),
         (("- {as: x, state: node.inquorate}", "- {as: x, absence: {event: a}}"), "find: the first step must be"),
         (("node.inquorate}", "node.inquorate}\n  - {as: x, event: a}"), "a-rule.yaml:11: find: the name 'x' is taken"),
-        (("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [z.start, x.end]}"), "between: 'z' is bound by no step"),
-        (("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [y.start, x.end]}"), "between: 'y' is bound by no step"),
-        (("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [x.start - soon, x.end]}"), "between: expected a duration"),
-        (("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: x.start}"), "between: expected a list of two edges"),
+        (
+            ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [z.start, x.end]}"),
+            "between: 'z' is bound by no step",
+        ),
+        (
+            ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [y.start, x.end]}"),
+            "between: 'y' is bound by no step",
+        ),
+        (
+            ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [x.start - soon, x.end]}"),
+            "between: expected a duration",
+        ),
+        (
+            ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: x.start}"),
+            "between: expected a list of two edges",
+        ),
         (("node.inquorate}", "node.inquorate}\ncauses: [{name: a, cause: rain, prior: 0}]"), "cause: expected one of"),
         (
-            ("node.inquorate}", "node.inquorate}\ncauses: [{name: a, cause: network, prior: 0, for: [{weight: 2, event: a}]}]"),
+            (
+                "node.inquorate}",
+                "node.inquorate}\ncauses: [{name: a, cause: network, prior: 0, for: [{weight: 2, event: a}]}]",
+            ),
             "because: is missing",
         ),
         (
@@ -103,11 +133,19 @@ def test_the_shipped_pack_loads_and_ids_are_unique(tmp_path):
 
 
 _YAML = st.recursive(
-    st.one_of(st.none(), st.booleans(), st.integers(), st.text(max_size=8), st.sampled_from(["x.start", "node.ended", "{x.start}", "30s"])),
+    st.one_of(
+        st.none(),
+        st.booleans(),
+        st.integers(),
+        st.text(max_size=8),
+        st.sampled_from(["x.start", "node.ended", "{x.start}", "30s"]),
+    ),
     lambda inner: st.one_of(
         st.lists(inner, max_size=3),
         st.dictionaries(
-            st.sampled_from(["as", "event", "state", "where", "between", "all", "absence", "not", "below", "is"]), inner, max_size=4
+            st.sampled_from(["as", "event", "state", "where", "between", "all", "absence", "not", "below", "is"]),
+            inner,
+            max_size=4,
         ),
     ),
     max_leaves=12,
@@ -121,7 +159,10 @@ def _dumped(value):
 
 
 @settings(max_examples=150)
-@given(st.sampled_from(["find", "causes", "examples", "merge", "title", "look", "applies", "criticality_when", "start"]), _YAML)
+@given(
+    st.sampled_from(["find", "causes", "examples", "merge", "title", "look", "applies", "criticality_when", "start"]),
+    _YAML,
+)
 def test_any_value_anywhere_loads_or_is_refused(key, value):
     lines = [row for row in GOOD.split("\n") if not row.startswith((f"{key}:", "  - " if key == "find" else "\0"))]
     text = "\n".join(lines) + "\n" + _dumped({key: value})

@@ -71,8 +71,16 @@ def test_entries_come_in_order_of_files_and_lines_and_general_ones_last(tmp_path
             "'lost (?=quorum)quorum'\n  source",
             r"6: match: look-around",
         ),
-        ("says: The", "everyday: ' longer than 8'\n  says: The", r"4: everyday: expected true or an ending of up to 8 ASCII"),
-        ("says: The", "storm: true\n  everyday: ': OK'\n  says: The", r"5: everyday: all lines of a storm count together"),
+        (
+            "says: The",
+            "everyday: ' longer than 8'\n  says: The",
+            r"4: everyday: expected true or an ending of up to 8 ASCII",
+        ),
+        (
+            "says: The",
+            "storm: true\n  everyday: ': OK'\n  says: The",
+            r"5: everyday: all lines of a storm count together",
+        ),
         ("says: The", "id: again\n  says: The", r"4: duplicate key 'id', first in line 2"),
     ],
 )

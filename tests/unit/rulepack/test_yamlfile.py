@@ -12,7 +12,17 @@ from pveforensics.rulepack.yamlfile import load_yaml, parse_yaml
 
 def test_words_that_yaml_1_1_bends_stay_text():
     data = parse_yaml("a: no\nb: 12:30:45\nc: 2026-01-02\nd: 0x1f\ne: on\nf: ~\ng: true\nh: 7\ni: 1.5\n")
-    assert data == {"a": "no", "b": "12:30:45", "c": "2026-01-02", "d": "0x1f", "e": "on", "f": None, "g": True, "h": 7, "i": 1.5}
+    assert data == {
+        "a": "no",
+        "b": "12:30:45",
+        "c": "2026-01-02",
+        "d": "0x1f",
+        "e": "on",
+        "f": None,
+        "g": True,
+        "h": 7,
+        "i": 1.5,
+    }
 
 
 def test_each_key_and_element_knows_its_line():
@@ -28,7 +38,18 @@ def test_a_duplicate_key_names_both_lines():
 
 
 @pytest.mark.parametrize(
-    "text", ["- [", "x: &a 1\ny: *a", "x: &a [*a]", "a: \x00", b"\xff\xfe\xff", "!!python/x 1", "a: !!int x", "? [a]\n: b", "[" * 5000]
+    "text",
+    [
+        "- [",
+        "x: &a 1\ny: *a",
+        "x: &a [*a]",
+        "a: \x00",
+        b"\xff\xfe\xff",
+        "!!python/x 1",
+        "a: !!int x",
+        "? [a]\n: b",
+        "[" * 5000,
+    ],
 )
 def test_what_is_not_plain_yaml_is_an_error_with_file_and_line(text):
     with pytest.raises(RulePackError, match=r"^rules\.yaml:\d+: "):

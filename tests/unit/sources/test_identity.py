@@ -14,7 +14,18 @@ from pveforensics.sources.readings import Document, MatchedLine, ScannedLog, Und
 
 def log(path, hint="", **hosts):
     return ScannedLog(
-        path, "bsd", "syslog", 1, "", None, 1, 1, (), (), {name.replace("_", "."): n for name, n in hosts.items()}, node_hint=hint
+        path,
+        "bsd",
+        "syslog",
+        1,
+        "",
+        None,
+        1,
+        1,
+        (),
+        (),
+        {name.replace("_", "."): n for name, n in hosts.items()},
+        node_hint=hint,
     )
 
 
@@ -36,7 +47,12 @@ def test_the_folder_is_the_node_and_the_host_column_confirms_it():
 
 def test_the_status_of_a_migration_names_no_node():
     naming = name_nodes(
-        [log("alpha/syslog", "alpha", alpha=90), log("alpha/tasks/1", "alpha", migration=1), log("task.txt", migration=1)], []
+        [
+            log("alpha/syslog", "alpha", alpha=90),
+            log("alpha/tasks/1", "alpha", migration=1),
+            log("task.txt", migration=1),
+        ],
+        [],
     )
     assert naming.nodes == ("alpha",)
 
@@ -65,7 +81,10 @@ def test_a_folder_that_is_a_member_outweighs_a_host_column_that_is_none():
 
 
 def test_etc_hostname_settles_a_root_without_folder():
-    naming = name_nodes([log("var/log/syslog"), log("var/log/kern.log", alpha=4)], [document("etc/hostname", hostname="alpha.example.org")])
+    naming = name_nodes(
+        [log("var/log/syslog"), log("var/log/kern.log", alpha=4)],
+        [document("etc/hostname", hostname="alpha.example.org")],
+    )
     assert set(naming.node_of_path.values()) == {"alpha"}
 
 
@@ -73,7 +92,11 @@ def test_a_central_log_keeps_the_host_of_each_line():
     naming = name_nodes([log("logs/all.log", "logs", alpha=50, beta=40, gamma=30)], [])
     assert naming.nodes == ("alpha", "beta", "gamma")
     assert naming.in_bundle == {"alpha", "beta", "gamma"}
-    assert [naming.node_of_line(host, "logs/all.log") for host in ("alpha", "beta.example.org", "gamma")] == ["alpha", "beta", "gamma"]
+    assert [naming.node_of_line(host, "logs/all.log") for host in ("alpha", "beta.example.org", "gamma")] == [
+        "alpha",
+        "beta",
+        "gamma",
+    ]
 
 
 def test_flat_logs_of_several_nodes_lie_side_by_side():
@@ -97,13 +120,18 @@ def test_a_log_without_folder_and_host_belongs_to_the_only_node():
     assert name_nodes([log("alpha/syslog", "alpha"), log("corosync.log")], []).node_of_path["corosync.log"] == "alpha"
     assert name_nodes([log("corosync.log")], []).nodes == ("unknown",)
     assert (
-        name_nodes([log("alpha/syslog", "alpha"), log("beta/syslog", "beta"), log("corosync.log")], []).node_of_path["corosync.log"]
+        name_nodes([log("alpha/syslog", "alpha"), log("beta/syslog", "beta"), log("corosync.log")], []).node_of_path[
+            "corosync.log"
+        ]
         == "unknown"
     )
 
 
 def test_a_loose_dump_belongs_to_the_only_node_that_sent_files():
-    loose, conf = document("last.txt", ""), document("alpha/corosync.conf", "alpha", clusters=(config("alpha", "beta"),))
+    loose, conf = (
+        document("last.txt", ""),
+        document("alpha/corosync.conf", "alpha", clusters=(config("alpha", "beta"),)),
+    )
     assert name_nodes([], [conf, loose]).node_of_path["last.txt"] == "alpha"
     assert name_nodes([log("beta/syslog", "beta", beta=9)], [conf, loose]).node_of_path["last.txt"] == "unknown"
 
@@ -114,18 +142,26 @@ def test_a_folder_that_is_no_node_is_one_if_nothing_else_tells():
 
 def test_redacted_hosts_and_hosts_cut_at_a_blank_leave_the_folder_its_name():
     assert name_nodes([log("alpha/syslog", "alpha", XXXX=40)], []).nodes == ("alpha",)
-    assert name_nodes([log("box 01/syslog", "box 01", box=40), log("box 02/syslog", "box 02", box=40)], []).nodes == ("box 01", "box 02")
+    assert name_nodes([log("box 01/syslog", "box 01", box=40), log("box 02/syslog", "box 02", box=40)], []).nodes == (
+        "box 01",
+        "box 02",
+    )
 
 
 def test_an_address_in_the_host_column_is_named_by_the_cluster_or_kept():
     conf = document("corosync.conf", clusters=(config("alpha", "beta"),))
-    assert name_nodes([log("netconsole/x.log", "netconsole", **{"192_0_2_2": 8})], [conf]).node_of_path["netconsole/x.log"] == "beta"
+    assert (
+        name_nodes([log("netconsole/x.log", "netconsole", **{"192_0_2_2": 8})], [conf]).node_of_path["netconsole/x.log"]
+        == "beta"
+    )
     assert name_nodes([log("netconsole/x.log", "netconsole", **{"192_0_2_2": 8})], []).nodes == ("192.0.2.2",)
 
 
 def test_hosts_files_give_aliases_but_never_for_loopback_or_in_dispute():
     first = document(
-        "alpha/etc/hosts", "alpha", aliases={"192.0.2.9": "beta", "127.0.1.1": "alpha", "localhost": "alpha", "192.0.2.7": "alpha"}
+        "alpha/etc/hosts",
+        "alpha",
+        aliases={"192.0.2.9": "beta", "127.0.1.1": "alpha", "localhost": "alpha", "192.0.2.7": "alpha"},
     )
     second = document("beta/etc/hosts", "beta", aliases={"127.0.1.1": "beta", "192.0.2.7": "gamma"})
     naming = name_nodes([log("alpha/syslog", "alpha"), log("beta/syslog", "beta")], [first, second])
@@ -136,11 +172,19 @@ def test_hosts_files_give_aliases_but_never_for_loopback_or_in_dispute():
 def test_a_membership_table_is_of_the_node_that_it_calls_its_own_by_address_or_id():
     tables = [
         document(
-            f"{name}.txt", name, snapshots=(UndatedSnapshot("quorum", 1, "", rows=({"Nodeid": nodeid, "Name": f"{address} (local)"},)),)
+            f"{name}.txt",
+            name,
+            snapshots=(UndatedSnapshot("quorum", 1, "", rows=({"Nodeid": nodeid, "Name": f"{address} (local)"},)),),
         )
-        for name, nodeid, address in (("before", "2", "198.51.100.2"), ("during", "9", "192.0.2.2"), ("late", "9", "198.51.100.9"))
+        for name, nodeid, address in (
+            ("before", "2", "198.51.100.2"),
+            ("during", "9", "192.0.2.2"),
+            ("late", "9", "198.51.100.9"),
+        )
     ]
-    naming = name_nodes([log("syslog", alpha=9)], [document("corosync.conf", clusters=(config("alpha", "beta"),)), *tables])
+    naming = name_nodes(
+        [log("syslog", alpha=9)], [document("corosync.conf", clusters=(config("alpha", "beta"),)), *tables]
+    )
     assert [naming.node_of_path[f"{name}.txt"] for name in ("before", "during", "late")] == ["beta", "beta", "unknown"]
 
 
@@ -194,7 +238,11 @@ def test_a_cluster_that_was_renamed_moved_or_grew_is_one():
 def test_status_dumps_tell_of_two_clusters_but_parts_of_one_do_not():
     def status(node, cluster, *addresses):
         rows = tuple({"nodeid": str(k + 1), "name": address} for k, address in enumerate(addresses))
-        return document(f"{node}/pvecm", node, snapshots=(UndatedSnapshot("quorum_status", 1, "", fields={"name": cluster}, rows=rows),))
+        return document(
+            f"{node}/pvecm",
+            node,
+            snapshots=(UndatedSnapshot("quorum_status", 1, "", fields={"name": cluster}, rows=rows),),
+        )
 
     parts = [status("alpha", "lab", "192.0.2.1", "192.0.2.2"), status("gamma", "lab", "192.0.2.3")]
     assert name_nodes([log("alpha/syslog", "alpha", alpha=9)], parts).nodes
@@ -214,14 +262,22 @@ def test_a_machine_that_gets_another_name_is_one():
     stop, start = ("pve", "clean_reboot_target", 100), ("alpha", "boot_started", 160)
     one = structs.replace(log("syslog", pve=20, alpha=30), records=said(stop, start, ("alpha", "journal_started", 162)))
     assert name_nodes([one], []).nodes == ("alpha",)
-    for records in ((stop, start, ("pve", "boot_started", 180)), (stop, ("alpha", "boot_started", 20)), (("pve", "oom", 100), start)):
+    for records in (
+        (stop, start, ("pve", "boot_started", 180)),
+        (stop, ("alpha", "boot_started", 20)),
+        (("pve", "oom", 100), start),
+    ):
         assert name_nodes([structs.replace(one, records=said(*records))], []).nodes == ("alpha", "pve")
 
 
 def test_a_name_is_never_cut_into_that_of_another_node():
     files = [log("pve1/syslog", "pve1", pve1=90), log("pve1-backup/syslog", "pve1", **{"pve1-backup": 20})]
     naming = name_nodes(files, [document("pve1-backup/df.txt", "pve1")])
-    assert naming.node_of_path == {"pve1/syslog": "pve1", "pve1-backup/syslog": "pve1-backup", "pve1-backup/df.txt": "pve1-backup"}
+    assert naming.node_of_path == {
+        "pve1/syslog": "pve1",
+        "pve1-backup/syslog": "pve1-backup",
+        "pve1-backup/df.txt": "pve1-backup",
+    }
 
 
 def test_folders_that_differ_in_case_are_of_one_node():
@@ -230,12 +286,19 @@ def test_folders_that_differ_in_case_are_of_one_node():
 
 def test_members_are_known_by_address_and_in_any_case():
     files = [log("192.0.2.1/syslog", "192.0.2.1", alpha_lan=9), log("BETA/syslog", "BETA", beta=9)]
-    assert name_nodes(files, [document("corosync.conf", clusters=(config("alpha", "beta"),))]).nodes == ("alpha", "beta")
+    assert name_nodes(files, [document("corosync.conf", clusters=(config("alpha", "beta"),))]).nodes == (
+        "alpha",
+        "beta",
+    )
 
 
 def test_a_file_in_the_folder_of_another_node_belongs_to_the_one_that_it_names():
     rows = ({"Nodeid": "1", "Name": "192.0.2.1 (local)"},)
-    files = [log("beta/syslog", "beta", beta=9), log("beta/syslog.1", "beta", oldname=9), log("beta/from-colleague.txt", "beta", gamma=500)]
+    files = [
+        log("beta/syslog", "beta", beta=9),
+        log("beta/syslog.1", "beta", oldname=9),
+        log("beta/from-colleague.txt", "beta", gamma=500),
+    ]
     papers = [
         document("corosync.conf", clusters=(config("alpha", "beta"),)),
         document("beta/pvecm.txt", "beta", snapshots=(UndatedSnapshot("quorum", 1, "", rows=rows),)),
@@ -245,7 +308,10 @@ def test_a_file_in_the_folder_of_another_node_belongs_to_the_one_that_it_names()
 
 
 def test_a_heading_names_a_node_only_if_there_is_one():
-    papers = [document(f"{word}.txt", snapshots=(UndatedSnapshot("zpool_status", 1, "", f"?{word}"),)) for word in ("beta", "Summary")]
+    papers = [
+        document(f"{word}.txt", snapshots=(UndatedSnapshot("zpool_status", 1, "", f"?{word}"),))
+        for word in ("beta", "Summary")
+    ]
     naming = name_nodes([log("alpha/syslog", "alpha", alpha=9), log("beta/syslog", "beta", beta=9)], papers)
     assert [naming.node_of_path[each.path] for each in papers] == ["beta", "unknown"]
     assert naming.nodes == ("alpha", "beta")
@@ -258,7 +324,21 @@ def test_a_heading_names_a_node_only_if_there_is_one():
 
 
 NAMES = st.sampled_from(
-    ["", "alpha", "beta", "logs", "cluster", "node", "192.0.2.1", "::1", "a b", "XXXX", "alpha.example.org", "\x00", "é"]
+    [
+        "",
+        "alpha",
+        "beta",
+        "logs",
+        "cluster",
+        "node",
+        "192.0.2.1",
+        "::1",
+        "a b",
+        "XXXX",
+        "alpha.example.org",
+        "\x00",
+        "é",
+    ]
 )
 
 
@@ -268,9 +348,13 @@ NAMES = st.sampled_from(
 )
 @settings(max_examples=200)
 def test_every_file_gets_a_node_whatever_it_says(logs, documents):
-    scans = [ScannedLog(f"{k}/x", "", "", 1, "", None, 1, 1, (), (), hosts, node_hint=hint) for k, (hint, hosts) in enumerate(logs)]
+    scans = [
+        ScannedLog(f"{k}/x", "", "", 1, "", None, 1, 1, (), (), hosts, node_hint=hint)
+        for k, (hint, hosts) in enumerate(logs)
+    ]
     papers = [
-        Document(f"{k}/d", "", 1, "", hostname=name, node_hint=hint, aliases={name: hint}) for k, (hint, name) in enumerate(documents)
+        Document(f"{k}/d", "", 1, "", hostname=name, node_hint=hint, aliases={name: hint})
+        for k, (hint, name) in enumerate(documents)
     ]
     naming = name_nodes(scans, papers)
     assert set(naming.node_of_path) == {each.path for each in (*scans, *papers)}
@@ -298,7 +382,9 @@ def test_the_membership_table_of_a_dump_names_a_folder_that_is_no_node():
     assert naming.node_of_path["survivor/crm.txt"] == "beta"
 
 
-@pytest.mark.parametrize(("old", "new", "renamed"), [("attic", "alpha", True), ("pve1", "pve2", False), ("node-a", "node-b", False)])
+@pytest.mark.parametrize(
+    ("old", "new", "renamed"), [("attic", "alpha", True), ("pve1", "pve2", False), ("node-a", "node-b", False)]
+)
 def test_a_machine_is_renamed_but_two_that_restart_in_turn_are_two(old, new, renamed):
     said = [(old, "clean_poweroff_target"), (old, "journal_stopped"), (new, "boot_started"), (new, "pmxcfs_started")]
     records = tuple(
@@ -321,7 +407,9 @@ def test_a_machine_that_is_renamed_while_it_runs_is_one(given, renamed):
 @pytest.mark.parametrize(("writers", "nodes"), [("abab", ("alpha", "beta")), ("aabb", ("alpha",))])
 def test_a_quiet_machine_in_a_merged_log_is_one_and_a_former_name_is_none(writers, nodes):
     names = {"a": "alpha", "b": "beta"}
-    records = tuple(MatchedLine("x", "x", at, None, names[word], "corosync", "", "") for at, word in enumerate(writers, 1))
+    records = tuple(
+        MatchedLine("x", "x", at, None, names[word], "corosync", "", "") for at, word in enumerate(writers, 1)
+    )
     naming = name_nodes([structs.replace(log("journal.txt", alpha=900, beta=9), records=records)], [])
     assert naming.nodes == nodes
     assert naming.node_of_line("beta", "journal.txt") == nodes[-1]

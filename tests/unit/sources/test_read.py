@@ -11,7 +11,9 @@ from pveforensics.sources import read as module
 from pveforensics.sources.read import read_sources
 from pveforensics.sources.readings import Document
 
-SIGNATURES = [Signature("expired", "expired", "s", r"watchdog expired - disable watchdog updates", programs=("watchdog-mux",))]
+SIGNATURES = [
+    Signature("expired", "expired", "s", r"watchdog expired - disable watchdog updates", programs=("watchdog-mux",))
+]
 LINE = b"Mar 14 02:13:07 alpha watchdog-mux[15]: client watchdog expired - disable watchdog updates\n"
 DUMP = b"Quorum information\n------------------\nNodes:            3\n"
 
@@ -39,7 +41,9 @@ class FakeBundle:
     infos = ()
 
     def __init__(self, **members):
-        self._members = [member if isinstance(member, FakeMember) else FakeMember(path, member) for path, member in members.items()]
+        self._members = [
+            member if isinstance(member, FakeMember) else FakeMember(path, member) for path, member in members.items()
+        ]
         self.not_read = ()
 
     def members(self):
@@ -47,13 +51,19 @@ class FakeBundle:
 
 
 def document(path, data, mtime, link_target=""):
-    return Document(path=path, kind="pvecm-status", size=len(data), sha256="", mtime=mtime) if data or link_target else None
+    return (
+        Document(path=path, kind="pvecm-status", size=len(data), sha256="", mtime=mtime)
+        if data or link_target
+        else None
+    )
 
 
 @pytest.fixture(autouse=True)
 def stand_in(monkeypatch):
     monkeypatch.setattr(module, "read_document", document, raising=False)
-    monkeypatch.setattr(module, "score_document", lambda _path, head: 0.9 if b"Quorum information" in head else 0.0, raising=False)
+    monkeypatch.setattr(
+        module, "score_document", lambda _path, head: 0.9 if b"Quorum information" in head else 0.0, raising=False
+    )
 
 
 def test_a_log_and_a_dump_under_any_name():
@@ -86,7 +96,9 @@ def test_a_link_is_a_document_if_its_target_says_something():
 
 
 def test_a_binary_journal_without_entries_is_listed():
-    result = read_sources(FakeBundle(a=LINE, j=FakeMember("alpha/system.journal", b"LPKSHHRH" + bytes(300))), SIGNATURES)
+    result = read_sources(
+        FakeBundle(a=LINE, j=FakeMember("alpha/system.journal", b"LPKSHHRH" + bytes(300))), SIGNATURES
+    )
     assert result.not_read == (NotRead("alpha/system.journal", "a journal without entries", damage=False),)
 
 
@@ -113,7 +125,9 @@ def test_an_unknown_file_is_listed_and_is_no_damage(data):
 
 
 def test_a_quoted_message_makes_an_excerpt():
-    (scan,) = read_sources(FakeBundle(a=b"it said\n\nclient watchdog expired - disable watchdog updates\n"), SIGNATURES).logs
+    (scan,) = read_sources(
+        FakeBundle(a=b"it said\n\nclient watchdog expired - disable watchdog updates\n"), SIGNATURES
+    ).logs
     assert (scan.kind, scan.records[0].stamp, scan.records[0].line) == ("excerpt", None, 3)
 
 
@@ -156,7 +170,9 @@ def test_nothing_recognized_is_an_input_error():
 
 
 def test_the_prompt_names_the_node_of_lines_without_a_host():
-    (scan,) = read_sources(FakeBundle(a=b"root@alpha:~# dmesg -T\n[Sat Mar 14 02:13:07 2026] eno1: link down\n"), SIGNATURES).logs
+    (scan,) = read_sources(
+        FakeBundle(a=b"root@alpha:~# dmesg -T\n[Sat Mar 14 02:13:07 2026] eno1: link down\n"), SIGNATURES
+    ).logs
     assert set(scan.hosts) == {"alpha"}
     (scan,) = read_sources(FakeBundle(a=b"root@jump:~# ssh alpha cat /var/log/syslog\n" + LINE), SIGNATURES).logs
     assert set(scan.hosts) == {"alpha"}

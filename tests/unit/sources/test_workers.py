@@ -69,7 +69,9 @@ except KeyboardInterrupt:
 
 @pytest.mark.skipif(sys.platform != "linux", reason="processes are forked on Linux alone")
 def test_an_interrupt_while_workers_start_is_not_lost():
-    done = subprocess.run([sys.executable, "-c", INTERRUPTED_AT_EACH_FORK], capture_output=True, check=False, timeout=60)
+    done = subprocess.run(
+        [sys.executable, "-c", INTERRUPTED_AT_EACH_FORK], capture_output=True, check=False, timeout=60
+    )
     assert (done.stdout, done.stderr) == (b"interrupted\n", b"")
 
 
@@ -144,7 +146,10 @@ def test_any_number_of_workers_takes_in_the_same(folder):
     alone = intake_of(folder, 1)
     assert told(intake_of(folder, 2)) == told(intake_of(folder, 5)) == told(alone)
     assert [len(scan.records) for scan in alone.logs] == [1, 2, 2]
-    assert [(each.path, each.damage) for each in alone.not_read] == [("alpha/syslog.2.gz", True), ("alpha/note.txt", False)]
+    assert [(each.path, each.damage) for each in alone.not_read] == [
+        ("alpha/syslog.2.gz", True),
+        ("alpha/note.txt", False),
+    ]
 
 
 def test_damage_costs_a_file_that_lies_by_itself_no_more_than_one_in_an_archive(tmp_path):

@@ -61,13 +61,17 @@ def _file(folder, scan, known, names, dating):
         key = at.us if at else key
         pid = int(line.pid) if line and line.pid.isdecimal() and int(line.pid) < 1 << 32 else None
         when = (at.us, at.basis.value, at.error_us / SECOND) if at else (None, None, None)
-        rows.append([key, (*when, node, (line.program if line else "") or None, pid or None, message, scan.path, number)])
+        rows.append(
+            [key, (*when, node, (line.program if line else "") or None, pid or None, message, scan.path, number)]
+        )
     later = next((key for key, _ in rows if key is not None), NEVER)
     return [(key if key is not None else later, row) for key, row in rows]
 
 
 def _moments(scan, read, known, names, dating):
-    stamped = [MatchedLine("", "", number, line.stamp, "", "", "", "") for number, line, _ in read if line and line.stamp]
+    stamped = [
+        MatchedLine("", "", number, line.stamp, "", "", "", "") for number, line, _ in read if line and line.stamp
+    ]
     empty = ScannedLog(scan.path, "", "", 0, "", None, 0, 0, tuple(stamped), ())
     clock = replace(file_clock(empty, dating.book, dating.zone), start=dating.start)
     for number, line, _ in read:
@@ -81,9 +85,16 @@ def _aligned(path, number, node, at, known):
     told = known.shifts.get(node)
     if at is None or told is None:
         return at
-    above = [(proof.line, event.seq) for event in known.own.events for proof in event.evidence if (proof.path, event.node) == (path, node)]
+    above = [
+        (proof.line, event.seq)
+        for event in known.own.events
+        for proof in event.evidence
+        if (proof.path, event.node) == (path, node)
+    ]
     above = [pair for pair in sorted(above) if pair[0] <= number]
-    begun = [each for each in told if (each.seq <= above[-1][1] if above else each.start is None or each.start.us <= at.us)]
+    begun = [
+        each for each in told if (each.seq <= above[-1][1] if above else each.start is None or each.start.us <= at.us)
+    ]
     offset = begun[-1] if begun else told[0]
     if not (offset.seconds or offset.doubt):
         return at

@@ -28,16 +28,47 @@ NEWEST = 1_773_500_000
 """File times: 14 March 2026."""
 
 MESSAGES = [
-    "pvestatd[1201]: auth key pair too old, rotating..", "CRON[{pid}]: pam_unix(cron:session): session closed for user root", "kernel: [12345.678901] eno1: x",
-    "systemd[1]: Started session-4.scope - Session 4 of User root.", "corosync[15]:   [TOTEM ] Retransmit List: 4a 4b", "logger: ", "kernel: no time",
-    "pve-ha-crm[8]: status change slave => master", "python3[99]: Grüße", "a:b[3]: x", "x y[3]: z", "systemd[12345678]: Started a.", "foo(bar)[3]: x", "logger[{pid}]: \ttab",
-    "a-program-whose-name-is-longer-than-any-column[4]: x", "x[0]: zero", "x[99999999999]: no such process", "pvestatd[1201]: " + "x" * 300, "é[3]: z",
-]  # fmt: skip
+    "pvestatd[1201]: auth key pair too old, rotating..",
+    "CRON[{pid}]: pam_unix(cron:session): session closed for user root",
+    "kernel: [12345.678901] eno1: x",
+    "systemd[1]: Started session-4.scope - Session 4 of User root.",
+    "corosync[15]:   [TOTEM ] Retransmit List: 4a 4b",
+    "logger: ",
+    "kernel: no time",
+    "pve-ha-crm[8]: status change slave => master",
+    "python3[99]: Grüße",
+    "a:b[3]: x",
+    "x y[3]: z",
+    "systemd[12345678]: Started a.",
+    "foo(bar)[3]: x",
+    "logger[{pid}]: \ttab",
+    "a-program-whose-name-is-longer-than-any-column[4]: x",
+    "x[0]: zero",
+    "x[99999999999]: no such process",
+    "pvestatd[1201]: " + "x" * 300,
+    "é[3]: z",
+]
 LOOSE = [
-    "  continued", "", "   ", "-- Reboot --", "\r", "\0" * 40, "before\0\0behind", "\tat Foo::bar line 3", "Feb 31 02:13:07 alpha x[1]: y", "…", "y" * 9_000,
-    "Mar 14 02:13:60 alpha x[1]: y", "2026-03-14T02:13:07,123456+01:00 alpha x[1]: y", "[   12.345678] dmesg alone", "systemd[1]: no stamp", "12:13:14 alpha x[1]: y",
-    "Fri 2026-03-13 12:21:06 CET alpha x[1]: full", "Mar 13 01:02:03.123 [1533] alpha corosync notice  [TOTEM ] x", "1773400000.123456 alpha x[1]: unix",
-]  # fmt: skip
+    "  continued",
+    "",
+    "   ",
+    "-- Reboot --",
+    "\r",
+    "\0" * 40,
+    "before\0\0behind",
+    "\tat Foo::bar line 3",
+    "Feb 31 02:13:07 alpha x[1]: y",
+    "…",
+    "y" * 9_000,
+    "Mar 14 02:13:60 alpha x[1]: y",
+    "2026-03-14T02:13:07,123456+01:00 alpha x[1]: y",
+    "[   12.345678] dmesg alone",
+    "systemd[1]: no stamp",
+    "12:13:14 alpha x[1]: y",
+    "Fri 2026-03-13 12:21:06 CET alpha x[1]: full",
+    "Mar 13 01:02:03.123 [1533] alpha corosync notice  [TOTEM ] x",
+    "1773400000.123456 alpha x[1]: unix",
+]
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
@@ -50,7 +81,10 @@ def stamp(kind, at):
     moment = datetime.datetime.fromtimestamp(at, datetime.UTC)
     if kind == "bsd":
         return f"{MONTHS[moment.month - 1]} {moment.day:2} {moment:%H:%M:%S}"
-    return moment.strftime("%Y-%m-%dT%H:%M:%S") + {"iso": f".{at * 7919 % 1_000_000:06}+00:00", "zulu": "Z", "short": "+0000"}[kind]
+    return (
+        moment.strftime("%Y-%m-%dT%H:%M:%S")
+        + {"iso": f".{at * 7919 % 1_000_000:06}+00:00", "zulu": "Z", "short": "+0000"}[kind]
+    )
 
 
 def text_of(seed, *, count=300, kinds=("bsd", "iso", "short", "zulu"), end=NEWEST - 4_000, host="alpha"):
@@ -83,7 +117,9 @@ def bundle(folder, files):
 
 def every_line(folder, options=Options(), **narrowed):
     with open_timeline([str(folder)], PACK, TimelineRequest(every_line=True, **narrowed), options) as stream:
-        return [tuple(row[name] for name in NAMES) for batch in stream.batches for row in row_by_row.rows_as_values(batch)]
+        return [
+            tuple(row[name] for name in NAMES) for batch in stream.batches for row in row_by_row.rows_as_values(batch)
+        ]
 
 
 def the_same(folder, options=Options()):
@@ -130,13 +166,18 @@ def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed,
         the_same(bundle(tmp_path_factory.mktemp("b"), files))
 
 
-@given(st.integers(0, 1 << 32), st.lists(st.tuples(st.integers(0, 1 << 20), st.integers(0, 255)), min_size=1, max_size=30))
+@given(
+    st.integers(0, 1 << 32), st.lists(st.tuples(st.integers(0, 1 << 20), st.integers(0, 255)), min_size=1, max_size=30)
+)
 @settings(max_examples=10, **SMALL)
 def test_flipped_bytes_give_the_same(tmp_path_factory, seed, flips):
     data = bytearray(text_of(seed, count=150))
     for at, value in flips:
         data[at % len(data)] = value
-    with mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1), mock.patch.multiple(page_scan, LEAST=1, SIZE=4_000):
+    with (
+        mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1),
+        mock.patch.multiple(page_scan, LEAST=1, SIZE=4_000),
+    ):
         the_same(bundle(tmp_path_factory.mktemp("b"), {"alpha/var/log/syslog": bytes(data)}))
 
 
@@ -155,14 +196,24 @@ def test_a_line_without_a_stamp_has_no_time_and_stands_behind_the_one_above_it(t
     other = f"{stamp('zulu', at + 1)} beta y: between\n"
     found = the_same(bundle(tmp_path, {"alpha/var/log/syslog": log.encode(), "beta/var/log/syslog": other.encode()}))
     assert [(row[0] is None, row[6]) for row in found] == [
-        (True, "\tabove all"), (False, "first"), (True, "\tgoes on"), (False, "between"), (False, "last"),
-    ]  # fmt: skip
+        (True, "\tabove all"),
+        (False, "first"),
+        (True, "\tgoes on"),
+        (False, "between"),
+        (False, "last"),
+    ]
     assert [row[1] for row in found] == [None, "stated", None, "stated", "stated"]
 
 
 def test_a_log_without_any_stamp_comes_last(tmp_path):
-    log = "corosync[1533]: [QUORUM] This node is within the non-primary component and will NOT provide any services.\n" * 3
-    files = {"alpha/quoted.txt": log.encode(), "beta/var/log/syslog": f"{stamp('zulu', NEWEST)} beta y[1]: dated\n".encode()}
+    log = (
+        "corosync[1533]: [QUORUM] This node is within the non-primary component and will NOT provide any services.\n"
+        * 3
+    )
+    files = {
+        "alpha/quoted.txt": log.encode(),
+        "beta/var/log/syslog": f"{stamp('zulu', NEWEST)} beta y[1]: dated\n".encode(),
+    }
     found = the_same(bundle(tmp_path, files))
     assert [row[0] is None for row in found] == [False, True, True, True]
 
@@ -174,7 +225,9 @@ def test_what_a_repeated_hour_shows_twice_comes_in_the_order_written(tmp_path):
         at = first + 60 * place
         local = at + (7_200 if at < 1_792_890_000 else 3_600)
         log.append(f"{stamp('bsd', local)} alpha x[{place + 1}]: y")
-    folder = bundle(tmp_path, {"alpha/var/log/syslog": "\n".join(log).encode(), "alpha/etc/timezone": b"Europe/Berlin\n"})
+    folder = bundle(
+        tmp_path, {"alpha/var/log/syslog": "\n".join(log).encode(), "alpha/etc/timezone": b"Europe/Berlin\n"}
+    )
     for file in ("var/log/syslog", "etc/timezone"):
         os.utime(folder / "alpha" / file, (1_792_900_000, 1_792_900_000))
     with mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1), mock.patch.multiple(page_scan, LEAST=1):
@@ -193,7 +246,9 @@ def test_a_december_log_read_in_january_lies_in_both_years(tmp_path):
     assert [row[0] // 1_000_000 for row in found] == [newyear + 600 * step for step in range(-100, 100)]
 
 
-RING_WITHOUT_STAMP = b"corosync[1533]: [QUORUM] This node is within the non-primary component and will NOT provide any services.\n"
+RING_WITHOUT_STAMP = (
+    b"corosync[1533]: [QUORUM] This node is within the non-primary component and will NOT provide any services.\n"
+)
 
 
 def ring(at, host, number, ahead=0):
@@ -204,10 +259,18 @@ def ring(at, host, number, ahead=0):
 @pytest.mark.parametrize("zone", ["Europe/Berlin", "America/St_Johns", "Pacific/Apia", "UTC"])
 def test_a_block_across_a_clock_change_a_year_or_a_midnight_has_the_moments_of_its_lines(tmp_path, zone):
     text = []
-    for begin in (1_774_740_000, 1_792_882_000, 1_772_954_000, 1_793_500_000, 1_767_217_000):  # clock changes of 2026, and new year
+    for begin in (
+        1_774_740_000,
+        1_792_882_000,
+        1_772_954_000,
+        1_793_500_000,
+        1_767_217_000,
+    ):  # clock changes of 2026, and new year
         text += [f"{stamp('bsd', begin + 90 * step)} alpha x[{step + 101}]: y\n" for step in range(400)]
     text.sort(key=lambda line: (MONTHS.index(line[:3]) if line[:3] != "Dec" else -1, line))
-    folder = bundle(tmp_path, {"alpha/var/log/syslog": "".join(text).encode(), "alpha/etc/timezone": f"{zone}\n".encode()})
+    folder = bundle(
+        tmp_path, {"alpha/var/log/syslog": "".join(text).encode(), "alpha/etc/timezone": f"{zone}\n".encode()}
+    )
     os.utime(folder / "alpha/var/log/syslog", (1_793_600_000, 1_793_600_000))
     with small_blocks(1_500):
         found = the_same(folder)
@@ -280,7 +343,8 @@ def test_entries_of_a_journal_in_json_are_rows(tmp_path):
     log = "".join(entry % ((NEWEST + at) * 1_000_000 + 9, 100 + at, at) for at in range(50))
     found = every_line(bundle(tmp_path, {"alpha/journal.json": log.encode()}))
     assert [row[:7] for row in found] == [
-        ((NEWEST + at) * 1_000_000 + 9, "stated", 1e-06, "alpha", "pvedaemon", 100 + at, f"m{at} and more") for at in range(50)
+        ((NEWEST + at) * 1_000_000 + 9, "stated", 1e-06, "alpha", "pvedaemon", 100 + at, f"m{at} and more")
+        for at in range(50)
     ]
     assert [row[8] for row in found] == list(range(1, 51))
 
@@ -306,7 +370,10 @@ def test_an_export_stream_and_the_journal_that_was_made_of_it_say_the_same(tmp_p
         name: sorted((row[8], row[4:7]) for row in every_line(bundle(tmp_path / name, {name: data})))
         for name, data in (("x.journal", journal_files.written(entries)), ("export", journal_files.export(entries)))
     }
-    plain = {name: [(*who, " ".join(re.findall(r"[ -~]+", message))) for _, (*who, message) in rows] for name, rows in found.items()}
+    plain = {
+        name: [(*who, " ".join(re.findall(r"[ -~]+", message))) for _, (*who, message) in rows]
+        for name, rows in found.items()
+    }
     assert plain["x.journal"] == plain["export"]
 
 

@@ -37,7 +37,9 @@ def bundle(scenarios):
 
 
 def event(kind="quorum_lost", at=AT, text="2026-03-14T01:00:00+00:00 alpha corosync[15]: [QUORUM] lost", **more):
-    return Event(kind, "alpha", at, evidence=(Evidence("alpha/syslog", 7, "alpha", text, at=at),), program="corosync", **more)
+    return Event(
+        kind, "alpha", at, evidence=(Evidence("alpha/syslog", 7, "alpha", text, at=at),), program="corosync", **more
+    )
 
 
 EVENTS = [
@@ -62,7 +64,9 @@ def all_formats(schema, batches):
 
 
 def shown(batches, nodes, **more):
-    return [line + "\n" for some in text_lines(batches, nodes, **more) for line in bytes(some).decode().split("\n")[:-1]]
+    return [
+        line + "\n" for some in text_lines(batches, nodes, **more) for line in bytes(some).decode().split("\n")[:-1]
+    ]
 
 
 def moment(text):
@@ -98,14 +102,20 @@ def test_rows_of_timesketch_have_what_it_demands():
     assert objects[0]["datetime"] == "2026-03-14T01:00:00.123456+00:00"
     assert objects[0]["timestamp_desc"] == "Time logged (year inferred)"
     assert objects[1]["fields"] == {"a": "ü\n", "b": '"'}
-    assert (objects[3]["datetime"], objects[3]["timestamp_desc"], objects[3]["time"]) == (NOT_A_TIME, "Not a time", None)
+    assert (objects[3]["datetime"], objects[3]["timestamp_desc"], objects[3]["time"]) == (
+        NOT_A_TIME,
+        "Not a time",
+        None,
+    )
 
 
 def test_parquet_has_the_columns_and_types_that_are_documented():
     told = pq.ParquetFile(io.BytesIO(written(".parquet", tables.EVENTS, list(tables.event_batches(EVENTS)))))
     assert told.schema_arrow.field("time").type == pa.timestamp("us", "UTC")
     assert pa.types.is_dictionary(told.schema_arrow.field("node").type)
-    assert {told.metadata.row_group(0).column(place).compression for place in range(told.metadata.num_columns)} == {"ZSTD"}
+    assert {told.metadata.row_group(0).column(place).compression for place in range(told.metadata.num_columns)} == {
+        "ZSTD"
+    }
     assert told.metadata.row_group(0).column(0).statistics.has_min_max  # readers pass over row groups of other times
     page = (Path(__file__).parents[3] / "docs" / "timeline.md").read_text()
     for name in dict.fromkeys((*tables.EVENTS.names, *tables.LINES.names)):
@@ -152,16 +162,30 @@ TEXTS = st.text(st.characters(exclude_categories=["Cs"]), max_size=20)
 MOMENTS = st.one_of(st.none(), st.integers(-(1 << 47), 1 << 52), st.integers(AT.us, AT.us + 3_000_000))
 
 
-@given(st.lists(st.tuples(MOMENTS, TEXTS, st.integers(0, 99), st.sampled_from([1e-06, 1.0, 300.000001])), max_size=30), st.integers(0, 9))
+@given(
+    st.lists(st.tuples(MOMENTS, TEXTS, st.integers(0, 99), st.sampled_from([1e-06, 1.0, 300.000001])), max_size=30),
+    st.integers(0, 9),
+)
 def test_any_rows_are_written_as_row_by_row(rows, skipped):
     words = lambda values: pa.array(values, pa.string()).dictionary_encode()  # noqa: E731 - used eight times below
     times, texts, numbers, errors = ([row[column] for row in rows] for column in range(4))
     columns = [
-        pa.array(times, tables.TIME), words([("stated", "aligned", "year inferred")[number % 3] if at is not None else None for at, number in zip(times, numbers, strict=True)]),
-        pa.array([error if at is not None else None for at, error in zip(times, errors, strict=True)], pa.float64()), words([str(number) for number in numbers]),
-        words([f"kind_{len(text)}" if text else None for text in texts]), words([text or None for text in texts]), pa.array([number if number % 2 else None for number in numbers], pa.uint32()),
-        pa.array(texts, pa.string()), words([f"{text}/x" for text in texts]), pa.array(numbers, pa.int64()),
-    ]  # fmt: skip
+        pa.array(times, tables.TIME),
+        words(
+            [
+                ("stated", "aligned", "year inferred")[number % 3] if at is not None else None
+                for at, number in zip(times, numbers, strict=True)
+            ]
+        ),
+        pa.array([error if at is not None else None for at, error in zip(times, errors, strict=True)], pa.float64()),
+        words([str(number) for number in numbers]),
+        words([f"kind_{len(text)}" if text else None for text in texts]),
+        words([text or None for text in texts]),
+        pa.array([number if number % 2 else None for number in numbers], pa.uint32()),
+        pa.array(texts, pa.string()),
+        words([f"{text}/x" for text in texts]),
+        pa.array(numbers, pa.int64()),
+    ]
     batch = pa.RecordBatch.from_arrays(columns, schema=tables.LINES).slice(skipped)
     assert written(".jsonl", tables.LINES, [batch]) == row_by_row.jsonl([batch])
     assert shown([batch], ["7", "8"], colour=True) == row_by_row.text([batch], ["7", "8"], colour=True)

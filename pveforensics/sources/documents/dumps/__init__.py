@@ -1,19 +1,65 @@
 """Readers of status dumps, one kind each: what a command or a state file said at one moment."""
 
-from pveforensics.sources.documents.dumps import (  # noqa: I001 - in rows
-    api_lists, arrays, bmc_records, ceph, certificates, collect_manifest, command_tables, disk_health, ha_status, interface_counters,
-    json_state, last, link_status, load_records, other_outputs, packages, quorum_status, replication_status, task_files, timedatectl,
-    unit_status, zfs_list, zpool_status,
-)  # fmt: skip
+from pveforensics.sources.documents.dumps import (
+    api_lists,
+    arrays,
+    bmc_records,
+    ceph,
+    certificates,
+    collect_manifest,
+    command_tables,
+    disk_health,
+    ha_status,
+    interface_counters,
+    json_state,
+    last,
+    link_status,
+    load_records,
+    other_outputs,
+    packages,
+    quorum_status,
+    replication_status,
+    task_files,
+    timedatectl,
+    unit_status,
+    zfs_list,
+    zpool_status,
+)
 
-READERS = tuple(reader for module in (
-    collect_manifest, certificates, bmc_records, json_state, api_lists, quorum_status, link_status, ha_status, zpool_status,
-    disk_health, ceph, replication_status, zfs_list, interface_counters, command_tables, last, arrays, timedatectl, load_records,
-    task_files, packages, unit_status, other_outputs,
-) for reader in module.READERS)  # fmt: skip
+READERS = tuple(
+    reader
+    for module in (
+        collect_manifest,
+        certificates,
+        bmc_records,
+        json_state,
+        api_lists,
+        quorum_status,
+        link_status,
+        ha_status,
+        zpool_status,
+        disk_health,
+        ceph,
+        replication_status,
+        zfs_list,
+        interface_counters,
+        command_tables,
+        last,
+        arrays,
+        timedatectl,
+        load_records,
+        task_files,
+        packages,
+        unit_status,
+        other_outputs,
+    )
+    for reader in module.READERS
+)
 
 DATED = frozenset({packages.DPKG})
 """Kinds of documents whose lines carry stamps and are no log all the same: they show nothing of what else went on."""
 
-QUOTING = frozenset({task_files.LOG, task_files.TYPED, arrays.LVM, collect_manifest.FAILED_COMMAND, collect_manifest.OTHER_COMMAND})
+QUOTING = frozenset(
+    {task_files.LOG, task_files.TYPED, arrays.LVM, collect_manifest.FAILED_COMMAND, collect_manifest.OTHER_COMMAND}
+)
 """Kinds of documents in which daemons and tools speak without stamps: their lines are also searched for known messages."""

@@ -60,7 +60,12 @@ LISTS = (
         apart=True,
     ),
     ApiList("pvesm_status", "storage", frozenset({"storage", "type", "active"}), _storage),
-    ApiList("replication_state", "id", frozenset({"guest", "target", "jobnum"}), lambda entry: {**entry, "vmid": entry["guest"]}),
+    ApiList(
+        "replication_state",
+        "id",
+        frozenset({"guest", "target", "jobnum"}),
+        lambda entry: {**entry, "vmid": entry["guest"]},
+    ),
     ApiList(
         "qm_list",
         "vmid",
@@ -72,7 +77,9 @@ LISTS = (
 
 def _listed(page: DocumentPage) -> tuple[ApiList, list[Entry]] | None:
     """The list that a page holds, with its entries."""
-    entries: list[Entry] = [as_texts(entry) for entry in entries_of(page.parse_json())] if b'"' in page.data or b"- " in page.data else []
+    entries: list[Entry] = (
+        [as_texts(entry) for entry in entries_of(page.parse_json())] if b'"' in page.data or b"- " in page.data else []
+    )
     known = next((each for each in LISTS if entries and all(entry.keys() >= each.keys for entry in entries)), None)
     return (known, entries) if known else None
 

@@ -22,7 +22,9 @@ _FAILED = re.compile(r"(?P<disk>\w+)\[\d+\]\(F\)")
 _DETAIL = re.compile(r"^/dev/(?P<array>md[\w/]+):\s*$")
 _DEVICES = re.compile(r"^\s+(?P<which>Raid|Active) Devices : (?P<count>\d+)\s*$")
 _FAULTY = re.compile(r"^\s+\d+\s+\d+\s+\d+\s+\S+\s+faulty\s.*/dev/(?P<disk>\S+)")
-_SCANNED = re.compile(r"^\s*(?P<status>ACTIVE|inactive)\s+(?:Original\s+|Snapshot\s+)?'/dev/(?P<vg>[^/']+)/(?P<lv>[^']+)'\s+\[")
+_SCANNED = re.compile(
+    r"^\s*(?P<status>ACTIVE|inactive)\s+(?:Original\s+|Snapshot\s+)?'/dev/(?P<vg>[^/']+)/(?P<lv>[^']+)'\s+\["
+)
 _BTRFS = re.compile(
     r"^(?:Label: (?:'(?P<label>[^']+)'|none)\s+uuid: (?P<uuid>[0-9a-f]{8})|\[(?P<device>/dev/[^\]]+)\]\.(?P<what>\w+)_errs\s+(?P<count>\d+)\s*$)"
 )
@@ -86,7 +88,9 @@ def _take_volume(output: CommandOutput, text: str) -> None:
             output.dumps[-1].fields |= known.get(key, {"pool": "yes"})
 
 
-def _reader(kind: str, take: Callable[[CommandOutput, str], None], score: Callable[[DocumentPage], float]) -> DocumentReader:
+def _reader(
+    kind: str, take: Callable[[CommandOutput, str], None], score: Callable[[DocumentPage], float]
+) -> DocumentReader:
     """A reader by what it takes from each line."""
 
     def read(page: DocumentPage) -> DocumentReading:

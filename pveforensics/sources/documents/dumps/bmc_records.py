@@ -16,7 +16,17 @@ KIND = "sel"
 MOST_ROWS = 20_000
 
 _PAIR = re.compile(r"(?P<name>[A-Za-z][\w /-]{1,30}?)\s*[:=]\s*(?P<value>\S.*)", re.ASCII)
-_TIMES = ("date/time", "timestamp", "date", "time", "created", "event timestamp", "initial time", "initial update", "date and time")
+_TIMES = (
+    "date/time",
+    "timestamp",
+    "date",
+    "time",
+    "created",
+    "event timestamp",
+    "initial time",
+    "initial update",
+    "date and time",
+)
 _TEXTS = ("description", "message", "event", "event message")
 _GRADES = ("severity", "sensor type", "sensor")
 """Names in front of values, and columns, by what they tell; a record without a grade is no controller's."""
@@ -25,7 +35,9 @@ _HPLOG = re.compile(r"\s*\d{4}\s+\w+\s+(?P<time>\d\d:\d\d)\s+(?P<date>\d\d/\d\d/
 _HPLOG_TEXT = re.compile(r"\s*LOG:\s*(?P<text>\S.*)")
 _DATE = re.compile(r"\d{1,2}[/.]\d{1,2}[/.]\d{4}", re.ASCII)
 _TIME = re.compile(r"(?P<time>\d\d:\d\d(?::\d\d)?)(?: (?P<half>[AP]M))?", re.ASCII)
-_OVER = re.compile(r"(?i)deassert|within (?:the )?(?:normal )?range|to (?:normal|ok)\b|has recovered|\brepaired|less severe|restored")
+_OVER = re.compile(
+    r"(?i)deassert|within (?:the )?(?:normal )?range|to (?:normal|ok)\b|has recovered|\brepaired|less severe|restored"
+)
 _MOST_JSON = 16 << 20
 
 
@@ -47,7 +59,14 @@ def read(page: DocumentPage) -> DocumentReading:
     for output.number, written, event in islice(_records(page), MOST_ROWS):
         if at := _local_time(written):
             output.text = f"{written} {event}"
-            output.add({"at": at, "sensor": "", "event": event[:300], "direction": "deasserted" if _OVER.search(event) else "asserted"})
+            output.add(
+                {
+                    "at": at,
+                    "sensor": "",
+                    "event": event[:300],
+                    "direction": "deasserted" if _OVER.search(event) else "asserted",
+                }
+            )
     return output.table(KIND, sorted(output.rows, key=lambda row: row["at"]))
 
 
@@ -130,7 +149,9 @@ def _local_time(written: str) -> str:
     date, time = _DATE.search(written), _TIME.search(written)
     if not date or not time:
         return ""
-    stated = find_date(f"{iso_date(date[0])} {to_24_hours(time['time'] + ':00' * (len(time['time']) == 5), time['half'])}")
+    stated = find_date(
+        f"{iso_date(date[0])} {to_24_hours(time['time'] + ':00' * (len(time['time']) == 5), time['half'])}"
+    )
     return stated.local if stated else ""
 
 

@@ -12,7 +12,9 @@ KIND = "ceph_status"
 
 _HEALTH = re.compile(r"^\s*(?:health:? )?(?P<health>HEALTH_(?:OK|WARN|ERR))\b[;\s]*(?P<rest>.*)$")
 _SECTION = re.compile(r"^\s*(?:(?:services|data|io|progress|id|mon|osd|mgr):|(?:mon|mgr|mds|fs|osd|pg)map\b)")
-_TREE = re.compile(r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)")
+_TREE = re.compile(
+    r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)"
+)
 _SILENT = re.compile(r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster")
 
 
@@ -57,7 +59,10 @@ def read_json(page: DocumentPage) -> DocumentReading:
     output.find(health["status"], f"health: {health['status']}")
     output.begin(health=health["status"])
     for name, check in health["checks"].items():
-        messages = [check.get("summary", {}).get("message", ""), *(each.get("message", "") for each in check.get("detail", []))]
+        messages = [
+            check.get("summary", {}).get("message", ""),
+            *(each.get("message", "") for each in check.get("detail", [])),
+        ]
         for message in [] if check.get("muted") else filter(None, messages):
             what = f"{name}: {message}" if message == messages[0] else message
             output.find(message, what)

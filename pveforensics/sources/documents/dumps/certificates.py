@@ -31,7 +31,11 @@ def read(page: DocumentPage) -> DocumentReading:
     rows = [row for row in found if row.get("not_after")]
     broken = len(found) - len(rows)
     problems = (f"{broken} of {len(found)} certificates could not be read",) if broken else ()
-    return replace(CommandOutput(page).table(KIND, rows), problems=problems) if rows else DocumentReading(problems=problems)
+    return (
+        replace(CommandOutput(page).table(KIND, rows), problems=problems)
+        if rows
+        else DocumentReading(problems=problems)
+    )
 
 
 def _blocks(page: DocumentPage) -> Iterator[dict[str, str]]:
@@ -77,7 +81,9 @@ def _certificate(text: str) -> dict[str, str]:
     found = _VALIDITY.search(der)
     if not found:
         return {}
-    early, late = (_epoch((short and b"20" + short) or long) for short, long in (found.groups()[:2], found.groups()[2:]))
+    early, late = (
+        _epoch((short and b"20" + short) or long) for short, long in (found.groups()[:2], found.groups()[2:])
+    )
     return {
         "not_before": early,
         "not_after": late,

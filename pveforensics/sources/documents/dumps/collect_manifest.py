@@ -23,7 +23,12 @@ _COLUMNS = "outcome\twhat\twhy"
 def read(page: DocumentPage) -> DocumentReading:
     """One snapshot: fields `collector`, `node`, `began`, `ended` (empty if the script was stopped); rows of `outcome`, `what`, `why`."""
     title = _TITLE.match(page.lines[0])
-    fields = {"collector": title["version"] if title else "", "node": (title["node"] or "") if title else "", "began": "", "ended": ""}
+    fields = {
+        "collector": title["version"] if title else "",
+        "node": (title["node"] or "") if title else "",
+        "began": "",
+        "ended": "",
+    }
     rows: list[dict[str, str]] = []
     for number, line in page.filled()[:MOST_ROWS]:
         cells = line.split("\t")
@@ -34,13 +39,21 @@ def read(page: DocumentPage) -> DocumentReading:
             rows.append({"outcome": cells[0], "what": cells[1], "why": cells[2], "line": str(number)})
     began = find_date(fields["began"])
     epoch = began.epoch_us if began else None
-    snapshot = UndatedSnapshot(KIND, 1, page.lines[0][:200], node=fields["node"], epoch_us=epoch, fields=fields, rows=tuple(rows))
-    hints = (TimeHint(2, "time of collection", None, epoch, began.local, began.zone, exact=True),) if began and epoch is not None else ()
+    snapshot = UndatedSnapshot(
+        KIND, 1, page.lines[0][:200], node=fields["node"], epoch_us=epoch, fields=fields, rows=tuple(rows)
+    )
+    hints = (
+        (TimeHint(2, "time of collection", None, epoch, began.local, began.zone, exact=True),)
+        if began and epoch is not None
+        else ()
+    )
     return DocumentReading(snapshots=(snapshot,), hints=hints)
 
 
 READERS = (
-    DocumentReader(KIND, lambda page: 0.95 if any(map(_TITLE.match, page.lines[:1])) and _COLUMNS in page.lines[1:4] else 0.0, read),
+    DocumentReader(
+        KIND, lambda page: 0.95 if any(map(_TITLE.match, page.lines[:1])) and _COLUMNS in page.lines[1:4] else 0.0, read
+    ),
 )
 
 
@@ -63,14 +76,20 @@ def split_heading(page: DocumentPage) -> tuple[Heading | None, DocumentPage]:
     """What the script wrote around an output, and the page with blank lines for it; the command stays where readers know it."""
     if len(page.lines) < 2:
         return None, page
-    first, second, last = _FIRST.fullmatch(page.lines[0]), _SECOND.fullmatch(page.lines[1]), _LAST.fullmatch(page.lines[-1])
+    first, second, last = (
+        _FIRST.fullmatch(page.lines[0]),
+        _SECOND.fullmatch(page.lines[1]),
+        _LAST.fullmatch(page.lines[-1]),
+    )
     began = find_date(second["moment"]) if second else None
     if not first or not began or began.epoch_us is None:
         return None, page
     lines = [page.lines[0] if prompt_command(page.lines[0]) is not None else "", "", *page.lines[2:]]
     if last:
         lines[-1] = ""
-    return Heading(first["node"], first["command"], began, *(last.groups() if last else ())), replace(page, lines=tuple(lines))
+    return Heading(first["node"], first["command"], began, *(last.groups() if last else ())), replace(
+        page, lines=tuple(lines)
+    )
 
 
 def reading_of_heading(heading: Heading, page: DocumentPage) -> DocumentReading | None:

@@ -24,8 +24,12 @@ _ASKED = re.compile(
     re.ASCII,
 )
 """Lines that say of themselves which node was asked."""
-_HEADING = re.compile(rf"\s*[=*#+-]{{2,}}>? *(?:[Nn]ode|[Hh]ost)?:? *(?P<heading>{_HOST}) *<?[=*#+-]{{2,}}\s*$", re.ASCII)
-_BANNER = re.compile(r"\s*[#=*-]{2,} *(?:\[(?P<host>[A-Za-z0-9][\w.-]*)\])? *(?P<command>[^#=*]{3,120}?) *[#=*-]{2,}\s*$")
+_HEADING = re.compile(
+    rf"\s*[=*#+-]{{2,}}>? *(?:[Nn]ode|[Hh]ost)?:? *(?P<heading>{_HOST}) *<?[=*#+-]{{2,}}\s*$", re.ASCII
+)
+_BANNER = re.compile(
+    r"\s*[#=*-]{2,} *(?:\[(?P<host>[A-Za-z0-9][\w.-]*)\])? *(?P<command>[^#=*]{3,120}?) *[#=*-]{2,}\s*$"
+)
 _COMMAND = re.compile(
     r"\b(?P<tool>pvecm (?:status|nodes)|corosync-quorumtool|corosync-cfgtool|ha-manager status|journalctl|last\b|timedatectl|date\b|pvesr (?:list|status)|pvesm (?:list|status)"
     r"|zfs list|zpool (?:list|status)|(?:qm|pct) (?:list|config)|pveversion|lvs\b|df\b|cat /|ha-manager (?:group)?config|smartctl\b|dmesg\b|ceph\b|pvesh get|systemctl\b)"
@@ -104,7 +108,9 @@ class DumpDraft(Struct):
         line, text = self.line, self.text.strip()[:300]
         if self.rows and not text:
             line, text = int(self.rows[0]["line"]), self.rows[0]["text"]
-        return UndatedSnapshot(kind, line, text, node=self.node, epoch_us=epoch_us, fields=self.fields, rows=tuple(self.rows))
+        return UndatedSnapshot(
+            kind, line, text, node=self.node, epoch_us=epoch_us, fields=self.fields, rows=tuple(self.rows)
+        )
 
 
 class CommandOutput:
@@ -167,7 +173,9 @@ class CommandOutput:
         at = None if runs and len(self.dumps) > 1 else time_in_file_name(self._page.path)
         return DocumentReading(snapshots=tuple(dump.finish(kind, at) for dump in self.dumps))
 
-    def table(self, kind: str, rows: list[dict[str, str]] | None = None, fields: dict[str, str] | None = None) -> DocumentReading:
+    def table(
+        self, kind: str, rows: list[dict[str, str]] | None = None, fields: dict[str, str] | None = None
+    ) -> DocumentReading:
         """All rows, or those given, as one dump, of the node that was named last."""
         self.dumps = [DumpDraft(node=self.node, fields=fields or {}, rows=self._rows if rows is None else rows)]
         return self.reading(kind)
@@ -181,7 +189,9 @@ def decimal_node_id(word: str) -> str:
         return word
 
 
-def score_by_lines(*patterns: re.Pattern[str], sure: float = 0.9, least: int | None = None) -> Callable[[DocumentPage], float]:
+def score_by_lines(
+    *patterns: re.Pattern[str], sure: float = 0.9, least: int | None = None
+) -> Callable[[DocumentPage], float]:
     """A score for pages in which each of the patterns finds a line, or at `least` so many of them."""
 
     def score(page: DocumentPage) -> float:

@@ -47,7 +47,11 @@ class CommandTable(Struct, frozen=True):
         output.dumps = [DumpDraft()] if inside else []
         for text in output:
             if output.command is not None or (self.heading and self.heading.match(text)):
-                inside = output.command is None or self.heading is None or any(map(self._prints, _sifted_commands((output.command,))))
+                inside = (
+                    output.command is None
+                    or self.heading is None
+                    or any(map(self._prints, _sifted_commands((output.command,))))
+                )
                 if inside:
                     output.dumps.append(DumpDraft(node=output.node))
             elif inside and (found := self.row.match(text)) and len(output.rows) < MOST_ROWS:
@@ -66,15 +70,31 @@ def _sifted_commands(lines: tuple[str, ...]) -> tuple[str, ...]:
 
 
 _MOMENT = re.compile(r"(?:[^\W\d]{2,4}\.? )?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?: [A-Z]{2,5}| [+-]\d\d(?::?\d\d)?)?")
-_DIRECTIONS = {"Asserted": "asserted", "Assertion Event": "asserted", "Deasserted": "deasserted", "Deassertion Event": "deasserted"}
+_DIRECTIONS = {
+    "Asserted": "asserted",
+    "Assertion Event": "asserted",
+    "Deasserted": "deasserted",
+    "Deassertion Event": "deasserted",
+}
 
 
 def _boot(found: re.Match[str]) -> dict[str, str]:
     """A boot with its `first` and `last` moment, each with the zone word behind it."""
     stated = [find_date(each[0]) for each in _MOMENT.finditer(found["rest"])]
-    dates = {name: f"{one.local} {one.zone}".strip() for name, one in zip(("first", "last"), stated, strict=False) if one is not None}
+    dates = {
+        name: f"{one.local} {one.zone}".strip()
+        for name, one in zip(("first", "last"), stated, strict=False)
+        if one is not None
+    }
     zone = next((one.zone for one in reversed(stated) if one is not None and one.zone), "")
-    return {"index": found["index"], "boot_id": (found["id"] or "").replace("-", ""), "first": "", "last": "", **dates, "zone": zone}
+    return {
+        "index": found["index"],
+        "boot_id": (found["id"] or "").replace("-", ""),
+        "first": "",
+        "last": "",
+        **dates,
+        "zone": zone,
+    }
 
 
 def _bmc_record(found: re.Match[str]) -> dict[str, str]:
@@ -101,7 +121,9 @@ def _backup(found: re.Match[str]) -> dict[str, str]:
 
 def _node_metrics(found: re.Match[str]) -> dict[str, str]:
     """A node: `time` (epoch seconds of its last metrics), `uptime` and `booted` (epoch seconds) where it sent them."""
-    since = {"uptime": found["uptime"], "booted": str(int(found["time"]) - int(found["uptime"]))} if found["uptime"] else {}
+    since = (
+        {"uptime": found["uptime"], "booted": str(int(found["time"]) - int(found["uptime"]))} if found["uptime"] else {}
+    )
     return {"name": found["name"], "time": found["time"], **since}
 
 
@@ -119,10 +141,13 @@ def _raid_volume(found: re.Match[str]) -> dict[str, str]:
 
 
 COLUMNS: dict[str, Callable[[re.Match[str]], dict[str, str]]] = {
-    "metrics": _node_metrics, "backup_list": _backup, "raid_volumes": _raid_volume,
-    "ceph_osds": lambda found: {"osd": f"osd.{found['id']}", "use": found["use"], "state": found["state"] or ""}, "sel": _bmc_record,
+    "metrics": _node_metrics,
+    "backup_list": _backup,
+    "raid_volumes": _raid_volume,
+    "ceph_osds": lambda found: {"osd": f"osd.{found['id']}", "use": found["use"], "state": found["state"] or ""},
+    "sel": _bmc_record,
     "boot_list": _boot,
-}  # fmt: skip
+}
 """What the columns are made of where they are not the groups of a row."""
 TABLES = tuple(
     CommandTable(

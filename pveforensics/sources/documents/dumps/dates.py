@@ -5,12 +5,27 @@ from typing import NamedTuple
 
 from pveforensics.timebase import parse_local, parse_offset
 
-_MONTH_NAMES = ("jan", "feb", "mar mär mrz", "apr", "may mai", "jun", "jul", "aug", "sep sept", "oct okt", "nov", "dec dez")
+_MONTH_NAMES = (
+    "jan",
+    "feb",
+    "mar mär mrz",
+    "apr",
+    "may mai",
+    "jun",
+    "jul",
+    "aug",
+    "sep sept",
+    "oct okt",
+    "nov",
+    "dec dez",
+)
 _MONTHS = {name: number for number, names in enumerate(_MONTH_NAMES, 1) for name in names.split()}
 _DAY = r"\b(?:[^\W\d]{2,4}[.,]* +)?"
 _TIME = r"(?P<hour>\d{1,2}):(?P<minute>\d\d):(?P<second>\d\d)(?:[.,]\d+)?(?: (?P<half>[AP]M))?"
 _ZONE = r"(?P<zone>[A-Z]{2,5}|[+-]\d\d(?::?\d\d)?)"
-_MONTH_FIRST = re.compile(rf"{_DAY}(?P<month>[^\W\d]{{3,4}})\.? +(?P<day>\d{{1,2}}) +{_TIME}(?: +{_ZONE})? +(?P<year>\d{{4}})\b")
+_MONTH_FIRST = re.compile(
+    rf"{_DAY}(?P<month>[^\W\d]{{3,4}})\.? +(?P<day>\d{{1,2}}) +{_TIME}(?: +{_ZONE})? +(?P<year>\d{{4}})\b"
+)
 _DAY_FIRST = re.compile(
     rf"{_DAY}(?P<day>\d{{1,2}})\.? +(?P<month>[^\W\d]{{3,4}})\.? +(?:(?P<year>\d{{4}}) +)?{_TIME}(?: +{_ZONE})?(?: +(?P<year_last>\d{{4}})\b)?"
 )

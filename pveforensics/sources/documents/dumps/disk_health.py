@@ -13,7 +13,9 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "disk_health"
 
 _BEGIN = re.compile(r"^\s*(?:smartctl \d+\.\d+\b|Smart Log for NVME device:\s*(?P<dev>[\w/]+))", re.IGNORECASE)
-_COMMAND = re.compile(r"\b(?:smartctl|nvme smart-log)\b.*?\s(?P<dev>/dev/\S+)|^\W*(?:/dev/)?(?P<heading>sd[a-z]{1,2}|nvme\d+(?:n\d+)?)\W*$")
+_COMMAND = re.compile(
+    r"\b(?:smartctl|nvme smart-log)\b.*?\s(?P<dev>/dev/\S+)|^\W*(?:/dev/)?(?P<heading>sd[a-z]{1,2}|nvme\d+(?:n\d+)?)\W*$"
+)
 _FILE_DISK = re.compile(r"(?:^|[^a-z0-9])(?P<dev>nvme\d+(?:n\d+)?|sd[a-z]{1,2})(?![a-z0-9])")
 
 _FIELDS = {name: re.compile(text) for name, text in read_table(__file__, "disk_health.toml").items()}
@@ -24,7 +26,9 @@ def score(page: DocumentPage) -> float:
     """By the banner of the program and at least one thing that it says of the disk, or by its verdict alone."""
     lines = plain_lines(page)
     fitting = sum(1 for line in lines if any(pattern.match(line) for pattern in _FIELDS.values()))
-    return 0.9 if fitting >= 3 or any(map(_VERDICT.match, lines)) or (fitting and any(map(_BEGIN.match, lines))) else 0.0
+    return (
+        0.9 if fitting >= 3 or any(map(_VERDICT.match, lines)) or (fitting and any(map(_BEGIN.match, lines))) else 0.0
+    )
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -45,7 +49,9 @@ def read(page: DocumentPage) -> DocumentReading:
                 output.add({"name": key})
     named = _FILE_DISK.search(page.name)
     for disk in output.dumps:
-        disk.fields["dev"] = (disk.fields["dev"] or (named["dev"] if named and len(output.dumps) == 1 else "")).removeprefix("/dev/")
+        disk.fields["dev"] = (
+            disk.fields["dev"] or (named["dev"] if named and len(output.dumps) == 1 else "")
+        ).removeprefix("/dev/")
     return output.reading(KIND)
 
 
@@ -62,7 +68,11 @@ def read_json(page: DocumentPage) -> DocumentReading:
     report = _smart_report(page)
     log = as_texts(report.get("nvme_smart_health_information_log"))
     values = {"model": report.get("model_name"), "serial": report.get("serial_number")}
-    values |= {"warning": log.get("critical_warning"), "used": log.get("percentage_used"), "media_errors": log.get("media_errors")}
+    values |= {
+        "warning": log.get("critical_warning"),
+        "used": log.get("percentage_used"),
+        "media_errors": log.get("media_errors"),
+    }
     passed = report.get("smart_status", {}).get("passed")
     values["health"] = {True: "PASSED", False: "FAILED!"}.get(passed, "")
     for each in report.get("ata_smart_attributes", {}).get("table", []):

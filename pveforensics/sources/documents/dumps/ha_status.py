@@ -55,7 +55,9 @@ def row_of_status(kind: str, rest: str) -> dict[str, str]:
         row |= {"status": status.strip(), "node": node.strip()}
     else:
         date = _DATE.search(found["inside"])
-        before, after = (found["inside"][: date.start()], found["inside"][date.end() :]) if date else (found["inside"], "")
+        before, after = (
+            (found["inside"][: date.start()], found["inside"][date.end() :]) if date else (found["inside"], "")
+        )
         row["status"], *more = (word.strip() for word in before.split(","))
         row |= [("watchdog", word.removeprefix("watchdog ")) for word in more if word.startswith("watchdog ")]
         detail = detail or after.strip(" ,-")

@@ -17,10 +17,13 @@ _OLD_PACKETS = re.compile(r"^\s+RX packets (?P<packets>\d{1,18})\b", re.ASCII)
 _OLD_ERRORS = re.compile(r"^\s+RX errors (?P<errors>\d{1,18})\b", re.ASCII)
 _DRIVER_HEAD = re.compile(r"^\s*NIC statistics:\s*$")
 _DRIVER_COMMAND = re.compile(rf"\bethtool (?:-S|--statistics) (?P<iface>{_NAME})", re.ASCII)
-_DRIVER_FILE = re.compile(rf"ethtool[-_. ](?:-?S|statistics)[-_. ](?!(?:txt|log|out)$)(?P<iface>{_NAME}?)(?:\.(?:txt|log|out))?$", re.ASCII)
+_DRIVER_FILE = re.compile(
+    rf"ethtool[-_. ](?:-?S|statistics)[-_. ](?!(?:txt|log|out)$)(?P<iface>{_NAME}?)(?:\.(?:txt|log|out))?$", re.ASCII
+)
 _DRIVER_PACKETS = re.compile(r"^\s+rx_packets: (?P<packets>\d{1,18})\s*$", re.ASCII)
 _DRIVER_ERRORS = re.compile(
-    r"^\s+(?:rx_errors|rx_crc_errors|rx_crc_errors_phy|rx_fcs_errors|port\.rx_crc_errors): (?P<errors>\d{1,18})\s*$", re.ASCII
+    r"^\s+(?:rx_errors|rx_crc_errors|rx_crc_errors_phy|rx_fcs_errors|port\.rx_crc_errors): (?P<errors>\d{1,18})\s*$",
+    re.ASCII,
 )
 
 
@@ -37,7 +40,9 @@ def read(page: DocumentPage) -> DocumentReading:
         if found := _IP_HEAD.match(text) or _OLD_HEAD.match(text):
             iface = found["iface"]
         patterns = (_IP_NUMBERS,) if counted else (_OLD_PACKETS, _OLD_ERRORS, _DRIVER_PACKETS, _DRIVER_ERRORS)
-        values = next((found.groupdict() for pattern in patterns if (found := pattern.match(text))), {}) if iface else {}
+        values = (
+            next((found.groupdict() for pattern in patterns if (found := pattern.match(text))), {}) if iface else {}
+        )
         counted = bool(_IP_RECEIVED.match(text))
         if values:
             row = rows.setdefault(iface, {"iface": iface, "packets": "0", "errors": "0", **output.line_and_text()})
@@ -87,7 +92,11 @@ def _use_of_ports(bond: dict[str, str], ports: dict[str, dict[str, str]]) -> dic
     """What of the ports is used; LACP joins those with the bond's own aggregator."""
     down = [port for port, details in ports.items() if details.get("MII Status", "up") != "up"]
     active = bond.get("Aggregator ID", "")
-    apart = [port for port, details in ports.items() if port not in down and active and details.get("Aggregator ID", active) != active]
+    apart = [
+        port
+        for port, details in ports.items()
+        if port not in down and active and details.get("Aggregator ID", active) != active
+    ]
     why = "down" if down else "partner" if apart else ""
     return {"ports": str(len(ports)), "idle": " and ".join(down or apart), "why": why}
 

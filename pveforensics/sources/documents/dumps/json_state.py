@@ -16,7 +16,9 @@ from pveforensics.timebase import SECOND
 MOST_ROWS = 20_000
 
 _LRM_PATH = re.compile(r"(?:^|/)nodes/([\w.-]+)/lrm_status$")
-_BEGINNINGS = re.compile(rb'\s*\{\s*"(?:(?:nodename|master_node|node_status|service_status)"|\d+":\s*\{\s*"local/[\w.-]+":\s*\{)')
+_BEGINNINGS = re.compile(
+    rb'\s*\{\s*"(?:(?:nodename|master_node|node_status|service_status)"|\d+":\s*\{\s*"local/[\w.-]+":\s*\{)'
+)
 """How these files begin: one that is cut is told by that."""
 
 
@@ -33,7 +35,9 @@ def read(page: DocumentPage) -> DocumentReading:
     """The snapshot of the file; a file that is cut or flipped leaves a problem."""
     value = page.parse_json()
     make = _find_maker(value, page)
-    return make(value, page) if make else DocumentReading(problems=("not whole: the JSON text ends early or is damaged",))
+    return (
+        make(value, page) if make else DocumentReading(problems=("not whole: the JSON text ends early or is damaged",))
+    )
 
 
 def _find_maker(value: Any, page: DocumentPage) -> _Maker | None:
@@ -50,7 +54,11 @@ def _text(value: Any) -> str:
         return "yes" if value else "no"
     if value is None or (isinstance(value, int) and value.bit_length() > 256):
         return ""
-    return str(value) if isinstance(value, (int, float)) else json.dumps(value, sort_keys=True, separators=(",", ":"))[:2000]
+    return (
+        str(value)
+        if isinstance(value, (int, float))
+        else json.dumps(value, sort_keys=True, separators=(",", ":"))[:2000]
+    )
 
 
 def as_texts(value: Any, *left_out: str) -> dict[str, str]:
@@ -83,17 +91,29 @@ def entries_of(value: Any) -> Sequence[Mapping[str, Any]]:
 
 
 def _reading(
-    kind: str, page: DocumentPage, fields: Mapping[str, str], rows: Sequence[Mapping[str, str]] = (), node: str = "", at: int | None = None
+    kind: str,
+    page: DocumentPage,
+    fields: Mapping[str, str],
+    rows: Sequence[Mapping[str, str]] = (),
+    node: str = "",
+    at: int | None = None,
 ) -> DocumentReading:
     text = page.lines[0].strip()[:200] if page.lines else ""
     at = at if at is not None else time_in_file_name(page.path)
-    return DocumentReading(snapshots=(UndatedSnapshot(kind, 1, text, node=node, epoch_us=at, fields=fields, rows=tuple(rows[:MOST_ROWS])),))
+    return DocumentReading(
+        snapshots=(UndatedSnapshot(kind, 1, text, node=node, epoch_us=at, fields=fields, rows=tuple(rows[:MOST_ROWS])),)
+    )
 
 
 def _manager_status(value: Any, page: DocumentPage) -> DocumentReading:
     """`ha/manager_status`: the moment is the manager's own `timestamp` (pve-ha-manager:src/PVE/HA/Manager.pm)."""
-    nodes = [{"type": "node", "name": name, "status": status} for name, status in as_texts(value.get("node_status")).items()]
-    services = [{"type": "service", "name": sid, **as_texts(each)} for sid, each in _as_mapping(value.get("service_status")).items()]
+    nodes = [
+        {"type": "node", "name": name, "status": status} for name, status in as_texts(value.get("node_status")).items()
+    ]
+    services = [
+        {"type": "service", "name": sid, **as_texts(each)}
+        for sid, each in _as_mapping(value.get("service_status")).items()
+    ]
     fields = as_texts(value, "node_status", "service_status")
     return _reading("manager_status", page, fields, [*nodes, *services], at=_epoch_us(value.get("timestamp")))
 
@@ -103,19 +123,29 @@ def _lrm_status(value: Any, page: DocumentPage) -> DocumentReading:
     rows = [{"uid": uid, **as_texts(each)} for uid, each in _as_mapping(value.get("results")).items()]
     found = _LRM_PATH.search(page.path)
     node = found[1] if found else ""
-    return _reading("lrm_status", page, {**as_texts(value, "results"), "node": node}, rows, node, _epoch_us(value.get("timestamp")))
+    return _reading(
+        "lrm_status", page, {**as_texts(value, "results"), "node": node}, rows, node, _epoch_us(value.get("timestamp"))
+    )
 
 
 def _members(value: Any, page: DocumentPage) -> DocumentReading:
     """`.members`: the inner version is corosync.conf's; `ip` lacks until the node announced it (pve-cluster:src/pmxcfs/status.c)."""
     cluster, own = as_texts(value.get("cluster")), _text(value.get("nodename"))
     fields = {"nodename": own, "version": _text(value.get("version")), "cluster_name": cluster.get("name", "")}
-    fields |= {"config_version": cluster.get("version", ""), "nodes": cluster.get("nodes", ""), "quorate": _flag(cluster.get("quorate"))}
+    fields |= {
+        "config_version": cluster.get("version", ""),
+        "nodes": cluster.get("nodes", ""),
+        "quorate": _flag(cluster.get("quorate")),
+    }
     rows = []
     for node, each in _as_mapping(value.get("nodelist")).items():
         entry = as_texts(each)
         row = {"name": node, "id": entry.get("id"), "online": _flag(entry.get("online")), "ip": entry.get("ip")}
-        rows.append(_with_place({key: text for key, text in {**row, "local": "yes" if node == own else ""}.items() if text}, page))
+        rows.append(
+            _with_place(
+                {key: text for key, text in {**row, "local": "yes" if node == own else ""}.items() if text}, page
+            )
+        )
     reading = _reading("members", page, {key: text for key, text in fields.items() if text}, rows, own)
     return replace(reading, hostname=own, aliases={row["ip"]: row["name"] for row in rows if "ip" in row})
 
@@ -139,7 +169,10 @@ def _node_list(value: Any, page: DocumentPage) -> DocumentReading:
     """`pvesh get /nodes` and `/cluster/resources`. A node is `unknown` if its pvestatd is silent: it may well run."""
     nodes = [row for row in map(as_texts, entries_of(value)) if row.get("type", "node") == "node" and "node" in row]
     rows = [
-        _with_place({**row, "name": row["node"], "online": {"online": "yes", "offline": "no"}.get(row.get("status", ""), "")}, page)
+        _with_place(
+            {**row, "name": row["node"], "online": {"online": "yes", "offline": "no"}.get(row.get("status", ""), "")},
+            page,
+        )
         for row in nodes
     ]
     return _reading("node_list", page, {}, rows)
@@ -148,7 +181,11 @@ def _node_list(value: Any, page: DocumentPage) -> DocumentReading:
 def _with_place(row: dict[str, str], page: DocumentPage) -> dict[str, str]:
     """The row of a node with the line that names it, and what is to be shown of it."""
     state = "offline" if row.get("online") == "no" else f"uptime {row['uptime']}" if row.get("uptime") else ""
-    return {**row, "line": str(page.line_with(row["name"])), "text": f"{row['name']}: {state}"} if state and row.get("name") else row
+    return (
+        {**row, "line": str(page.line_with(row["name"])), "text": f"{row['name']}: {state}"}
+        if state and row.get("name")
+        else row
+    )
 
 
 def _ha_current(value: Any, page: DocumentPage) -> DocumentReading:
@@ -167,7 +204,9 @@ def _ha_current(value: Any, page: DocumentPage) -> DocumentReading:
                 **(row_of_status(row["type"], row["status"]) if "(" in row.get("status", "") else {}),
             }
         )
-    return _reading("ha_status", page, fields, rows, next((row.get("node", "") for row in rows if row["type"] == "quorum"), ""))
+    return _reading(
+        "ha_status", page, fields, rows, next((row.get("node", "") for row in rows if row["type"] == "quorum"), "")
+    )
 
 
 def _boots(value: Any, page: DocumentPage) -> DocumentReading:
@@ -175,7 +214,9 @@ def _boots(value: Any, page: DocumentPage) -> DocumentReading:
     rows = []
     for entry in entries_of(value):
         moments = {"first": entry.get("first_entry"), "last": entry.get("last_entry")}
-        known = {name: us for name, us in moments.items() if isinstance(us, int) and _epoch_us(us // SECOND) is not None}
+        known = {
+            name: us for name, us in moments.items() if isinstance(us, int) and _epoch_us(us // SECOND) is not None
+        }
         row = {"index": _text(entry.get("index")), "boot_id": _text(entry.get("boot_id")), "zone": "UTC"}
         rows.append(row | {name: f"{us // SECOND}.{us % SECOND:06}" for name, us in known.items()})
     return _reading("boot_list", page, {}, rows)
@@ -209,7 +250,10 @@ def _has_keys(*names: str) -> Callable[[Any], bool]:
 
 
 def _lists_types(*types: str) -> Callable[[Any], bool]:
-    return lambda value: bool(entries_of(value)) and all(entry.get("type") in types and "cpu" not in entry for entry in entries_of(value))
+    return lambda value: (
+        bool(entries_of(value))
+        and all(entry.get("type") in types and "cpu" not in entry for entry in entries_of(value))
+    )
 
 
 _MAKERS: tuple[tuple[Callable[[Any], bool], _Maker], ...] = (
@@ -225,7 +269,9 @@ _MAKERS: tuple[tuple[Callable[[Any], bool], _Maker], ...] = (
     (_lists_types("quorum", "master", "lrm", "service", "fencing"), _ha_current),
     (lambda value: any(entry.keys() >= {"boot_id", "first_entry"} for entry in entries_of(value)[:3]), _boots),
     (
-        lambda value: any("node" in entry and entry.get("status") in ("online", "offline", "unknown") for entry in entries_of(value)),
+        lambda value: any(
+            "node" in entry and entry.get("status") in ("online", "offline", "unknown") for entry in entries_of(value)
+        ),
         _node_list,
     ),
 )

@@ -24,7 +24,13 @@ _ROW = re.compile(
 )
 _TRAILER = re.compile(r"^\s*(?P<file>\S*(?:wtmp|utmp|btmp)\S*) begins (?P<date>.*)$")
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
-_OF_MACHINE = {"reboot": "reboot", "soft-reboot": "reboot", "s-reboot": "reboot", "shutdown": "shutdown", "runlevel": "runlevel"}
+_OF_MACHINE = {
+    "reboot": "reboot",
+    "soft-reboot": "reboot",
+    "s-reboot": "reboot",
+    "shutdown": "shutdown",
+    "runlevel": "runlevel",
+}
 _END = re.compile(r"\b(crash|down|gone|still)\b")
 
 
@@ -52,7 +58,9 @@ def _find_years(starts: list[str], begins: WrittenDate | None) -> list[int | Non
     years: list[int | None] = []
     year = int(begins.local[:4]) if begins else None
     for start in reversed(starts):
-        if year is not None and not find_date(start):  # wtmpdb prints a shutdown below the boot that it ended, so the year may go back
+        if year is not None and not find_date(
+            start
+        ):  # wtmpdb prints a shutdown below the boot that it ended, so the year may go back
             year = next((each for each in (year, year + 1, year - 1) if date_in_year(start, each)), None)
         years.append(year)
     return years[::-1]
@@ -68,7 +76,12 @@ def _row(found: re.Match[str], year: int | None) -> dict[str, str]:
     user, ended = found["user"].replace("s-reboot", "soft-reboot"), _END.search(found["rest"])
     end_word = ended[1] if ended else ""
     end = end_word if end_word in ("crash", "down") else found["end"] or ""
-    row = {"what": _OF_MACHINE.get(user, "user"), "user": user, "start": _when(found["start"], year), "written": found["start"]}
+    row = {
+        "what": _OF_MACHINE.get(user, "user"),
+        "user": user,
+        "start": _when(found["start"], year),
+        "written": found["start"],
+    }
     row |= {"end": _when(end, year) if len(end) > 5 else end, "end_word": end_word}
     host = (found["host"] or "").strip()
     return {**row, "tty": found["where"], "host": host} if row["what"] == "user" else {**row, "kernel": host}
@@ -88,13 +101,20 @@ def _text_of_json(page: DocumentPage) -> list[tuple[int, str]]:
     """The lines that `last` would print in place of its JSON (wtmpdb:src/wtmpdb.c), with the number of the line where each begins."""
     value = page.parse_json() if b'"entries"' in page.data and b'"login"' in page.data else None
     entries = value.get("entries") if isinstance(value, dict) else None
-    sessions = [each for each in entries if isinstance(each, dict) and "login" in each] if isinstance(entries, list) else []
+    sessions = (
+        [each for each in entries if isinstance(each, dict) and "login" in each] if isinstance(entries, list) else []
+    )
     begun = [number for number, line in enumerate(page.lines, 1) if '"user"' in line]
     lines = []
     for index, each in enumerate(sessions):
         cells = [str(each.get(key, "")) for key in ("user", "tty", "hostname", "login")]
         length = f" ({each['length']})" if each.get("length") else ""
-        lines.append((begun[index] if index < len(begun) else 1, f"{' '.join(cells)} - {str(each.get('logout', '')).strip()}{length}"))
+        lines.append(
+            (
+                begun[index] if index < len(begun) else 1,
+                f"{' '.join(cells)} - {str(each.get('logout', '')).strip()}{length}",
+            )
+        )
     begins = value.get("start") if lines and isinstance(value, dict) else None
     return [*lines, (len(page.lines), f"wtmp.db begins {begins}")] if begins else lines
 
@@ -104,12 +124,15 @@ def read_json(page: DocumentPage) -> DocumentReading:
     numbers, lines = zip(*_text_of_json(page), strict=True)
     reading = read(replace(page, lines=lines))
     dumps = [
-        replace(dump, rows=tuple({**row, "line": str(numbers[int(row["line"]) - 1])} for row in dump.rows)) for dump in reading.snapshots
+        replace(dump, rows=tuple({**row, "line": str(numbers[int(row["line"]) - 1])} for row in dump.rows))
+        for dump in reading.snapshots
     ]
     return replace(reading, snapshots=tuple(dumps))
 
 
-_BOOTED = re.compile(r"^\s*system boot\s+(?P<at>\d{4}-\d\d-\d\d \d\d:\d\d)\s*$|^(?P<since>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)$")
+_BOOTED = re.compile(
+    r"^\s*system boot\s+(?P<at>\d{4}-\d\d-\d\d \d\d:\d\d)\s*$|^(?P<since>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)$"
+)
 
 
 def score_booted(page: DocumentPage) -> float:
@@ -155,7 +178,9 @@ def read_binary(page: DocumentPage) -> DocumentReading:
 
 
 def _reading(rows: list[dict[str, str]], text: str, problems: tuple[str, ...] = ()) -> DocumentReading:
-    return DocumentReading(snapshots=(UndatedSnapshot("wtmp", 1, text, rows=tuple(rows)),) if rows else (), problems=problems)
+    return DocumentReading(
+        snapshots=(UndatedSnapshot("wtmp", 1, text, rows=tuple(rows)),) if rows else (), problems=problems
+    )
 
 
 def _layout(data: bytes) -> struct.Struct | None:
@@ -163,7 +188,9 @@ def _layout(data: bytes) -> struct.Struct | None:
     head = data[: 400 * 64]
     fitting = []
     for layout in _LAYOUTS:
-        count = sum(1 for start in range(0, len(head) - layout.size + 1, layout.size) if any(head[start : start + layout.size]))
+        count = sum(
+            1 for start in range(0, len(head) - layout.size + 1, layout.size) if any(head[start : start + layout.size])
+        )
         good = sum(1 for _ in _rows(head, layout))
         if good and good >= count - count // 8:
             fitting.append((good * layout.size, layout))
@@ -172,7 +199,9 @@ def _layout(data: bytes) -> struct.Struct | None:
 
 def _rows(data: bytes, layout: struct.Struct) -> Iterator[dict[str, str]]:
     """The plausible records; damaged ones are left out."""
-    for number, (kind, *fields, epoch) in enumerate(layout.iter_unpack(data[: len(data) // layout.size * layout.size]), 1):
+    for number, (kind, *fields, epoch) in enumerate(
+        layout.iter_unpack(data[: len(data) // layout.size * layout.size]), 1
+    ):
         texts = [field.partition(b"\0")[0] for field in fields]
         if not 1 <= kind <= 9 or not _EARLIEST <= epoch < _LATEST or not any(texts[:2]) or min(b"".join(texts)) < 32:
             continue
@@ -206,7 +235,11 @@ def read_database(page: DocumentPage) -> DocumentReading:
         if not isinstance(login, int) or not _EARLIEST <= login // SECOND < _LATEST:
             continue
         row = {"tty": str(tty or ""), "host": str(host or ""), **_moment(login // SECOND)}
-        row |= {"type": "2", "what": "reboot", "user": "reboot"} if kind == 1 else {"type": "7", "what": "user", "user": str(user or "")}
+        row |= (
+            {"type": "2", "what": "reboot", "user": "reboot"}
+            if kind == 1
+            else {"type": "7", "what": "user", "user": str(user or "")}
+        )
         if isinstance(logout, int) and _EARLIEST <= logout // SECOND < _LATEST:
             row |= {"end": _utc(logout // SECOND), "end_word": "down" if kind == 1 else ""}
         elif kind == 1:
@@ -224,7 +257,13 @@ def read_text(page: DocumentPage) -> DocumentReading:
         if found and stated and stated.epoch_us is not None:
             word = _WORDS.get(int(found["type"]), found["type"])
             what = found["user"] if found["user"] in ("reboot", "shutdown", "runlevel") else word
-            row = {"type": found["type"], "what": what, "user": found["user"], "tty": found["tty"].strip(), "host": found["host"].strip()}
+            row = {
+                "type": found["type"],
+                "what": what,
+                "user": found["user"],
+                "tty": found["tty"].strip(),
+                "host": found["host"].strip(),
+            }
             output.add(row | _moment(stated.epoch_us // SECOND))
     return _reading(output.rows, f"wtmp with {len(output.rows)} records")
 

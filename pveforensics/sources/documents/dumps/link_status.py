@@ -49,14 +49,21 @@ def read(page: DocumentPage) -> DocumentReading:
         elif found := _ROW.match(text):
             row = {"nodeid" if found["word"] == "nodeid" else "index": found["id"]}
             is_local = found["state"] == "localhost" or row.get("nodeid", "") == output.dumps[-1].fields.get("node_id")
-            row["connected"] = "localhost" if is_local else _YES[found["state"] == "connected" or found["connected"] == "1"]
+            row["connected"] = (
+                "localhost" if is_local else _YES[found["state"] == "connected" or found["connected"] == "1"]
+            )
             row["enabled"] = _YES[not found["off"] and found["enabled"] in (None, "1")]
             output.add(own | row | ({"address": address, "local": "yes"} if is_local else {}))
         elif found := _PEER.match(text):
             peer, output.dumps[-1].fields["form"] = found["id"], "n"
         elif (found := _PEER_LINK.match(text)) and peer:
             parts = found["words"].split()
-            row = {"nodeid": peer, "link": found["link"], "connected": _YES["connected" in parts], "enabled": _YES["enabled" in parts]}
+            row = {
+                "nodeid": peer,
+                "link": found["link"],
+                "connected": _YES["connected" in parts],
+                "enabled": _YES["enabled" in parts],
+            }
             output.add({**row, "address": found["peer"], "local_address": found["own"], "mtu": found["mtu"] or ""})
     return output.reading(KIND, runs=True)
 

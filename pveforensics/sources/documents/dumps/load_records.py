@@ -31,7 +31,9 @@ def _read(samples: Callable[[DocumentPage], Iterator[Sample]], page: DocumentPag
     """A row a sample: `at` and what is known."""
     rows = []
     for at, line, values in samples(page):
-        measured = {name: f"{value:.1f}" for name, value in values.items() if isinstance(value, float) and math.isfinite(value)}
+        measured = {
+            name: f"{value:.1f}" for name, value in values.items() if isinstance(value, float) and math.isfinite(value)
+        }
         summary = ", ".join(f"{name} {value}{'' if name in _NUMBERS else ' %'}" for name, value in measured.items())
         texts = {name: value for name, value in values.items() if isinstance(value, str)}
         if values:
@@ -93,7 +95,12 @@ def _metrics(at: int, values: Mapping[str, float]) -> Iterator[Sample]:
     yield (
         str(at),
         1,
-        {**shares, "load": values.get("loadavg"), "cpus": values.get("maxcpu"), "iowait": 100 * values.get("iowait", math.nan)},
+        {
+            **shares,
+            "load": values.get("loadavg"),
+            "cpus": values.get("maxcpu"),
+            "iowait": 100 * values.get("iowait", math.nan),
+        },
     )
 
 
@@ -128,7 +135,11 @@ def _fetched_samples(page: DocumentPage) -> Iterator[Sample]:
 
 def _numbers(values: Mapping[str, object]) -> dict[str, float]:
     """Those that are numbers, also where they are written as text."""
-    return {name: float(value) for name, value in values.items() if isinstance(value, (int, float, str)) and _NUMBER.match(str(value))}
+    return {
+        name: float(value)
+        for name, value in values.items()
+        if isinstance(value, (int, float, str)) and _NUMBER.match(str(value))
+    }
 
 
 _SAR_HEAD = re.compile(r"Linux \S+ \([\w.-]+\)\s+(?P<date>\S+)\s+\S+\s+\((?P<cpus>\d+) CPU\)", re.ASCII)
@@ -151,7 +162,11 @@ def _sar_samples(page: DocumentPage) -> Iterator[Sample]:
             elif len(parts) == len(columns) and (parts[0] == "all" or columns[0] != "CPU"):
                 sample = found.setdefault(f"{date} {to_24_hours(row['time'], row['half'])}", (number, {"cpus": cpus}))
                 sample[1].update(
-                    {_SAR_FIELDS[name]: _number(word) for name, word in zip(columns, parts, strict=True) if name in _SAR_FIELDS}
+                    {
+                        _SAR_FIELDS[name]: _number(word)
+                        for name, word in zip(columns, parts, strict=True)
+                        if name in _SAR_FIELDS
+                    }
                 )
     return ((at, line, values) for at, (line, values) in found.items())
 
@@ -215,7 +230,9 @@ def _recorded_samples(page: DocumentPage) -> Iterator[Sample]:
         elif heading := _VMSTAT_HEAD.search(line):
             columns = [word for word in line[heading.start() :].split() if word.islower()]  # the zone is not
         elif date and columns and columns[0] == "r":
-            counts = [float(word) for word in parts if word.isdecimal()][-len(columns) :]  # a date in front may hold numbers too
+            counts = [float(word) for word in parts if word.isdecimal()][
+                -len(columns) :
+            ]  # a date in front may hold numbers too
             yield f"{date.local} {date.zone}".strip(), number, _vmstat_values(dict(zip(columns, counts, strict=False)))
         elif date:
             yield at, begun, values
@@ -240,7 +257,12 @@ def _vmstat_values(row: Mapping[str, float]) -> dict[str, float]:
     """How much memory there is does not stand there, only what is left of it."""
     if "wa" not in row:
         return {}
-    return {"left": row["free"] + row["buff"] + row["cache"], "swapped": row["swpd"], "idle": row["id"], "iowait": row["wa"]}
+    return {
+        "left": row["free"] + row["buff"] + row["cache"],
+        "swapped": row["swpd"],
+        "idle": row["id"],
+        "iowait": row["wa"],
+    }
 
 
 def _free_values(name: str, row: Mapping[str, float]) -> dict[str, float]:
@@ -261,11 +283,21 @@ def _top_values(line: str) -> dict[str, float]:
 READERS = (
     # those of guests and storages, which lie elsewhere, tell nothing of the node
     DocumentReader(
-        KIND, lambda page: 0.95 if page.data.startswith(b"RRD\x000003\x00") and _METRICS_FILE.search(page.path) else 0.0, _read_rrd
+        KIND,
+        lambda page: 0.95 if page.data.startswith(b"RRD\x000003\x00") and _METRICS_FILE.search(page.path) else 0.0,
+        _read_rrd,
     ),
     DocumentReader(KIND, score_rrddata, functools.partial(_read, _api_samples)),
-    DocumentReader(KIND, score_by_lines(_SAR_HEAD, _SAR_COLUMNS), functools.partial(_read, _sar_samples), beside_logs=True, pasted=True),
+    DocumentReader(
+        KIND,
+        score_by_lines(_SAR_HEAD, _SAR_COLUMNS),
+        functools.partial(_read, _sar_samples),
+        beside_logs=True,
+        pasted=True,
+    ),
     DocumentReader(KIND, score_by_lines(_METRICS, _FETCHED), functools.partial(_read, _fetched_samples), pasted=True),
-    DocumentReader(KIND, score_by_lines(_ATOP_HEAD), functools.partial(_read, _atop_samples), beside_logs=True, pasted=True),
+    DocumentReader(
+        KIND, score_by_lines(_ATOP_HEAD), functools.partial(_read, _atop_samples), beside_logs=True, pasted=True
+    ),
     DocumentReader(KIND, score_series, functools.partial(_read, _recorded_samples), beside_logs=True, pasted=True),
 )

@@ -19,7 +19,9 @@ _BEGINNINGS = re.compile(
     r")"
 )
 """How commands that people are asked for begin, with or without the prompt above."""
-_CONSOLE = re.compile(r"^\(initramfs\)|Dropping to a shell!|^BusyBox v\d|You are in emergency mode\.|^grub rescue>|^Entering rescue mode")
+_CONSOLE = re.compile(
+    r"^\(initramfs\)|Dropping to a shell!|^BusyBox v\d|You are in emergency mode\.|^grub rescue>|^Entering rescue mode"
+)
 """The screen of a node that did not start."""
 
 
@@ -28,7 +30,12 @@ def score(page: DocumentPage) -> float:
     lines = plain_lines(page)
     first = lines[:_FIRST_LINES]
     # what `pveforensics collect` writes above an output has a reader of its own
-    typed = any(prompt is not None and prompt[1] for line in first if not line.startswith("### [") for prompt in [prompt_command(line)])
+    typed = any(
+        prompt is not None and prompt[1]
+        for line in first
+        if not line.startswith("### [")
+        for prompt in [prompt_command(line)]
+    )
     return 0.5 if typed or any(map(_BEGINNINGS.match, first)) or any(map(_CONSOLE.search, lines)) else 0.0
 
 
@@ -38,7 +45,9 @@ def read(page: DocumentPage) -> DocumentReading:
     commands = [(output.number, output.command) for _ in output if output.command]
     number, command = commands[0] if commands else (1, "")
     text = page.lines[number - 1].strip()[:200]
-    return DocumentReading(snapshots=(UndatedSnapshot(OTHER_COMMAND, number, text, node=output.node, fields={"command": command}),))
+    return DocumentReading(
+        snapshots=(UndatedSnapshot(OTHER_COMMAND, number, text, node=output.node, fields={"command": command}),)
+    )
 
 
 READERS = (DocumentReader(OTHER_COMMAND, score, read),)

@@ -16,9 +16,20 @@ _VERSION = re.compile(
     re.ASCII,
 )
 _SHORT = re.compile(r"^\s*pve-manager/(?P<version>\d[\w.~+-]*)/\w+(?: \((?P<note>[^)]*)\))?\s*$", re.ASCII)
-_OURS = [re.compile(rf"^\s*{name}\S*: \d") for name in (
-    "proxmox-ve", "pve-manager", "corosync", "qemu-server", "libpve-", "(?:proxmox|pve)-kernel", "pve-qemu-kvm", "pve-cluster", "zfsutils-linux",
-)]  # fmt: skip
+_OURS = [
+    re.compile(rf"^\s*{name}\S*: \d")
+    for name in (
+        "proxmox-ve",
+        "pve-manager",
+        "corosync",
+        "qemu-server",
+        "libpve-",
+        "(?:proxmox|pve)-kernel",
+        "pve-qemu-kvm",
+        "pve-cluster",
+        "zfsutils-linux",
+    )
+]
 """Lines of packages of which three together make such a list."""
 _RUNNING = re.compile(r"running kernel: (\S+)")
 _STANZA = re.compile(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)

@@ -5,7 +5,12 @@ import re
 from msgspec import field
 from msgspec.structs import replace
 
-from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, decimal_node_id, score_by_lines
+from pveforensics.sources.documents.dumps.command_output import (
+    CommandOutput,
+    DumpDraft,
+    decimal_node_id,
+    score_by_lines,
+)
 from pveforensics.sources.documents.dumps.dates import find_date, time_in_file_name
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, TimeHint, UndatedSnapshot
@@ -19,9 +24,16 @@ _SECTIONS = {
     "membership information": "members",
 }
 _PICKED = "picked"
-_SURE_KEYS = re.compile("quorum provider|expected votes|highest expected|total votes|ring id|quorate|config version|secure auth|node id")
+_SURE_KEYS = re.compile(
+    "quorum provider|expected votes|highest expected|total votes|ring id|quorate|config version|secure auth|node id"
+)
 """Keys that nobody else prints."""
-_NAMES = {"quorum provider": "provider", "expected votes": "expected_votes", "highest expected": "highest", "total votes": "total"}
+_NAMES = {
+    "quorum provider": "provider",
+    "expected votes": "expected_votes",
+    "highest expected": "highest",
+    "total votes": "total",
+}
 _PAIR = re.compile(r"^\W{0,4}(?P<key>[A-Za-z][A-Za-z ]{2,24}?)\s*:(?:\s+(?P<value>.*)|\s*)$")
 _HEAD_ROW = re.compile(r"^\s*Nodeid\s+Votes\b(?P<rest>.*)$", re.IGNORECASE)
 _ROW = re.compile(r"^\s*(?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})\s+(?P<votes>\d{1,6})\s+(?P<rest>\S.*)$")
@@ -50,7 +62,9 @@ def read(page: DocumentPage) -> DocumentReading:
             section = ""
             dumps.append(begun)
             continue
-        heading = _SECTIONS.get(text.strip().strip("#*_ ").lower())  # without the marks that a chat or a forum puts around it
+        heading = _SECTIONS.get(
+            text.strip().strip("#*_ ").lower()
+        )  # without the marks that a chat or a forum puts around it
         if heading or _HEAD_ROW.match(text):
             section = heading or "members"
             sure = True
@@ -133,7 +147,13 @@ def _take_member(dump: _QuorumDump, number: int, text: str) -> None:
         row = {"nodeid": decimal_node_id(found["id"]), "votes": found["votes"], "name": parts[0] if parts else ""}
         local = "yes" if "(local)" in rest else "no"
         dump.rows.append(
-            {**row, "qdevice": state["state"] if state else "", "local": local, "line": str(number), "text": text.strip()[:300]}
+            {
+                **row,
+                "qdevice": state["state"] if state else "",
+                "local": local,
+                "line": str(number),
+                "text": text.strip()[:300],
+            }
         )
 
 
@@ -149,7 +169,9 @@ def _snapshot(dump: _QuorumDump, epoch_us: int | None) -> UndatedSnapshot:
         elif "Quorate" in fields.get("flags", "").split():
             fields["quorate"] = "yes"
     stated = find_date(fields.get("date", ""))
-    return replace(dump.finish(KIND, epoch_us), local=stated.local if stated else "", zone=stated.zone if stated else "")
+    return replace(
+        dump.finish(KIND, epoch_us), local=stated.local if stated else "", zone=stated.zone if stated else ""
+    )
 
 
 _SIGNS = (*_SECTIONS, r"nodeid\s+votes", *_SURE_KEYS.pattern.split("|"))

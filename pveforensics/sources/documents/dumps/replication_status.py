@@ -28,7 +28,9 @@ def read(page: DocumentPage) -> DocumentReading:
             more = 0
         elif found := _ROW.match(text):
             row = found.groupdict(default="")
-            output.add({**row, "enabled": row["enabled"].lower() or "yes", "last_sync": row["last_sync"].replace("_", " ")})
+            output.add(
+                {**row, "enabled": row["enabled"].lower() or "yes", "last_sync": row["last_sync"].replace("_", " ")}
+            )
             more = 0 if row["state"] in ("OK", "SYNCING") else _ERROR_LINES
         elif more:
             more -= 1

@@ -3,7 +3,12 @@
 import itertools
 import re
 
-from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines, score_by_most_lines
+from pveforensics.sources.documents.dumps.command_output import (
+    CommandOutput,
+    DumpDraft,
+    score_by_lines,
+    score_by_most_lines,
+)
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
 from pveforensics.sources.documents.dumps.task_text import (
     finished_backups,
@@ -23,8 +28,14 @@ _FIELDS = (
     r"(?P<type>[a-z][a-z_-]*){0}(?P<tid>{1}*){0}(?P<user>{1}+?){0}?"
 )
 _UPID = re.compile(_FIELDS.format(":", r"[^:\s]"))
-_IN_NAME = (re.compile(_FIELDS.format(":", r"[^:\s/]") + "$"), re.compile(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"))
-_ENTRY = re.compile(_UPID.pattern + r" (?:[01](?: (?P<end>[0-9A-Fa-f]{8})(?: (?P<status>.+))?)?|(?P<ended>[0-9A-Fa-f]{8}) (?P<result>.+))$")
+_IN_NAME = (
+    re.compile(_FIELDS.format(":", r"[^:\s/]") + "$"),
+    re.compile(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"),
+)
+_ENTRY = re.compile(
+    _UPID.pattern
+    + r" (?:[01](?: (?P<end>[0-9A-Fa-f]{8})(?: (?P<status>.+))?)?|(?P<ended>[0-9A-Fa-f]{8}) (?P<result>.+))$"
+)
 _STORED = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
 _RESULT = re.compile(r"^TASK (?:(?P<ok>OK)\s*$|ERROR: (?P<error>.+)|WARNINGS: (?P<warnings>\d+))")
 _CLUSTER_ROW = re.compile(
@@ -91,14 +102,19 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     if not result and text.failed:
         number, result, error, unfinished = text.line, "error", text.reason, "yes" if text.goes_on else ""
     fields = {
-        "type": text.type, "tid": text.guests[0][3:] if len(text.guests) == 1 else "", **upid, "result": result,
+        "type": text.type,
+        "tid": text.guests[0][3:] if len(text.guests) == 1 else "",
+        **upid,
+        "result": result,
         "error": shorten_command(error)[:500],
-    }  # fmt: skip
+    }
     fields.update(reason=text.reason, guests=" ".join(text.guests), target=text.target, unfinished=unfinished)
     fields.update(line=str(text.proof[0]), text=text.proof[1][:300])
     ending, node, rows = page.lines[number - 1].strip()[:300], upid.get("node", ""), tuple(finished_backups(page.lines))
     at = task_start_us(upid)
-    return DocumentReading(snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),))
+    return DocumentReading(
+        snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)
+    )
 
 
 def _cluster_log(page: DocumentPage) -> CommandOutput:
@@ -124,7 +140,13 @@ def read_cluster_log(page: DocumentPage) -> DocumentReading:
         upid = _UPID.fullmatch(ended["upid"]) if ended else None
         if ended and upid:
             origin = {"line": entry["line"], "text": entry["text"]}
-            row = {**upid.groupdict(""), **origin, "upid": ended["upid"], "end": f"{int(entry['time']):08X}", "status": ended["status"]}
+            row = {
+                **upid.groupdict(""),
+                **origin,
+                "upid": ended["upid"],
+                "end": f"{int(entry['time']):08X}",
+                "status": ended["status"],
+            }
             nodes.setdefault(row["node"], DumpDraft(node=row["node"])).rows.append(row)
     whole = output.table("clusterlog").snapshots if output.rows and "node" in output.rows[0] else ()
     return DocumentReading(snapshots=(*whole, *(dump.finish(LIST) for dump in nodes.values())))
@@ -162,7 +184,9 @@ def read_listed_tasks(page: DocumentPage) -> DocumentReading:
         if upid := _UPID.fullmatch(each["upid"]):
             end = f"{int(each['endtime']):08X}" if each.get("endtime", "").isdecimal() else ""
             output.find(each["upid"], f"{each['upid']} {each.get('status', '')}")
-            output.add({**upid.groupdict(default=""), "upid": each["upid"], "end": end, "status": each.get("status", "")})
+            output.add(
+                {**upid.groupdict(default=""), "upid": each["upid"], "end": end, "status": each.get("status", "")}
+            )
     return _list_of_tasks(output)
 
 
@@ -173,7 +197,9 @@ def read_typed(page: DocumentPage) -> DocumentReading:
         found = _TYPED.match(line)
         if found is None:
             continue
-        answer = list(itertools.takewhile(lambda below: not _PROMPT.match(below), page.lines[index + 1 : index + 1 + _LONGEST]))
+        answer = list(
+            itertools.takewhile(lambda below: not _PROMPT.match(below), page.lines[index + 1 : index + 1 + _LONGEST])
+        )
         kind = _task_type(found["tool"], found["verb"]) if found["tool"] else found["alone"].partition(" ")[0]
         text = read_task_text(answer, f"task-{kind}-{found['vmid']}", "")
         if text.went_well:
@@ -183,7 +209,9 @@ def read_typed(page: DocumentPage) -> DocumentReading:
             fields = {"type": kind, "tid": found["vmid"], "result": "error", "error": text.reason}
             fields |= {"reason": text.reason, "target": text.target, "guests": guest}
             ending = answer[text.line - 1].strip()[:300]
-            snapshot = UndatedSnapshot(LOG, index + 1 + text.line, ending, node=found["host"] or "", local=text.began, fields=fields)
+            snapshot = UndatedSnapshot(
+                LOG, index + 1 + text.line, ending, node=found["host"] or "", local=text.began, fields=fields
+            )
             failures[kind, found["vmid"]] = snapshot
     return DocumentReading(snapshots=tuple(failures.values()))
 

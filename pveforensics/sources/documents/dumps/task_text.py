@@ -28,7 +28,9 @@ _FAILED_GUEST = re.compile(r"ERROR: Backup of VM (?P<tid>\d+) failed - (?P<why>.
 _BACKUP_STEP = re.compile(
     rf"^INFO: (?:(?P<starts>Starting Backup of VM )|Backup started at (?P<began>{_DATE})|Finished Backup of VM (?P<vmid>\d+) )"
 )
-_ERROR = re.compile(rf"^(?:{_DATE} )?ERROR: (?!could not notify|VM \d+ qga command|prune )|^temporary volume '[^']+' suc+es+ful+y removed")
+_ERROR = re.compile(
+    rf"^(?:{_DATE} )?ERROR: (?!could not notify|VM \d+ qga command|prune )|^temporary volume '[^']+' suc+es+ful+y removed"
+)
 """Also what only a restore that failed takes back."""
 _GOOD = re.compile(r"\b(?:migration|Backup job) finished successfully\b")
 _VAGUE = re.compile(rf"^(?:{_ERRORS['vague']})", re.IGNORECASE)
@@ -94,12 +96,18 @@ def says_what_task_does(lines: Sequence[str]) -> bool:
 
 def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
     """`name` is the file's name, `error` what the task ended with, if its last line says so."""
-    shown = [(number, line) for number, line in enumerate(lines, 1) if line.strip() and not _FEW < number <= len(lines) - _FEW]
+    shown = [
+        (number, line)
+        for number, line in enumerate(lines, 1)
+        if line.strip() and not _FEW < number <= len(lines) - _FEW
+    ]
     texts = [line for _, line in shown]
     last, last_text = shown[-1] if shown else (0, "")
     named = _NAMED.search(name)
     kind, about, target = _find_purpose(texts)
-    kind = kind or next((type_ for begin, type_ in _ENDINGS.items() if error.startswith(begin)), named["type"] if named else "")
+    kind = kind or next(
+        (type_ for begin, type_ in _ENDINGS.items() if error.startswith(begin)), named["type"] if named else ""
+    )
     good = any(map(_GOOD.search, texts))
     broken = [] if good else [number for number, line in shown if _ERROR.match(line)]
     failing = tuple(dict.fromkeys(found["tid"] for line in texts if (found := _FAILED_GUEST.search(line))))
@@ -115,7 +123,9 @@ def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
         reason=reason,
         failed=bool(broken) or cut,
         went_well=good,
-        goes_on=any(number > (broken or [0])[-1] and line.startswith("INFO: Starting Backup of VM ") for number, line in shown),
+        goes_on=any(
+            number > (broken or [0])[-1] and line.startswith("INFO: Starting Backup of VM ") for number, line in shown
+        ),
         line=broken[-1] if broken else last,
         proof=next(((number, line.strip()) for number, line in shown if reason and reason[:60] in line), (0, "")),
     )
@@ -155,7 +165,9 @@ def _only_guest(lines: Sequence[str]) -> str:
 
 
 def _is_trouble(line: str) -> bool:
-    return bool(_TROUBLE.search(line)) and not _HARMLESS.search(_HEAD.sub("", line, count=1) if not line.startswith("INFO") else line)
+    return bool(_TROUBLE.search(line)) and not _HARMLESS.search(
+        _HEAD.sub("", line, count=1) if not line.startswith("INFO") else line
+    )
 
 
 def _find_reason(lines: Sequence[str], error: str) -> str:

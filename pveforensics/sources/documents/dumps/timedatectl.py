@@ -7,9 +7,20 @@ from pveforensics.sources.documents.dumps.dates import find_date, time_in_file_n
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, TimeHint, UndatedSnapshot
 
-_KEYS = ("local time", "universal time", "rtc time", "time zone", "timezone", "system clock synchronized", "ntp service", "rtc in local tz")
+_KEYS = (
+    "local time",
+    "universal time",
+    "rtc time",
+    "time zone",
+    "timezone",
+    "system clock synchronized",
+    "ntp service",
+    "rtc in local tz",
+)
 _PAIR = re.compile(r"^\s*(?P<key>[A-Za-z][A-Za-z ]{2,40}?)\s*[:=]\s*(?P<value>\S.*?)\s*$")
-_ZONE = re.compile(r"^(?P<name>[A-Za-z_]+(?:/[\w+-]+)*)(?: \((?P<word>[^,)]*)(?:,\s*(?P<offset>[+-]\d{4}))?\))?$", re.ASCII)
+_ZONE = re.compile(
+    r"^(?P<name>[A-Za-z_]+(?:/[\w+-]+)*)(?: \((?P<word>[^,)]*)(?:,\s*(?P<offset>[+-]\d{4}))?\))?$", re.ASCII
+)
 
 
 def _printed_lines(page: DocumentPage) -> list[tuple[int, str]]:
@@ -19,7 +30,11 @@ def _printed_lines(page: DocumentPage) -> list[tuple[int, str]]:
 
 def read_timedatectl(page: DocumentPage) -> DocumentReading:
     """The zone, and the local and universal time as one exact hint."""
-    found = [(number, pair["key"].lower(), pair["value"]) for number, text in _printed_lines(page) if (pair := _PAIR.match(text))]
+    found = [
+        (number, pair["key"].lower(), pair["value"])
+        for number, text in _printed_lines(page)
+        if (pair := _PAIR.match(text))
+    ]
     fields = {key.replace(" ", "_"): value for _, key, value in found if key in _KEYS}
     zone = _ZONE.match(fields.get("time_zone") or fields.get("timezone", ""))
     name = zone["name"] if zone and ("/" in zone["name"] or zone["name"] in ("UTC", "GMT")) else ""
@@ -28,19 +43,33 @@ def read_timedatectl(page: DocumentPage) -> DocumentReading:
     at = next((number for number, key, _ in found if key == "local time"), 1)
     word = (zone["offset"] or local.zone) if zone and local else ""
     text = page.lines[at - 1].strip()[:200]
-    snapshot = UndatedSnapshot("timedatectl", at, text, local=local.local if local else "", zone=word, epoch_us=epoch, fields=fields)
-    hints = (TimeHint(at, "timedatectl", None, epoch, local.local, word, exact=True),) if local and epoch is not None else ()
+    snapshot = UndatedSnapshot(
+        "timedatectl", at, text, local=local.local if local else "", zone=word, epoch_us=epoch, fields=fields
+    )
+    hints = (
+        (TimeHint(at, "timedatectl", None, epoch, local.local, word, exact=True),)
+        if local and epoch is not None
+        else ()
+    )
     return DocumentReading(timezone=name, snapshots=(snapshot,), hints=hints)
 
 
 def _date_lines(page: DocumentPage) -> list[tuple[int, str]]:
-    return [(number, text.strip()) for number, text in _printed_lines(page) if text.strip() not in ("date", "date -R", "# date -R")]
+    return [
+        (number, text.strip())
+        for number, text in _printed_lines(page)
+        if text.strip() not in ("date", "date -R", "# date -R")
+    ]
 
 
 def score_date(page: DocumentPage) -> float:
     """One line that is a full date and nothing else, perhaps below the command."""
     lines = _date_lines(page) if len(page.filled()) <= 4 else []
-    return 0.9 if len(lines) == 1 and re.fullmatch(r"[\w ,.:+()/-]{12,64}", lines[0][1]) and find_date(lines[0][1]) else 0.0
+    return (
+        0.9
+        if len(lines) == 1 and re.fullmatch(r"[\w ,.:+()/-]{12,64}", lines[0][1]) and find_date(lines[0][1])
+        else 0.0
+    )
 
 
 def read_date(page: DocumentPage) -> DocumentReading:
@@ -48,10 +77,17 @@ def read_date(page: DocumentPage) -> DocumentReading:
     for number, text in _date_lines(page):
         if shown := find_date(text):
             at = shown.epoch_us if shown.epoch_us is not None else time_in_file_name(page.path)
-            snapshot = UndatedSnapshot("date", number, text[:200], "", shown.local, shown.zone, at, {"date": text[:200]})
-            return DocumentReading(snapshots=(snapshot,), hints=(TimeHint(number, "date", None, at, shown.local, shown.zone, exact=True),))
+            snapshot = UndatedSnapshot(
+                "date", number, text[:200], "", shown.local, shown.zone, at, {"date": text[:200]}
+            )
+            return DocumentReading(
+                snapshots=(snapshot,), hints=(TimeHint(number, "date", None, at, shown.local, shown.zone, exact=True),)
+            )
     return DocumentReading()
 
 
 _SCORE = score_by_lines(*(re.compile(rf"^\s*{key}\s*[:=]", re.IGNORECASE) for key in _KEYS), least=2)
-READERS = (DocumentReader("timedatectl", _SCORE, read_timedatectl, pasted=True), DocumentReader("date", score_date, read_date))
+READERS = (
+    DocumentReader("timedatectl", _SCORE, read_timedatectl, pasted=True),
+    DocumentReader("date", score_date, read_date),
+)

@@ -30,9 +30,13 @@ _ASKED = re.compile(r"\bsystemctl is-(?P<what>active|enabled)(?P<units>(?: +[\w@
 _ANSWER = re.compile(r"^(?:in)?active$|^failed$|^(?:enabled|disabled|masked|static)$")
 _HEADING = re.compile(r"^\s*(?:UNIT\s+LOAD\s+ACTIVE\s+SUB\b|0 loaded units listed\.)")
 _SILENT = {
-    "corosync.service": re.compile(r"^\s*(?:Cannot initialize (?:CMAP|QUORUM|CFG) service|Could not initialize corosync configuration API error\b.*)\s*$"),
-    "pve-cluster.service": re.compile(r"^\s*(?:ipcc_send_rec(?:\[\d\])? failed: Connection refused|Unable to load access control list: Connection refused)\s*$"),
-}  # fmt: skip
+    "corosync.service": re.compile(
+        r"^\s*(?:Cannot initialize (?:CMAP|QUORUM|CFG) service|Could not initialize corosync configuration API error\b.*)\s*$"
+    ),
+    "pve-cluster.service": re.compile(
+        r"^\s*(?:ipcc_send_rec(?:\[\d\])? failed: Connection refused|Unable to load access control list: Connection refused)\s*$"
+    ),
+}
 """Who does not run, and the words of those that ask (corosync:tools, pve-cluster:src/PVE/IPCC.xs)."""
 _NO_CLUSTER = re.compile(r"is this node part of a cluster\?")
 """On a node alone corosync does not run, and has not to."""
@@ -108,4 +112,7 @@ def read_silent(page: DocumentPage) -> DocumentReading:
     return output.table(KIND)
 
 
-READERS = (DocumentReader(KIND, score, read, beside_logs=True, pasted=True), DocumentReader(KIND, score_silent, read_silent, pasted=True))
+READERS = (
+    DocumentReader(KIND, score, read, beside_logs=True, pasted=True),
+    DocumentReader(KIND, score_silent, read_silent, pasted=True),
+)

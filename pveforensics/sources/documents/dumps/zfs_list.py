@@ -11,8 +11,43 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "zfs_list"
 
 COLUMNS = frozenset(
-    ["used", "avail", "available", "refer", "referenced", "mountpoint", "guid", "creation", "createtxg", "written", "type", "origin", "compressratio", "ratio", "volsize", "quota", "refquota", "reserv", "reservation", "refreservation", "refreserv", "usedds", "usedsnap", "usedchild", "usedrefreserv", "usedbysnapshots", "userrefs", "canmount", "mounted", "encryption", "clones", "logicalused", "lused", "lrefer"]
-)  # fmt: skip
+    [
+        "used",
+        "avail",
+        "available",
+        "refer",
+        "referenced",
+        "mountpoint",
+        "guid",
+        "creation",
+        "createtxg",
+        "written",
+        "type",
+        "origin",
+        "compressratio",
+        "ratio",
+        "volsize",
+        "quota",
+        "refquota",
+        "reserv",
+        "reservation",
+        "refreservation",
+        "refreserv",
+        "usedds",
+        "usedsnap",
+        "usedchild",
+        "usedrefreserv",
+        "usedbysnapshots",
+        "userrefs",
+        "canmount",
+        "mounted",
+        "encryption",
+        "clones",
+        "logicalused",
+        "lused",
+        "lrefer",
+    ]
+)
 """Properties that people list; the heading writes them in capitals (openzfs/zfs:cmd/zfs/zfs_main.c). One of them makes a heading of a line;
 others, such as properties that users made up, may stand beside it."""
 
@@ -30,7 +65,9 @@ _GET = re.compile(r"^NAME\s+PROPERTY\s+VALUE\s+SOURCE\s*$")
 _GOT = re.compile(
     r"^(?P<name>\S+)\s+(?P<property>[a-z][\w:.-]*)\s+(?P<value>\S.*?)\s+(?:-|local|default|temporary|received|inherited from \S+)\s*$"
 )
-GOTTEN = frozenset({"used", "available", "referenced", "guid", "creation", "createtxg", "written", "type", "origin", "mountpoint"})
+GOTTEN = frozenset(
+    {"used", "available", "referenced", "guid", "creation", "createtxg", "written", "type", "origin", "mountpoint"}
+)
 """Properties that are kept of `zfs get all`, which prints all of them for each dataset and snapshot."""
 _NAME = re.compile(r"[A-Za-z][\w.:+ %-]{0,200}(?:/[\w.:+%-]+){0,20}(?:@[\w.:+%-]+)?", re.ASCII)
 _SIZE = re.compile(r"(?:\d+(?:[.,]\d+)?[KMGTPEB]?B?|-)", re.ASCII)
@@ -40,7 +77,10 @@ _BARE_ROWS = (
     (("name", "guid", "creation"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}\t[12]\d{9}", re.ASCII)),
     (("name", "guid"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}", re.ASCII)),
     (("name", "creation"), re.compile(r"[^\t]*@[^\t]*\t[12]\d{9}", re.ASCII)),
-    (("name", "used", "avail", "refer", "mountpoint"), re.compile(rf"[^\t]+(?:\t{_SIZE.pattern}){{3}}\t(?:/.*|-|none|legacy)")),
+    (
+        ("name", "used", "avail", "refer", "mountpoint"),
+        re.compile(rf"[^\t]+(?:\t{_SIZE.pattern}){{3}}\t(?:/.*|-|none|legacy)"),
+    ),
 )
 """What rows without heading show, if the command is not known that chose it."""
 
@@ -100,7 +140,11 @@ def _take_property(output: CommandOutput, text: str) -> None:
 def _heading(text: str) -> tuple[str, ...]:
     """The columns that a heading names; empty if the line is none."""
     parts = text.split()
-    if parts[:1] != ["NAME"] or not all(map(_COLUMN.fullmatch, parts)) or not any(word.lower() in COLUMNS for word in parts):
+    if (
+        parts[:1] != ["NAME"]
+        or not all(map(_COLUMN.fullmatch, parts))
+        or not any(word.lower() in COLUMNS for word in parts)
+    ):
         return ()
     return tuple(_ALIASES.get(word.lower(), word.lower()) for word in parts)
 
@@ -121,7 +165,9 @@ def _columns_of_row(text: str, chosen: tuple[str, ...]) -> tuple[str, ...]:
 def _cells(text: str) -> list[str]:
     if "\t" in text:
         return [cell.strip() for cell in text.split("\t")]
-    return [cell.replace("\0", " ") for cell in _WORDY_DATE.sub(lambda found: re.sub(r" +", "\0", found[0]), text).split()]
+    return [
+        cell.replace("\0", " ") for cell in _WORDY_DATE.sub(lambda found: re.sub(r" +", "\0", found[0]), text).split()
+    ]
 
 
 def _row(text: str, columns: Sequence[str]) -> dict[str, str]:

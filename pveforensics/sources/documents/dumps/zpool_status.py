@@ -85,7 +85,9 @@ def read_json(page: DocumentPage) -> DocumentReading:
     for name, pool in _pools(page).items():
         fields = {key: str(pool[key])[:500] for key in ("state", "status", "action") if pool.get(key)}
         if "error_count" in pool:
-            fields["errors"] = "No known data errors" if str(pool["error_count"]) == "0" else f"{pool['error_count']} data errors"
+            fields["errors"] = (
+                "No known data errors" if str(pool["error_count"]) == "0" else f"{pool['error_count']} data errors"
+            )
         output.find(name, f"{name}: {fields.get('state', '')}")
         output.begin(pool=name, **fields)
         _add_devices(output, pool.get("vdevs"), page)
@@ -95,7 +97,11 @@ def read_json(page: DocumentPage) -> DocumentReading:
 def _pools(page: DocumentPage) -> dict[str, Mapping[str, Any]]:
     value = page.parse_json() if b'"pools"' in page.data else None
     pools = value.get("pools") if isinstance(value, dict) else None
-    return {name: pool for name, pool in pools.items() if isinstance(pool, dict) and "state" in pool} if isinstance(pools, dict) else {}
+    return (
+        {name: pool for name, pool in pools.items() if isinstance(pool, dict) and "state" in pool}
+        if isinstance(pools, dict)
+        else {}
+    )
 
 
 def _add_devices(output: CommandOutput, vdevs: Any, page: DocumentPage, depth: int = 0) -> None:

@@ -4,5 +4,8 @@ from pveforensics.sources.documents.page import DocumentReader
 from pveforensics.sources.documents.settings import corosync_conf, guest_conf, host_files, sections
 
 READERS: tuple[DocumentReader, ...] = (
-    *corosync_conf.READERS, *host_files.READERS, *sections.READERS, *guest_conf.READERS,
-)  # fmt: skip
+    *corosync_conf.READERS,
+    *host_files.READERS,
+    *sections.READERS,
+    *guest_conf.READERS,
+)

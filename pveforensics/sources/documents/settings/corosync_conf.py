@@ -57,7 +57,15 @@ def score(page: DocumentPage) -> float:
     if page.is_log() or not known:
         return 0.0
     strong = known & {"totem", "nodelist"}
-    return 0.95 if strong and len(known) >= 2 else 0.8 if strong else 0.6 if len(known) >= 2 or "corosync" in page.name else 0.3
+    return (
+        0.95
+        if strong and len(known) >= 2
+        else 0.8
+        if strong
+        else 0.6
+        if len(known) >= 2 or "corosync" in page.name
+        else 0.3
+    )
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -68,7 +76,13 @@ def read(page: DocumentPage) -> DocumentReading:
     if not settings:
         return DocumentReading(problems=problems)
     cluster = _cluster(root, page)
-    aliases = {address: member.name for member in cluster.members if member.name for address in member.addresses if address != member.name}
+    aliases = {
+        address: member.name
+        for member in cluster.members
+        if member.name
+        for address in member.addresses
+        if address != member.name
+    }
     return DocumentReading(clusters=(cluster,), settings=settings, aliases=aliases, problems=problems)
 
 
@@ -146,7 +160,9 @@ def _members(nodelist: _ConfSection) -> Iterator[Member]:
         votes, nodeid = node.number("quorum_votes"), node.number("nodeid") or 0
         name = node.get("name") or next((address for address in addresses[:1] if not _ADDRESS.fullmatch(address)), "")
         if name or addresses or nodeid:
-            yield Member(name or (f"node{nodeid}" if nodeid else addresses[0]), nodeid, 1 if votes is None else votes, addresses)
+            yield Member(
+                name or (f"node{nodeid}" if nodeid else addresses[0]), nodeid, 1 if votes is None else votes, addresses
+            )
 
 
 READERS = (DocumentReader("corosync.conf", score, read),)

@@ -7,8 +7,12 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "guest_config"
 
-_PATH = re.compile(r"(?:^|/)(?:nodes/(?P<node>[A-Za-z0-9.-]+)/)?(?P<type>qemu-server|lxc)/(?P<vmid>[1-9]\d{2,8})\.conf$", re.ASCII)
-_FOLDER = re.compile(r"(?:^|/)(?P<kind>vm|ct)-configs/\d{3,9}\.conf$", re.ASCII)  # as Thomas-Krenn's getpvelogs.sh copies them
+_PATH = re.compile(
+    r"(?:^|/)(?:nodes/(?P<node>[A-Za-z0-9.-]+)/)?(?P<type>qemu-server|lxc)/(?P<vmid>[1-9]\d{2,8})\.conf$", re.ASCII
+)
+_FOLDER = re.compile(
+    r"(?:^|/)(?P<kind>vm|ct)-configs/\d{3,9}\.conf$", re.ASCII
+)  # as Thomas-Krenn's getpvelogs.sh copies them
 _NAME = re.compile(r"(?:^|[^0-9])(?P<vmid>[1-9]\d{2,8})\.(?:conf|txt)$", re.ASCII)
 _SECTION = re.compile(r"^\[(?P<name>[^\]\s][^\]]{0,80})\]\s*$")
 _PAIR = re.compile(r"^(?P<key>[A-Za-z][\w.-]*):\s*(?P<value>.*?)\s*$", re.ASCII)
@@ -16,7 +20,9 @@ _QEMU = re.compile(
     r"(?:scsihw|bootdisk|cores|sockets|ostype|vmgenid|smbios1|balloon|machine|cpu|bios|agent|boot|(?:scsi|virtio|ide|sata|efidisk)\d+|net\d+)$"
 )
 _LXC = re.compile(r"(?:rootfs|arch|hostname|unprivileged|swap|features|nameserver|mp\d+|net\d+|memory|ostype|lxc\..+)$")
-_ADDRESS = re.compile(r"(?:#.*?\b|(?:ipconfig|net)\d+:.*\bip=)(?P<ip>(?:\d{1,3}\.){3}\d{1,3})\b", re.ASCII)  # in its notes or its settings
+_ADDRESS = re.compile(
+    r"(?:#.*?\b|(?:ipconfig|net)\d+:.*\bip=)(?P<ip>(?:\d{1,3}\.){3}\d{1,3})\b", re.ASCII
+)  # in its notes or its settings
 _SECRET = re.compile(r"(?:cipassword|sshkeys|password)$")
 
 
@@ -58,7 +64,9 @@ def read(page: DocumentPage) -> DocumentReading:
     fields = {"vmid": named["vmid"] if named else "", "type": "ct" if lxc else "vm", "node": node}
     fields |= {"name": own.get("hostname" if lxc else "name", ""), "lock": own.get("lock", "")}
     fields["addresses"] = " ".join(found["ip"] for _, line in page.filled() if (found := _ADDRESS.match(line)))
-    first = next((row for row in rows if row["key"] in ("name", "hostname")), rows[0] if rows else {"line": "1", "text": ""})
+    first = next(
+        (row for row in rows if row["key"] in ("name", "hostname")), rows[0] if rows else {"line": "1", "text": ""}
+    )
     snapshot = UndatedSnapshot(KIND, int(first["line"]), first["text"], node=node, fields=fields, rows=tuple(rows))
     return DocumentReading(snapshots=(snapshot,))
 

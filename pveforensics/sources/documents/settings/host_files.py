@@ -41,7 +41,9 @@ def score_hosts(page: DocumentPage) -> float:
     rows = _host_rows(page)
     if not rows or len(rows) < 0.8 * len(_content(page)):
         return 0.0
-    sure = any("localhost" in parts for _, parts in rows) or page.name.lower().startswith(("hosts", "etc_hosts", "etc-hosts"))
+    sure = any("localhost" in parts for _, parts in rows) or page.name.lower().startswith(
+        ("hosts", "etc_hosts", "etc-hosts")
+    )
     return 0.9 if sure else 0.4 if len(rows) > 1 else 0.0
 
 
@@ -75,7 +77,9 @@ def read_localtime(page: DocumentPage) -> DocumentReading:
     return DocumentReading(zone_file=page.data)
 
 
-_IFACE = re.compile(r"^iface\s+(?P<name>[\w.:-]{1,15})(?:\s+(?P<family>inet6?|can))?(?:\s+(?P<method>\w+))?\s*$", re.ASCII)
+_IFACE = re.compile(
+    r"^iface\s+(?P<name>[\w.:-]{1,15})(?:\s+(?P<family>inet6?|can))?(?:\s+(?P<method>\w+))?\s*$", re.ASCII
+)
 _OPTION = re.compile(r"^\s+(?P<key>[a-z][\w-]*)\s+(?P<value>\S.*?)\s*$", re.ASCII)
 _TOP = re.compile(r"^(?:auto|allow-\w+|source(?:-directory)?|mapping|iface)\b")
 
@@ -111,7 +115,11 @@ def read_interfaces(page: DocumentPage) -> DocumentReading:
         row["networks"] = " ".join(_networks(row))
     first = next(iter(rows.values()), {"_line": "1", "_text": ""})
     snapshot = UndatedSnapshot(
-        "interfaces", int(first["_line"]), first["_text"], fields={"sources": " ".join(sources)}, rows=tuple(rows.values())
+        "interfaces",
+        int(first["_line"]),
+        first["_text"],
+        fields={"sources": " ".join(sources)},
+        rows=tuple(rows.values()),
     )
     return DocumentReading(snapshots=(snapshot,))
 
@@ -120,7 +128,9 @@ def _networks(row: dict[str, str]) -> list[str]:
     """The networks that an interface is in; of an address without a prefix or mask, none."""
     found = []
     for address in row.get("address", "").split():
-        with_mask = address if "/" in address else f"{address}/{row['netmask'].split()[0]}" if row.get("netmask") else ""
+        with_mask = (
+            address if "/" in address else f"{address}/{row['netmask'].split()[0]}" if row.get("netmask") else ""
+        )
         try:
             found += [str(ipaddress.ip_interface(with_mask).network)] if with_mask else []
         except ValueError:
@@ -170,7 +180,11 @@ READERS = (
     DocumentReader("timezone", score_timezone, lambda page: DocumentReading(timezone=_content(page)[0])),
     DocumentReader(
         "localtime",
-        lambda page: 0.95 if page.data.startswith(b"TZif") or (page.name == "localtime" and _ZONEINFO.search(page.link_target)) else 0.0,
+        lambda page: (
+            0.95
+            if page.data.startswith(b"TZif") or (page.name == "localtime" and _ZONEINFO.search(page.link_target))
+            else 0.0
+        ),
         read_localtime,
     ),
     DocumentReader("interfaces", score_interfaces, read_interfaces),

@@ -23,7 +23,9 @@ DATACENTER_KEYS = _TABLE["datacenter"]["keys"].split()
 
 def _kind_by_name(page: DocumentPage) -> str:
     name = page.name.removesuffix(".cfg")
-    return name if name != page.name and name in TYPES else ""  # what a copy such as `resources.cfg.bak` lacks is not gone
+    return (
+        name if name != page.name and name in TYPES else ""
+    )  # what a copy such as `resources.cfg.bak` lacks is not gone
 
 
 def _kind_by_types(types: set[str]) -> str:
@@ -79,11 +81,15 @@ def read_mappings(page: DocumentPage) -> DocumentReading:
             name = found["id"]
         elif (found := _INNER.match(line)) and name:
             pairs = found["value"].split(",") if found["key"] == "map" else [f"{found['key']}={found['value'] or 1}"]
-            known = {key.strip(): value.strip() for key, equals, value in (pair.partition("=") for pair in pairs) if equals}
+            known = {
+                key.strip(): value.strip() for key, equals, value in (pair.partition("=") for pair in pairs) if equals
+            }
             rows.append({"_id": name, "_line": str(number), "_text": line.strip()[:300], **known})
     is_pci = any(":" in row.get("path", "") and "." in row.get("path", "") for row in rows)
     fields = {"type": MAPPINGS.get(page.name) or ("pci" if is_pci else "usb")}
-    return DocumentReading(snapshots=(UndatedSnapshot("mapping", 1, page.lines[0].strip()[:200], fields=fields, rows=tuple(rows)),))
+    return DocumentReading(
+        snapshots=(UndatedSnapshot("mapping", 1, page.lines[0].strip()[:200], fields=fields, rows=tuple(rows)),)
+    )
 
 
 def score_datacenter(page: DocumentPage) -> float:

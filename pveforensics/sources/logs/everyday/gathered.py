@@ -55,7 +55,10 @@ def unpack_columns(lines: EverydayLines) -> EverydayColumns:
 
 def unpack(packed: bytes, size: int) -> mmap.mmap:
     """So many bytes, in memory that goes back to the system when nobody needs them: what the heap has grown by would stay."""
-    unpacked, unpacker = mmap.mmap(-1, size, access=mmap.ACCESS_COPY), igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_ZLIB)
+    unpacked, unpacker = (
+        mmap.mmap(-1, size, access=mmap.ACCESS_COPY),
+        igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_ZLIB),
+    )
     while not unpacker.eof:
         unpacked.write(unpacker.decompress(packed, _PIECE))
         packed = b""
@@ -90,14 +93,24 @@ class EverydayCollector:
         return len(self._rows) // len(_COLUMNS)
 
     def add(
-        self, number: int, text: bytes, stamp: WrittenStamp | None, writer: str, signature: int, boot: int, *, leveled: bool = False
+        self,
+        number: int,
+        text: bytes,
+        stamp: WrittenStamp | None,
+        writer: str,
+        signature: int,
+        boot: int,
+        *,
+        leveled: bool = False,
     ) -> StoredLine | None:
         """Keep one line; `leveled` is corosync 2's second copy. None if there are too many."""
         if len(self) >= MOST:
             self.lost += 1
             return None
         at = comparable_time(stamp)[1] if stamp is not None else -1
-        self._rows.extend((number, at, at, self._keep_text(text), len(text), signature, self.writer(writer), boot, 1, leveled))
+        self._rows.extend(
+            (number, at, at, self._keep_text(text), len(text), signature, self.writer(writer), boot, 1, leveled)
+        )
         return StoredLine(self._rows, len(self._rows) - len(_COLUMNS))
 
     def extend(
@@ -145,7 +158,9 @@ class EverydayCollector:
         if not len(self):
             return None
         rows = np.frombuffer(self._rows, np.int64).reshape(-1, len(_COLUMNS))
-        rows = _fold_storms(rows[np.argsort(rows[:, _LINE], kind="stable")], counted_signatures(index), (_BOOT, _WRITER, _SIGNATURE))
+        rows = _fold_storms(
+            rows[np.argsort(rows[:, _LINE], kind="stable")], counted_signatures(index), (_BOOT, _WRITER, _SIGNATURE)
+        )
         packer = isal_zlib.compressobj(1)
         steps = (np.diff(column, prepend=0) for column in rows.T)  # what grows by little takes little room
         columns = b"".join([*(packer.compress(each.tobytes()) for each in steps), packer.flush()])
@@ -174,9 +189,13 @@ def _fold_storms(rows: Numbers, storms: Mask, alike: Sequence[int]) -> Numbers:
     key = np.zeros(len(rows), np.int64)
     for column in alike:
         key = key * (rows[:, column].max() + 1) + rows[:, column]
-    order = np.argsort(key, kind="stable")  # alike rows stay in file order, so a minute that the clock shows twice is two
+    order = np.argsort(
+        key, kind="stable"
+    )  # alike rows stay in file order, so a minute that the clock shows twice is two
     rows = rows[order]
-    begins = np.flatnonzero(np.append(True, (np.diff(key[order]) != 0) | (np.diff(rows[:, _MOMENT] // _MINUTE_US) != 0)))
+    begins = np.flatnonzero(
+        np.append(True, (np.diff(key[order]) != 0) | (np.diff(rows[:, _MOMENT] // _MINUTE_US) != 0))
+    )
     copies = rows[:, _TIMES] * rows[:, _LEVELED]
     folded = rows[begins]
     folded[:, _TIMES] = np.maximum(np.add.reduceat(rows[:, _TIMES] - copies, begins), np.add.reduceat(copies, begins))

@@ -24,9 +24,22 @@ _VARYING = (rb"\[[ \d][ \d.]+\]", rb"0x(?<=[ =(:@]0x)[0-9a-f]+\b", rb"_1\d{9}__"
 """What differs each time that one thing is said: pids but 1 and kernel seconds, addresses in memory, the time in a snapshot's name, long numbers."""
 
 _OCCURRENCES = (
-    "boot_", "clock_stepped", "clock_set_", "time.jump_", "time.stepped", "kernel_oops", "oom_", "host.oom_", "service.oom_", "watchdog_",
-    "totem_process_pause", "totem_membership_", "corosync_", "pmxcfs_quorum_", "ha_lock_",
-)  # fmt: skip
+    "boot_",
+    "clock_stepped",
+    "clock_set_",
+    "time.jump_",
+    "time.stepped",
+    "kernel_oops",
+    "oom_",
+    "host.oom_",
+    "service.oom_",
+    "watchdog_",
+    "totem_process_pause",
+    "totem_membership_",
+    "corosync_",
+    "pmxcfs_quorum_",
+    "ha_lock_",
+)
 """How kinds begin of which trackers take each line for a thing of its own, however many there are."""
 
 
@@ -53,8 +66,14 @@ def find_news(records: Sequence[MatchedLine], index: SignatureIndex) -> list[Mat
     habits = {signature.id for signature in index.signatures if often[signature.id] >= habit_from(signature)}
     alike: dict[object, list[MatchedLine]] = {}
     for record in (each for each in records if each.stamp is not None):
-        content = drop_varying(record.text[slice(*record.match or (0, 0))].encode()) if record.signature in habits else id(record)
-        alike.setdefault((record.signature, record.host, record.fields.get("vmid"), content), [])[1:] = [record]  # behind the first
+        content = (
+            drop_varying(record.text[slice(*record.match or (0, 0))].encode())
+            if record.signature in habits
+            else id(record)
+        )
+        alike.setdefault((record.signature, record.host, record.fields.get("vmid"), content), [])[1:] = [
+            record
+        ]  # behind the first
     return [record for ends in alike.values() for record in ends]
 
 
@@ -72,10 +91,16 @@ def count_by_hour(shelf: EverydayLog, index: SignatureIndex, places: Numbers, ne
             continue
         rows = counted[messages == message]
         gaps = columns.moment[rows[1:]] - columns.last[rows[:-1]]
-        longest = _PAUSE_US if _is_of_stack(signature) else np.clip(4 * np.sort(gaps)[len(gaps) // 2], _PAUSE_US, _LONG_PAUSE_US)
+        longest = (
+            _PAUSE_US
+            if _is_of_stack(signature)
+            else np.clip(4 * np.sort(gaps)[len(gaps) // 2], _PAUSE_US, _LONG_PAUSE_US)
+        )
         single = near[rows] | np.append((gaps > longest) | (gaps < 0) | (np.diff(columns.boot[rows]) != 0), True)
         hours = columns.moment[rows] // HOUR
-        single |= np.isin(hours, hours[1:][gaps < -_LONG_PAUSE_US])  # an hour that comes twice is dated by the lines around each
+        single |= np.isin(
+            hours, hours[1:][gaps < -_LONG_PAUSE_US]
+        )  # an hour that comes twice is dated by the lines around each
         if signature.everyday is not None:  # single retransmits must not add up to a storm
             single |= columns.times[rows] < DENSE
         begins = np.append(True, single[:-1] | single[1:] | (np.diff(hours) != 0))

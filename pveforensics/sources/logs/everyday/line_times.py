@@ -62,5 +62,8 @@ class FileTimes:
         runs = np.searchsorted(self._first_lines, lines, "right")
         _, places, hours = np.unique(runs * _RUN + moments // HOUR, return_index=True, return_inverse=True)
         stamps = [(int(lines[index]), stamp_at(index)) for index in places.tolist()]
-        shifts = [self.moment_of(line, stamp) - comparable_time(stamp)[1] if stamp is not None else 0 for line, stamp in stamps]
+        shifts = [
+            self.moment_of(line, stamp) - comparable_time(stamp)[1] if stamp is not None else 0
+            for line, stamp in stamps
+        ]
         return np.where(moments < 0, moments, moments + np.array(shifts, np.int64)[hours])

@@ -27,13 +27,24 @@ LOCKED_US = 24 * 3600 * SECOND
 
 HEAVY = frozenset(
     {
-        "boot_started", "boot_separator", "corosync_quorum_lost", "pmxcfs_quorum_lost", "watchdog_expired", "ha_lock_lost",
-        "corosync_started", "corosync_stopping", "node_shutdown_requested", "node_reboot_requested", "node_poweroff_requested",
+        "boot_started",
+        "boot_separator",
+        "corosync_quorum_lost",
+        "pmxcfs_quorum_lost",
+        "watchdog_expired",
+        "ha_lock_lost",
+        "corosync_started",
+        "corosync_stopping",
+        "node_shutdown_requested",
+        "node_reboot_requested",
+        "node_poweroff_requested",
     }
-)  # fmt: skip
+)
 """Events before which more is looked at."""
 
-APART = frozenset({"task.end", "backup.job_end", "backup.guest_start", "backup.guest_end", "service.started", "service.stopped"})
+APART = frozenset(
+    {"task.end", "backup.job_end", "backup.guest_start", "backup.guest_end", "service.started", "service.stopped"}
+)
 """Kinds of everyday lines that say something about their own guest, task or service only: being near in time means nothing."""
 
 STACK = frozenset({"corosync", "pmxcfs", "pve-ha-lrm", "pve-ha-crm", "watchdog-mux"})
@@ -57,8 +68,12 @@ class NewsOfLog:
         """`boots` are those of all nodes."""
         dated = [(record, times.moment_of(record.line, record.stamp)) for record in news if record.stamp is not None]
         self.moments = [at for _, at in dated]
-        self._acts = [_stretch_around(times, record, at, BEFORE_US if record.kind in HEAVY else NEAR_US) for record, at in dated]
-        self._acts += [TimeSpan(at - BEFORE_US, at + NEAR_US) for boot in boots for at in boot]  # it may have been down for weeks between
+        self._acts = [
+            _stretch_around(times, record, at, BEFORE_US if record.kind in HEAVY else NEAR_US) for record, at in dated
+        ]
+        self._acts += [
+            TimeSpan(at - BEFORE_US, at + NEAR_US) for boot in boots for at in boot
+        ]  # it may have been down for weeks between
         of_stack = ((record, at) for record, at in dated if record.program in STACK or record.kind.startswith(NETWORK))
         self._stack = [_stretch_around(times, record, at, REPEATED_US) for record, at in of_stack]
         locks = (at for record, at in dated if record.kind == "lock.guest_locked" and not record.fields.get("vmid"))
@@ -70,7 +85,9 @@ class NewsOfLog:
         That somebody looked at a console is no act.
         """
         signatures = shelf.columns.signature
-        single = np.array([not signature.storm and signature.kind not in APART for signature in index.signatures], np.bool_)
+        single = np.array(
+            [not signature.storm and signature.kind not in APART for signature in index.signatures], np.bool_
+        )
         begun = np.flatnonzero(single[signatures] & _are_within(shelf, self._acts))
         consoles = {position for position, _ in shelf.search(_CONSOLE, begun)}
         others = (storms_of(index)[signatures] & _are_within(shelf, self._stack)) | _are_within(shelf, self._days)
@@ -87,7 +104,9 @@ def _are_within(shelf: EverydayLog, spans: list[TimeSpan]) -> Mask:
     moments = shelf.at[shelf.order]
     begins = np.searchsorted(moments, [span.since for span in spans])
     ends = np.searchsorted(moments, [span.until for span in spans], "right")
-    changes = np.bincount(begins, minlength=len(shelf) + 1) - np.bincount(np.maximum(begins, ends), minlength=len(shelf) + 1)
+    changes = np.bincount(begins, minlength=len(shelf) + 1) - np.bincount(
+        np.maximum(begins, ends), minlength=len(shelf) + 1
+    )
     within = np.empty(len(shelf), np.bool_)
     within[shelf.order] = np.cumsum(changes)[:-1] > 0
     return within
@@ -111,7 +130,9 @@ def find_storms(shelf: EverydayLog, index: SignatureIndex) -> Iterator[int]:
         places = shelf.order[numbers == number]
         yield from (int(places[0]), int(places[-1]))
         moments, lasts = shelf.at[places], (shelf.columns.last - shelf.columns.moment)[places]
-        begins = np.concatenate((np.zeros(1, np.int64), np.flatnonzero(moments[1:] - (moments + lasts)[:-1] > APART_US) + 1))
+        begins = np.concatenate(
+            (np.zeros(1, np.int64), np.flatnonzero(moments[1:] - (moments + lasts)[:-1] > APART_US) + 1)
+        )
         storm = _is_storm(moments, shelf.columns.times[places])
         if signature.everyday is None:
             yield from places[begins].tolist()

@@ -32,7 +32,9 @@ _SELDOM = frozenset({"service.started", "service.stopped", "storage.zed_event"})
 _UNIT = re.compile(rb"(?:: (?:Started|Stopping|Stopped) | class=)([^@.]+)")
 """The unit of a line or its description, without what stands for one visit or user; what ZFS did to which pool."""
 
-_GUEST = re.compile(rb"Backup of VM (?P<backup>[1-9]\d{2,8}) \(|" + UPID + rb"(?:[^: ]*:(?P<task>[1-9]\d{2,8}):|(?P<all>vzdump)::)")
+_GUEST = re.compile(
+    rb"Backup of VM (?P<backup>[1-9]\d{2,8}) \(|" + UPID + rb"(?:[^: ]*:(?P<task>[1-9]\d{2,8}):|(?P<all>vzdump)::)"
+)
 """The guest of a line, or that it may be about any: a backup of several is a task without a number."""
 
 
@@ -59,7 +61,11 @@ def select_everyday_lines(
         if record.kind in BOOTS and record.stamp
     ]
     ends = (*boots, *_ends_of_logs(scans, moments, node_of_path))
-    shelves = {number: EverydayLog(scan.everyday, moments[scan.path]) for number, scan in enumerate(scans) if scan.everyday is not None}
+    shelves = {
+        number: EverydayLog(scan.everyday, moments[scan.path])
+        for number, scan in enumerate(scans)
+        if scan.everyday is not None
+    }
     happened = {at for end in ends for at in end}
     news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots) for scan in scans]
     happened.update(*(each.moments for each in news))
@@ -79,7 +85,9 @@ def select_everyday_lines(
     for number, shelf in shelves.items():
         scan, chosen = scans[number], places[number]
         if len(shelf) > FEW:
-            chosen.update(news[number].near_lines(shelf, index), _lines_about_guests(shelf, guests), _rare_lines(shelf, index))
+            chosen.update(
+                news[number].near_lines(shelf, index), _lines_about_guests(shelf, guests), _rare_lines(shelf, index)
+            )
             # storms and habits that are no everyday matter were kept since they had so many lines
             chosen.update(shelf.places_of(index, lambda signature: signature.everyday is None).tolist())
         else:
@@ -100,7 +108,9 @@ def _guests_with_locks(scans: Sequence[ScannedLog]) -> Iterator[str]:
                 yield number
 
 
-def _ends_of_logs(scans: Sequence[ScannedLog], moments: Mapping[str, FileTimes], node_of_path: Mapping[str, str]) -> Iterator[TimeSpan]:
+def _ends_of_logs(
+    scans: Sequence[ScannedLog], moments: Mapping[str, FileTimes], node_of_path: Mapping[str, str]
+) -> Iterator[TimeSpan]:
     """Where the logs of each node end: it may have gone down for good."""
     ends: dict[str, int] = {}
     for scan in scans:

@@ -19,7 +19,9 @@ class EntryAuthor(NamedTuple):
 
 def author_of_entry(host: str, program: str, pid: str) -> EntryAuthor:
     """Any of them may be empty."""
-    return EntryAuthor(host, program, f"{host or '-'} {program.replace(' ', '_') or 'unknown'}{f'[{pid}]' if pid else ''}: ")
+    return EntryAuthor(
+        host, program, f"{host or '-'} {program.replace(' ', '_') or 'unknown'}{f'[{pid}]' if pid else ''}: "
+    )
 
 
 class JournalLineWriter:
@@ -29,7 +31,15 @@ class JournalLineWriter:
         self._boots: dict[str, str] = {}
 
     def line(
-        self, received: int, message: str, author: EntryAuthor, boot: str, *, since_boot: int | None, printed: int | None, sent: int | None
+        self,
+        received: int,
+        message: str,
+        author: EntryAuthor,
+        boot: str,
+        *,
+        since_boot: int | None,
+        printed: int | None,
+        sent: int | None,
     ) -> str:
         """An entry that journald `received` then (microseconds since 1970), behind a separator if it is the first one of its host or of another boot.
 

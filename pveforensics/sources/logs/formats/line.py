@@ -73,7 +73,9 @@ class LineFormat(Struct, frozen=True):
         if stamp is None and self.decode is not None:
             return None
         offset = found.start("msg")
-        if program and not pid and host and _KERNEL_WORDS.match(text, found.start("prog")):  # netconsole sends no word `kernel`
+        if (
+            program and not pid and host and _KERNEL_WORDS.match(text, found.start("prog"))
+        ):  # netconsole sends no word `kernel`
             program, offset = "kernel", found.start("prog")
             message = text[offset : found.end("msg")]
         program = program_name(program) if program else self.program

@@ -54,5 +54,7 @@ def _first_that_fits(shapes: Sequence[LineFormat], text: str) -> tuple[LineForma
 
 
 def _first_behind_marks(shapes: Sequence[LineFormat], text: str, start: int) -> tuple[LineFormat, ParsedLine] | None:
-    found = _first_that_fits(shapes, text[start : pasted_marks.end_before_closing_marks(text, start)]) if start else None
+    found = (
+        _first_that_fits(shapes, text[start : pasted_marks.end_before_closing_marks(text, start)]) if start else None
+    )
     return (found[0], replace(found[1], message_offset=found[1].message_offset + start)) if found else None

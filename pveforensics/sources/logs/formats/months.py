@@ -13,7 +13,9 @@ def fold_accents(name: str) -> str:
 
 
 _NUMBERS = {
-    fold_accents(name): number for names in read_table(__file__, "months.toml")["months"] for number, name in enumerate(names.split(), 1)
+    fold_accents(name): number
+    for names in read_table(__file__, "months.toml")["months"]
+    for number, name in enumerate(names.split(), 1)
 }
 
 

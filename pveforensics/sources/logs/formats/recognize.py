@@ -61,7 +61,9 @@ def recognize(head: bytes, path: str = "") -> FileKind:
 
 
 def _kind(kind: str, text: str, path: str) -> str:
-    if ("Active: " in text or "Loaded: " in text) and len(_STATUS.findall(text)) >= 2:  # most texts need no look at every line
+    if ("Active: " in text or "Loaded: " in text) and len(
+        _STATUS.findall(text)
+    ) >= 2:  # most texts need no look at every line
         return "systemctl-status"
     name = path.rpartition("/")[2].lower()
     if kind in ("syslog", "journal"):

@@ -27,10 +27,10 @@ _HEAD_HOSTLESS = rf"(?P<host>) +(?P<prog>(?:{_WITHOUT_PID})(?=:|\[)|{_PROGRAM}(?
 
 _LEVEL = r"(?:emerg|alert|crit|error|warning|notice|info|debug|trace)"
 _SUBSYSTEM = r"\[(?:MAIN|TOTEM|QUORUM|KNET|CFG|CMAP|CPG|VOTEQ|QB|WD|SYNC|SERV|MON|YKD|EVS|CLM|CKPT|LOCK|MSG|TMR|IPC|pcmk) {0,4}\]"
-_COROSYNC = (
-    rf"(?:\[(?P<pid>\d{{1,10}})\] )?(?:(?P<host>{_HOST}) )?(?P<prog>corosync)(?::|(?: +{_LEVEL}|{_LEVEL})? +)\s*(?P<msg>{_SUBSYSTEM}.*)"
+_COROSYNC = rf"(?:\[(?P<pid>\d{{1,10}})\] )?(?:(?P<host>{_HOST}) )?(?P<prog>corosync)(?::|(?: +{_LEVEL}|{_LEVEL})? +)\s*(?P<msg>{_SUBSYSTEM}.*)"
+_COROSYNC_BARE = (
+    rf"(?:\[(?P<pid>\d{{1,10}})\] )?(?:(?P<host>{_HOST}) +)??(?P<prog>)(?:{_LEVEL} *)?(?P<msg>{_SUBSYSTEM}.*)"
 )
-_COROSYNC_BARE = rf"(?:\[(?P<pid>\d{{1,10}})\] )?(?:(?P<host>{_HOST}) +)??(?P<prog>)(?:{_LEVEL} *)?(?P<msg>{_SUBSYSTEM}.*)"
 _PACEMAKER = rf" \[(?P<pid>\d{{1,10}})\] (?P<host>{_HOST}) +(?P<prog>[\w-]+): *(?P<msg>.*)"
 _5424 = (
     rf"(?:<\d{{1,3}}>)?(?:1 )?(?P<stamp>{stamps.ISO}) (?P<host>\S+) (?P<prog>[^\s:\[\]]+) (?P<pid>\d+|-) \S+ "
@@ -38,7 +38,9 @@ _5424 = (
 )
 _KERNEL = r"(?P<host>) ?(?:(?P<prog>[a-z][\w-]+)\[(?P<pid>\d+)\]: )?(?P<msg>.*)"
 # The whole line is the message: whose rule it was and what was asked for stands before the stamp or on both sides of it.
-_FIREWALL = rf"(?=(?P<msg>\d{{1,9}} \d \S+ .*))(?P<host>)(?P<prog>)(?P<pid>)\d{{1,9}} \d \S+ (?P<stamp>{stamps.SLASHED}) "
+_FIREWALL = (
+    rf"(?=(?P<msg>\d{{1,9}} \d \S+ .*))(?P<host>)(?P<prog>)(?P<pid>)\d{{1,9}} \d \S+ (?P<stamp>{stamps.SLASHED}) "
+)
 _ACCESS = rf"(?=(?P<msg>.*))(?P<host>)(?P<prog>)(?P<pid>)[0-9A-Fa-f.:]{{3,50}} - \S+ \[(?P<stamp>{stamps.SLASHED})\] \""
 _ANY = rf"(?P<stamp>{stamps.BSD}|{stamps.FULL}|{stamps.ISO}|{stamps.LOCAL_MONTH})"
 
@@ -66,10 +68,14 @@ STRICT = (
     LineFormat("short-full", "journal", _shape(stamps.FULL, _HEAD), stamps.parse_date_and_time),
     LineFormat("short-unix", "journal", _shape(stamps.UNIX, _HEAD), stamps.parse_epoch_seconds),
     LineFormat("short-monotonic", "journal", _shape(stamps.UPTIME, _HEAD_WITH_PID), stamps.parse_uptime),
-    LineFormat("short-localised", "journal", _shape(_NOT_ENGLISH + stamps.LOCAL_MONTH, _HEAD), stamps.parse_date_and_time, 0.99),
+    LineFormat(
+        "short-localised", "journal", _shape(_NOT_ENGLISH + stamps.LOCAL_MONTH, _HEAD), stamps.parse_date_and_time, 0.99
+    ),
     LineFormat("corosync", "corosync.log", _shape(stamps.BSD, " " + _COROSYNC), stamps.parse_date_and_time),
     LineFormat("pacemaker", "pacemaker.log", _shape(stamps.BSD, _PACEMAKER), stamps.parse_date_and_time, 0.95),
-    LineFormat("firewall", "pve-firewall.log", _shape("", _FIREWALL), stamps.parse_date_and_time, program="pvefw-logger"),
+    LineFormat(
+        "firewall", "pve-firewall.log", _shape("", _FIREWALL), stamps.parse_date_and_time, program="pvefw-logger"
+    ),
     LineFormat("access", "access.log", _shape("", _ACCESS), stamps.parse_date_and_time, program="pveproxy"),
     LineFormat("dmesg-time", "dmesg", _shape(stamps.CTIME, _KERNEL), stamps.parse_date_and_time, program="kernel"),
 )
@@ -79,7 +85,9 @@ STRICT = (
 _Decode = Callable[[str], WrittenStamp | None] | None
 
 
-def _weak(name: str, kind: str, weight: float, line: str, decode: _Decode = stamps.parse_date_and_time, program: str = "") -> LineFormat:
+def _weak(
+    name: str, kind: str, weight: float, line: str, decode: _Decode = stamps.parse_date_and_time, program: str = ""
+) -> LineFormat:
     return LineFormat(name, kind, _shape("", line), decode, weight, weak=True, program=program)
 
 

@@ -55,7 +55,9 @@ def parse_date_and_time(text: str) -> WrittenStamp | None:
         return None
     hour, minute, second, digits = int(time[1]), int(time[2]), int(time[3]), time[4] or ""
     micro = int(digits.ljust(6, "0")[:6])
-    resolution = 10 ** max(0, 6 - len(digits)) if micro else SECOND  # log servers write zeros where the node wrote no decimals
+    resolution = (
+        10 ** max(0, 6 - len(digits)) if micro else SECOND
+    )  # log servers write zeros where the node wrote no decimals
     if hour > 23 or minute > 59 or second > 60:
         return None
     if second == 60:  # a leap second counts as the last microsecond before it
@@ -72,7 +74,16 @@ def _parse_date(before: str, behind: str) -> tuple[int | None, int | None, int, 
     date = next(filter(None, (form.fullmatch(f"{before}\0{behind}") for form in _DATES)), None)
     if date is None:
         return None
-    year, month, day, zone = int(date["year"] or _LEAP_YEAR), month_number(date["month"]), int(date["day"]), date["zone"].strip()
+    year, month, day, zone = (
+        int(date["year"] or _LEAP_YEAR),
+        month_number(date["month"]),
+        int(date["day"]),
+        date["zone"].strip(),
+    )
     local = local_us(year, month, day)
     offset = parse_offset(zone) if zone in _UTC_NAMES or zone.startswith(("+", "-")) else None
-    return None if local is None else (None if offset is None else local - offset, year if date["year"] else None, month, day, zone)
+    return (
+        None
+        if local is None
+        else (None if offset is None else local - offset, year if date["year"] else None, month, day, zone)
+    )

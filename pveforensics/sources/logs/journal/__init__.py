@@ -64,14 +64,24 @@ def _write_lines(entries: EntryColumns, fields: JournalFields) -> Iterator[bytes
 
     for begin in range(0, len(entries.at), _AT_ONCE):
         lines = []
-        chunk = (column[begin : begin + _AT_ONCE].tolist() for column in (entries.at, entries.monotonic, entries.boot, entries.fields))
-        for at, monotonic, boot, (message, name, command, host, pid, syslog_pid, printed, sent) in zip(*chunk, strict=True):
-            who, times = author(host, name or command, pid or syslog_pid), {"printed": fields.number(printed), "sent": fields.number(sent)}
+        chunk = (
+            column[begin : begin + _AT_ONCE].tolist()
+            for column in (entries.at, entries.monotonic, entries.boot, entries.fields)
+        )
+        for at, monotonic, boot, (message, name, command, host, pid, syslog_pid, printed, sent) in zip(
+            *chunk, strict=True
+        ):
+            who, times = (
+                author(host, name or command, pid or syslog_pid),
+                {"printed": fields.number(printed), "sent": fields.number(sent)},
+            )
             lines.append(writer.line(at, fields.text(message), who, entries.boots[boot], since_boot=monotonic, **times))
         yield "\n".join([*lines, ""]).encode("utf-8", "replace")
 
 
-def _problems(size: int, header: JournalHeader | None, entries: int, shapes: int, unpacker: FieldUnpacker) -> Iterator[str]:
+def _problems(
+    size: int, header: JournalHeader | None, entries: int, shapes: int, unpacker: FieldUnpacker
+) -> Iterator[str]:
     """What is missing or damaged, as far as the file itself says what it should hold."""
     if unpacker.failed:
         yield f"{unpacker.failed:,} packed fields are damaged or too large and were not searched"
@@ -90,7 +100,9 @@ def _problems(size: int, header: JournalHeader | None, entries: int, shapes: int
         yield f"{shapes - entries:,} damaged entries were left out"
 
 
-def _clock_step_records(entries: EntryColumns, fields: JournalFields, steps: Sequence[JournalClockStep]) -> Iterator[MatchedLine]:
+def _clock_step_records(
+    entries: EntryColumns, fields: JournalFields, steps: Sequence[JournalClockStep]
+) -> Iterator[MatchedLine]:
     """A step of the wall clock, which its difference to the monotonic clock proves: no line needs to tell it."""
     for step in steps:
         at, host = int(entries.at[step.row]), fields.text(int(entries.fields[step.row][3]))
@@ -98,5 +110,14 @@ def _clock_step_records(entries: EntryColumns, fields: JournalFields, steps: Seq
         size = {"seconds": f"{step.seconds:.6f}"}
         stamp = WrittenStamp(str(at), epoch_us=at, resolution_us=1)
         yield MatchedLine(
-            CLOCK_STEP, CLOCK_STEP, step.row + 1, stamp, host, "", "", text, size, boot_id=entries.boots[entries.boot[step.row]]
+            CLOCK_STEP,
+            CLOCK_STEP,
+            step.row + 1,
+            stamp,
+            host,
+            "",
+            "",
+            text,
+            size,
+            boot_id=entries.boots[entries.boot[step.row]],
         )

@@ -61,7 +61,9 @@ def objects(cells: EightBytes, layout: JournalLayout) -> JournalObjects:
         data.append(_data(cells, places.compress(is_data), kinds.compress(is_data), sizes.compress(is_data), layout))
     entry, entry_size = (_concatenate(list(column)) for column in zip(*entries, strict=True))
     apart = np.ones(len(entry), np.bool_)
-    apart[:-1] = entry[:-1] + (entry_size[:-1] + 7) // 8 <= entry[1:]  # a size that reaches into the next entry is damaged
+    apart[:-1] = (
+        entry[:-1] + (entry_size[:-1] + 7) // 8 <= entry[1:]
+    )  # a size that reaches into the next entry is damaged
     offsets, flags = (_concatenate(list(column)) for column in zip(*data, strict=True))
     return JournalObjects(layout, cells, offsets, flags, entry[apart], entry_size[apart])
 
@@ -86,7 +88,9 @@ def _concatenate(parts: list[Indexes]) -> Indexes:
     return np.concatenate(parts) if parts else np.empty(0, np.int64)
 
 
-def _data(cells: EightBytes, places: Indexes, kinds: EightBytes, sizes: Indexes, layout: JournalLayout) -> tuple[Indexes, Indexes]:
+def _data(
+    cells: EightBytes, places: Indexes, kinds: EightBytes, sizes: Indexes, layout: JournalLayout
+) -> tuple[Indexes, Indexes]:
     """Places and flags where a DATA object can stand: its size fits, its offsets are aligned, its payload is not empty."""
     good = ((kinds & np.uint64(2)) == 0) & (sizes > layout.head) & (sizes <= (len(cells) - places) * 8)
     if not good.all():

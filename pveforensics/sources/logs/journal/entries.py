@@ -85,6 +85,8 @@ def repair_times(rows: EntryColumns) -> tuple[EntryColumns, tuple[JournalClockSt
     elapsed[order] = np.where(damaged & is_between, np.maximum(at - apart[earlier], 0), monotonic)
     moved = np.diff((repaired - elapsed)[order])
     calm = same & (np.abs(moved) < _APART_US)
-    steps = np.flatnonzero(same & ~calm & np.append(False, calm)[: len(calm)] & np.append(calm, False)[1:])[:_MOST_STEPS]
+    steps = np.flatnonzero(same & ~calm & np.append(False, calm)[: len(calm)] & np.append(calm, False)[1:])[
+        :_MOST_STEPS
+    ]
     found = (JournalClockStep(int(order[index + 1]), int(moved[index]) / SECOND) for index in steps.tolist())
     return rows._replace(at=repaired, monotonic=elapsed), tuple(found)

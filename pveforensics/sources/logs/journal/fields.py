@@ -14,9 +14,15 @@ _REACH = 9_000
 """Bytes of a message: no signature looks behind its 2,048th character, no hint behind its 4,096th."""
 
 NAMES = (
-    b"MESSAGE=", b"SYSLOG_IDENTIFIER=", b"_COMM=", b"_HOSTNAME=", b"_PID=", b"SYSLOG_PID=", b"_SOURCE_MONOTONIC_TIMESTAMP=",
+    b"MESSAGE=",
+    b"SYSLOG_IDENTIFIER=",
+    b"_COMM=",
+    b"_HOSTNAME=",
+    b"_PID=",
+    b"SYSLOG_PID=",
+    b"_SOURCE_MONOTONIC_TIMESTAMP=",
     b"_SOURCE_REALTIME_TIMESTAMP=",
-)  # fmt: skip
+)
 _DATA = 1 << 8
 _WORD = 8
 _LONGEST_NUMBER = 17
@@ -58,7 +64,9 @@ class JournalFields:
 
     def text(self, offset: int) -> str:
         """The value of the field at a place, in one line; 0 stands for none."""
-        return self._payload(offset).partition(b"=")[2].replace(b"\n", b" ").decode("utf-8", "replace") if offset else ""
+        return (
+            self._payload(offset).partition(b"=")[2].replace(b"\n", b" ").decode("utf-8", "replace") if offset else ""
+        )
 
     def number(self, offset: int) -> int | None:
         """The same for a number; None if it is none."""

@@ -37,4 +37,6 @@ def read_header(head: bytes) -> JournalHeader | None:
     _, compatible, incompatible, state, _, _, _, _, header_size, arena_size, *rest = _FIELDS.unpack_from(head)
     features = [word for bit, word in _WORDS if incompatible & bit]
     features += ["sealed"] * bool(compatible & _SEALED) + ["open"] * (state == _ONLINE)
-    return JournalHeader(bool(incompatible & _COMPACT), incompatible & ~_KNOWN, " ".join(features), header_size + arena_size, rest[1])
+    return JournalHeader(
+        bool(incompatible & _COMPACT), incompatible & ~_KNOWN, " ".join(features), header_size + arena_size, rest[1]
+    )

@@ -22,7 +22,16 @@ _WINDOW = 26
 _LZ4_RATIO = 255
 _LEAST_BUDGET = 256 << 20
 _BUDGET_RATIO = 64
-_ERRORS = (lzma.LZMAError, lz4.block.LZ4BlockError, zstd.ZstdError, ValueError, EOFError, MemoryError, OverflowError, RuntimeError)
+_ERRORS = (
+    lzma.LZMAError,
+    lz4.block.LZ4BlockError,
+    zstd.ZstdError,
+    ValueError,
+    EOFError,
+    MemoryError,
+    OverflowError,
+    RuntimeError,
+)
 
 
 class FieldUnpacker:

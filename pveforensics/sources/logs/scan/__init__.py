@@ -21,7 +21,10 @@ BACK_ENDS: tuple[MakeMatcher, ...] = (HyperscanMatcher, PlainMatcher)
 
 
 def make_matcher(
-    index: SignatureIndex, back_ends: Sequence[MakeMatcher] = BACK_ENDS, alarm_words: Sequence[str] = (), sample: bytes = b""
+    index: SignatureIndex,
+    back_ends: Sequence[MakeMatcher] = BACK_ENDS,
+    alarm_words: Sequence[str] = (),
+    sample: bytes = b"",
 ) -> Matcher:
     """The best back-end at hand, for the anchors of these signatures, of the time hints, what the fast scan stops at, and words of trouble.
 
@@ -83,7 +86,9 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
     if scan.cut:
         problems.append(f"{scan.cut} lines are longer than 1 MiB and were read only so far")
     if scan.collector.lost:
-        problems.append(f"{scan.collector.lost} further events were left out: the file has more than any log of a fault needs")
+        problems.append(
+            f"{scan.collector.lost} further events were left out: the file has more than any log of a fault needs"
+        )
     if scan.coverage.full:
         problems.append("the stamps jump so often that coverage was cut short")
     everyday = scan.collector.everyday

@@ -34,7 +34,9 @@ class PageHits:
         codes = codes[np.append(codes[1:] != codes[:-1], np.ones(min(1, len(codes)), np.bool_))]
         lines, literals = codes >> LITERAL_BITS, codes & _LITERAL
         self.leveled = lines[literals == known + LEVELED]
-        self.separators: list[int] = np.unique(lines[(literals >= known + SEPARATORS) & (literals < known + ALARMING)]).tolist()
+        self.separators: list[int] = np.unique(
+            lines[(literals >= known + SEPARATORS) & (literals < known + ALARMING)]
+        ).tolist()
         self.alarming = lines[literals == known + ALARMING]
         # tasks state moments by the thousand: EverydayChoice looks at one in an hour
         wanted = (literals < known) & ((literals < len(index.texts)) | (literals >= len(index.texts) + TASK_HINTS))
@@ -48,14 +50,18 @@ class EverydaySignatures:
     def __init__(self, index: SignatureIndex) -> None:
         """A literal that others need too says nothing by itself."""
         signatures = index.signatures
-        waits = {number for number, signature in enumerate(signatures) if signature.everyday is not None or signature.storm}
+        waits = {
+            number for number, signature in enumerate(signatures) if signature.everyday is not None or signature.storm
+        }
         alone = (users[0] if len(users) == 1 and users[0] in waits else TO_BE_READ for users in index.users)
         self.by_literal = np.array([*alone, TO_BE_READ], np.int64)  # the last one stands for all time hints
         self.everyday = np.array([signature.everyday is not None for signature in signatures], np.bool_)
         self.storms, self.counted = storms_of(index), counted_signatures(index)
         endings = [(signature.everyday or "").encode("ascii").rjust(LONGEST_ENDING, b"\0") for signature in signatures]
         self.endings = np.array([int.from_bytes(ending, "little") for ending in endings], np.uint64)
-        self.masks = np.array([int.from_bytes(bytes(255 * (byte > 0) for byte in ending), "little") for ending in endings], np.uint64)
+        self.masks = np.array(
+            [int.from_bytes(bytes(255 * (byte > 0) for byte in ending), "little") for ending in endings], np.uint64
+        )
         self.tasks = np.array([signature.kind == "task.start" for signature in signatures], np.bool_)
 
 
@@ -70,7 +76,9 @@ class EverydayChoice:
         self._signatures = everyday_signatures(scan.index)
         self._habits = HabitualLines(scan)
 
-    def keep(self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> dict[int, set[int]]:
+    def keep(
+        self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]
+    ) -> dict[int, set[int]]:
         """Keep the everyday lines of a stretch of the page; gives its other lines that hold a literal, with their literals.
 
         `shifts` are the microseconds of month and year in the stamp of each line of the page, -1 where they are not known.
@@ -80,7 +88,11 @@ class EverydayChoice:
         lines, literals = hits.lines[part][due], hits.literals[part][due]
         if (collector := self._scan.collector.everyday) is not None and len(lines):
             # a line that the next one goes on with, or counts again, is read
-            plain = page.alone[lines] & (shifts[lines] >= 0) & ~np.isin(lines, hits.repeated[:, None] - np.arange(FAR_BEFORE + 1))
+            plain = (
+                page.alone[lines]
+                & (shifts[lines] >= 0)
+                & ~np.isin(lines, hits.repeated[:, None] - np.arange(FAR_BEFORE + 1))
+            )
             signatures = self._find_everyday(page, lines, literals, plain)
             writers = self._find_writers(page, lines, signatures, collector)
             firsts = np.diff(lines, prepend=-1) != 0
@@ -90,9 +102,19 @@ class EverydayChoice:
             if (waiting := signatures >= 0).any():
                 chosen = lines[waiting]
                 moments, leveled = page.microseconds(chosen) + shifts[chosen], np.isin(chosen, hits.leveled)
-                columns = {"line": first + chosen, "moment": moments, "signature": signatures[waiting], "writer": writers[waiting]}
+                columns = {
+                    "line": first + chosen,
+                    "moment": moments,
+                    "signature": signatures[waiting],
+                    "writer": writers[waiting],
+                }
                 more: dict[str, Mask | int] = {"boot": self._scan.coverage.boot, "leveled": leveled}
-                collector.extend(lambda places: page.raw_lines(chosen[places]), {**columns, **more}, self._signatures.counted, self._fit)
+                collector.extend(
+                    lambda places: page.raw_lines(chosen[places]),
+                    {**columns, **more},
+                    self._signatures.counted,
+                    self._fit,
+                )
                 tasks = self._signatures.tasks[signatures[waiting]]
                 self._take_hints(first, page, chosen[tasks], moments[tasks])
             unread = (signatures[firsts] == TO_BE_READ)[np.cumsum(firsts) - 1]
@@ -106,7 +128,9 @@ class EverydayChoice:
         """All hits, but of each time hint the first of an hour alone: some stand in every tenth line."""
         due: Mask = (literals < len(self._scan.index.texts)) | ~page.stamped[lines]
         hints = np.flatnonzero(~due)
-        hours = (page.minutes[lines[hints]] & _HOUR) << np.uint64(8) | literals[hints].astype(np.uint64) % np.uint64(256)
+        hours = (page.minutes[lines[hints]] & _HOUR) << np.uint64(8) | literals[hints].astype(np.uint64) % np.uint64(
+            256
+        )
         due[hints[np.unique(hours, return_index=True)[1]]] = True
         return due
 
@@ -122,7 +146,9 @@ class EverydayChoice:
         counts = np.bincount(signatures[chosen], minlength=len(known.everyday))
         return np.where(chosen & (known.everyday | (counts >= DENSE))[signatures], signatures, TO_BE_READ)
 
-    def _find_writers(self, page: LogPage, lines: Indexes, signatures: Indexes, collector: EverydayCollector) -> Indexes:
+    def _find_writers(
+        self, page: LogPage, lines: Indexes, signatures: Indexes, collector: EverydayCollector
+    ) -> Indexes:
         """The number of host and program of each line of a storm, by which they are counted."""
         writers = np.zeros(len(lines), np.int64)
         for alike in page.lines_alike(lines[(signatures >= 0) & self._signatures.storms[signatures]], b":"):
@@ -143,5 +169,8 @@ class EverydayChoice:
         fit = np.ones(len(texts), np.bool_)
         for row in np.flatnonzero(self._signatures.storms[signatures]).tolist():
             read = self._scan.reader.read(texts[row].decode("utf-8", "replace"))
-            fit[row] = bool(read and self._scan.index.first_match([signatures.item(row)], read[1].program, read[1].pid, read[1].message))
+            fit[row] = bool(
+                read
+                and self._scan.index.first_match([signatures.item(row)], read[1].program, read[1].pid, read[1].message)
+            )
         return fit

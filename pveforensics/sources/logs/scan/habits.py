@@ -50,7 +50,9 @@ class HabitualLines:
             self._often[text] += count
             if self._often[text] >= habits.HABIT:
                 if text not in self._habits:
-                    self._habits[text] = self._judge(page.line(lines.item(first)), collector.writer(text.decode("utf-8", "replace")))
+                    self._habits[text] = self._judge(
+                        page.line(lines.item(first)), collector.writer(text.decode("utf-8", "replace"))
+                    )
                 if self._often[text] >= self._habits[text].least:
                     found[:, number] = self._habits[text][1:]
         signatures, writers = found[:, alike]
@@ -63,8 +65,16 @@ class HabitualLines:
         if read is None or find_torn_line(read[1].message):
             return _Habit()
         hit = match_line(self._scan.index, read[1].program, read[1].pid, read[1].message)
-        guests = " ".join(hit[1].groupdict().get(name) or "" for name in ("vmid", "tid", "sid", "source", "cmd")) if hit else ""
+        guests = (
+            " ".join(hit[1].groupdict().get(name) or "" for name in ("vmid", "tid", "sid", "source", "cmd"))
+            if hit
+            else ""
+        )
         is_telling = _TELLING.search(hit[1][0] if hit else read[1].message) or re.search(r"\d{5}", guests)
         if is_telling or (hit and not text.endswith(hit[0].everyday or "")):
             return _Habit()
-        return _Habit(habits.habit_from(hit[0]), self._scan.index.numbers[hit[0].id], writer) if hit else _Habit(0, NO_MESSAGE)
+        return (
+            _Habit(habits.habit_from(hit[0]), self._scan.index.numbers[hit[0].id], writer)
+            if hit
+            else _Habit(0, NO_MESSAGE)
+        )

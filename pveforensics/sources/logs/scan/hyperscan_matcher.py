@@ -18,7 +18,9 @@ class HyperscanMatcher:
 
     name = "hyperscan"
 
-    def __init__(self, literals: Sequence[bytes], alarms: Sequence[bytes] = (), frequent: frozenset[int] = frozenset()) -> None:
+    def __init__(
+        self, literals: Sequence[bytes], alarms: Sequence[bytes] = (), frequent: frozenset[int] = frozenset()
+    ) -> None:
         """Raises ImportError where hyperscan is missing or would not run, and its own errors for what it refuses."""
         if not cpu.runs_hyperscan():
             raise ImportError("this processor lacks what hyperscan needs")

@@ -23,7 +23,9 @@ _SAMPLE = 16_384
 _BLOCK = 1 << 18
 """Bytes that are compared at once: what comes of it stays in the processor's cache."""
 
-_MASK, _FORM = (np.uint64(int.from_bytes(text, "little")) for text in (b"\xe0\xf0\0\xf0\xf0\xff\xf0\xf0", b" 0\x0000:00"))
+_MASK, _FORM = (
+    np.uint64(int.from_bytes(text, "little")) for text in (b"\xe0\xf0\0\xf0\xf0\xff\xf0\xf0", b" 0\x0000:00")
+)
 _SECONDS_OF_MONTH = np.array([864_000, 86_400, 0, 36_000, 3_600, 0, 600, 60])
 _DECIMALS = np.array([0, 100_000, 10_000, 1_000, 100, 10, 1, 0])
 
@@ -77,12 +79,17 @@ class LogPage:
     def raw_lines(self, places: Indexes) -> list[bytes]:
         """Some lines as they stand in the file."""
         data = self.data
-        return [data[start:end] for start, end in zip(self.starts[places].tolist(), self.ends[places].tolist(), strict=True)]
+        return [
+            data[start:end] for start, end in zip(self.starts[places].tolist(), self.ends[places].tolist(), strict=True)
+        ]
 
     def behind_stamps(self, places: Indexes) -> list[bytes]:
         """What stands behind the stamps of some stamped lines."""
         times = self.starts[places] + self.column + MINUTE + 3
-        return [self.data[self.data.find(b" ", time) : end] for time, end in zip(times.tolist(), self.ends[places].tolist(), strict=True)]
+        return [
+            self.data[self.data.find(b" ", time) : end]
+            for time, end in zip(times.tolist(), self.ends[places].tolist(), strict=True)
+        ]
 
     def lines(self, begin: int, end: int) -> list[str]:
         """Lines `begin` to `end` (exclusive)."""
@@ -146,11 +153,15 @@ def minute_column(data: bytes) -> int | None:
 def _find_newlines(data: bytes) -> Indexes:
     """Where they stand. Sixteen bytes are looked at as one number, which takes half the time as long as no line is shorter."""
     text = np.frombuffer(data, np.uint8)
-    bits = np.concatenate([np.packbits(text[at : at + _BLOCK] == ord("\n"), bitorder="little") for at in range(0, len(text), _BLOCK)])
+    bits = np.concatenate(
+        [np.packbits(text[at : at + _BLOCK] == ord("\n"), bitorder="little") for at in range(0, len(text), _BLOCK)]
+    )
     sixteens = np.pad(bits, (0, len(bits) % 2)).view("<u2")
     places = np.flatnonzero(sixteens != 0)
     found = sixteens.take(places)
-    return np.flatnonzero(text == ord("\n")) if (found & (found - 1)).any() else places * 16 + np.bitwise_count(found - 1)
+    return (
+        np.flatnonzero(text == ord("\n")) if (found & (found - 1)).any() else places * 16 + np.bitwise_count(found - 1)
+    )
 
 
 def _seconds_of_month(minutes: EightBytes) -> Indexes:

@@ -82,7 +82,11 @@ class _PageScan:
         hosts = self._find_hosts(page)
         edges = {edge for line in page.lines_with_nul_bytes() for edge in (line, line + 1)}
         edges.update(separator + 1 for separator in self._turning_separators(page, hits.separators, hosts))
-        boots = set(hits.lines[np.isin(hits.literals, [*self._scan.index.boot_anchors])].tolist()) if len(hosts) > 1 else set()
+        boots = (
+            set(hits.lines[np.isin(hits.literals, [*self._scan.index.boot_anchors])].tolist())
+            if len(hosts) > 1
+            else set()
+        )
         for end in (*sorted(edges | boots), len(page)):
             if begin < end:
                 filled = (text for line in range(begin, end) if (text := page.line(line).strip("\0")).strip())
@@ -94,12 +98,16 @@ class _PageScan:
         self._scan.counts_lines = True
         return True
 
-    def _take_stretch(self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> None:
+    def _take_stretch(
+        self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]
+    ) -> None:
         """Lines of one boot, with the separator that ends it."""
         begin, end = stretch
         found = self._everyday.keep(first, page, hits, shifts, stretch)
         endless = np.flatnonzero(page.ends[begin:end] - page.starts[begin:end] > LONGEST_LINE) + begin
-        found |= {line: found.get(line, set()) for line in endless.tolist()}  # whoever reads them says that they were cut
+        found |= {
+            line: found.get(line, set()) for line in endless.tolist()
+        }  # whoever reads them says that they were cut
         for start, stop in _excerpts(found, page, begin, end):
             if first + start > self._scan.lines + 1:
                 self._scan.leave_out_lines()
@@ -162,7 +170,9 @@ class _PageScan:
             ended |= {boots.get(below, b"")} - {text}
             boots[below] = text
 
-    def _ends_of_runs(self, page: LogPage, lines: Indexes, steps: Mask | None = None) -> Iterator[tuple[int, str, WrittenStamp, bool]]:
+    def _ends_of_runs(
+        self, page: LogPage, lines: Indexes, steps: Mask | None = None
+    ) -> Iterator[tuple[int, str, WrittenStamp, bool]]:
         """The first and the last line of each run with host and stamp, and whether the run goes on from a line before."""
         for run in page.runs(lines, steps):
             goes_on = False

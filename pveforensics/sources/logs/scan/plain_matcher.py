@@ -12,15 +12,23 @@ class PlainMatcher:
 
     name = "plain"
 
-    def __init__(self, literals: Sequence[bytes], alarms: Sequence[bytes] = (), _: frozenset[int] = frozenset()) -> None:
+    def __init__(
+        self, literals: Sequence[bytes], alarms: Sequence[bytes] = (), _: frozenset[int] = frozenset()
+    ) -> None:
         self._patterns = tuple(literal_pattern(literal) for literal in literals)
         self._alarms = tuple(map(literal_pattern, alarms))
 
     def hits(self, buffer: bytes) -> list[int]:
         """One hit per literal and line."""
-        found = [end << LITERAL_BITS | index for index, pattern in enumerate(self._patterns) for end in _once_a_line(pattern, buffer)]
+        found = [
+            end << LITERAL_BITS | index
+            for index, pattern in enumerate(self._patterns)
+            for end in _once_a_line(pattern, buffer)
+        ]
         lower = buffer.lower() if self._alarms else b""
-        return found + [end << LITERAL_BITS | len(self._patterns) for word in self._alarms for end in _once_a_line(word, lower)]
+        return found + [
+            end << LITERAL_BITS | len(self._patterns) for word in self._alarms for end in _once_a_line(word, lower)
+        ]
 
 
 def _once_a_line(pattern: re.Pattern[bytes], buffer: bytes) -> Iterator[int]:

@@ -34,7 +34,9 @@ for months. From twice as many on it is counted by ten minutes."""
 
 MOST_RECORDS = 300_000
 _MINUTE_US, _SEPARATOR = 60 * SECOND, "boot_separator"
-_TWIN = re.compile(r"(?:(?P<level>emerg|alert|crit|error|warning|notice|info|debug) +)?(?P<body>\[[A-Z]+ *\].*)", re.DOTALL)
+_TWIN = re.compile(
+    r"(?:(?P<level>emerg|alert|crit|error|warning|notice|info|debug) +)?(?P<body>\[[A-Z]+ *\].*)", re.DOTALL
+)
 
 
 def record_of_match(
@@ -45,9 +47,19 @@ def record_of_match(
     fields = {name: once(value) for name, value in match.groupdict().items() if value is not None}
     span = (match.start() + offset, match.end() + offset)
     return MatchedLine(
-        signature.kind, signature.id, number, line.stamp, once(line.host), once(line.program), once(line.pid), text[:LONGEST_TEXT], fields,
-        span if span[1] <= LONGEST_TEXT else None, uptime_us=line.uptime_us, **more,
-    )  # fmt: skip
+        signature.kind,
+        signature.id,
+        number,
+        line.stamp,
+        once(line.host),
+        once(line.program),
+        once(line.pid),
+        text[:LONGEST_TEXT],
+        fields,
+        span if span[1] <= LONGEST_TEXT else None,
+        uptime_us=line.uptime_us,
+        **more,
+    )
 
 
 class RecordDraft(Struct):
@@ -135,12 +147,17 @@ class LogRecords:
             return None
         message = () if storm else (line.message,)
         widths = () if not counted else (1, 10) if message and self._records_of[signature.id] >= 2 * HABIT else (1,)
-        keys = [(signature.id, line.host, line.program, boot, _minutes_of_stamp(line.stamp, width), *message) for width in widths]
+        keys = [
+            (signature.id, line.host, line.program, boot, _minutes_of_stamp(line.stamp, width), *message)
+            for width in widths
+        ]
         draft = next((self._storms[key] for key in keys if key in self._storms), None)
         if draft is not None:
             draft.repeat(count, number, line.stamp, leveled=leveled)
             return draft
-        draft = self._keep(record_of_match(signature, match, line, number, text, offset, boot=boot, boot_id=self._boot_id(line.host)))
+        draft = self._keep(
+            record_of_match(signature, match, line, number, text, offset, boot=boot, boot_id=self._boot_id(line.host))
+        )
         if draft is not None:
             self._records_of[signature.id] += 1
             draft.repeat(count, number, None, leveled=leveled)
@@ -154,7 +171,9 @@ class LogRecords:
     def add_boot(self, number: int, text: str, boot_id: str, boot: int, host: str) -> RecordDraft | None:
         """A separator between two boots of a host, if it tells which."""
         fields = {"boot_id": boot_id} if boot_id else NO_FIELDS
-        draft = self._keep(MatchedLine(_SEPARATOR, _SEPARATOR, number, None, host, "", "", text, fields, boot=boot, boot_id=boot_id))
+        draft = self._keep(
+            MatchedLine(_SEPARATOR, _SEPARATOR, number, None, host, "", "", text, fields, boot=boot, boot_id=boot_id)
+        )
         if draft is not None:
             draft.repeat(1, number, None)
         return draft
@@ -176,7 +195,10 @@ class LogRecords:
         """Corosync 2 under systemd leaves each line twice, once with its level (pull request 368): the later one is dropped."""
         if line.program != "corosync" or not (found := _TWIN.match(line.message.lstrip())):
             return False
-        own, other = ((line.pid, found["body"].rstrip(), leveled) for leveled in (found["level"] is not None, found["level"] is None))
+        own, other = (
+            (line.pid, found["body"].rstrip(), leveled)
+            for leveled in (found["level"] is not None, found["level"] is None)
+        )
         second = comparable_time(line.stamp)[1] // SECOND if line.stamp else 0
         at, waiting = self._twins.get(other, (0, 0))
         if waiting and abs(second - at) <= 1:

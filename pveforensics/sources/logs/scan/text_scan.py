@@ -40,7 +40,9 @@ _NOISE = re.compile(
 )
 _AROUND_NULS = re.compile(r"(\0+|\A)([^\0]*)")
 _REASON_BELOW = re.compile(r"\s+- \S")
-_STATUS_FIELD = re.compile(r"\s+(?:Loaded|Active|Drop-In|Docs|Process|Main PID|Tasks|Memory|CPU|CGroup|Invocation|Status|TriggeredBy): ")
+_STATUS_FIELD = re.compile(
+    r"\s+(?:Loaded|Active|Drop-In|Docs|Process|Main PID|Tasks|Memory|CPU|CGroup|Invocation|Status|TriggeredBy): "
+)
 
 
 def find_torn_line(message: str) -> re.Match[str] | None:
@@ -201,7 +203,9 @@ class TextScan:
         # `journalctl -o cat` prints bare messages: those of corosync are known by their tag, and the next line is another daemon's
         self._open = None if read[0].name == "corosync-tag" else _OpenRecord(number, text, line, self._previous)
 
-    def _second(self, number: int, text: str, line: ParsedLine, found: set[int], at: int) -> tuple[LineFormat, ParsedLine] | None:
+    def _second(
+        self, number: int, text: str, line: ParsedLine, found: set[int], at: int
+    ) -> tuple[LineFormat, ParsedLine] | None:
         """Two records that lost the line end between them, as long as both are of one host: tries the first and gives the second."""
         self._try(number, text, replace(line, message=line.message[:at]), found)
         start = line.message_offset + at
@@ -237,7 +241,9 @@ class TextScan:
         if hinting := sorted(anchor - first for anchor in found if anchor >= first):
             self.hints.look_if_due(number, text, stamp, hinting)
 
-    def _try(self, number: int, text: str, line: ParsedLine, found: set[int], *, whole: bool = False) -> RecordDraft | StoredLine | None:
+    def _try(
+        self, number: int, text: str, line: ParsedLine, found: set[int], *, whole: bool = False
+    ) -> RecordDraft | StoredLine | None:
         """Look for a signature in one line; hints are looked for as well. `whole` says that the line is just this message with its head."""
         self._hint(number, text, line.stamp, found)
         message, offset, count = line.message, line.message_offset, 1
@@ -258,7 +264,9 @@ class TextScan:
                 self.coverage.boot,
                 leveled=leveled,
             )
-        return self.collector.add(number, text, replace(line, message=message), *hit, boot=self.coverage.boot, offset=offset, count=count)
+        return self.collector.add(
+            number, text, replace(line, message=message), *hit, boot=self.coverage.boot, offset=offset, count=count
+        )
 
     def _line_without_head(self, number: int, text: str, found: set[int] | None) -> None:
         """A line without a head: the continuation of a record, or what stands alone."""
@@ -288,7 +296,11 @@ class TextScan:
     def _add_reason(self, opened: _OpenRecord, match: RecordDraft | StoredLine) -> bool:
         """A known line whose reason stands in the next one, indented: the record becomes what both say together."""
         first = opened.parts[0][1]
-        if not isinstance(match, RecordDraft) or match.count != 1 or not (first[:1].isspace() and _REASON_BELOW.match(first)):
+        if (
+            not isinstance(match, RecordDraft)
+            or match.count != 1
+            or not (first[:1].isspace() and _REASON_BELOW.match(first))
+        ):
             return False
         whole, _, hit = self._match_joined(opened, " ")
         if hit is not None:
@@ -304,17 +316,25 @@ class TextScan:
             if hit is not None:
                 line = replace(opened.line, message=message)
                 self.hints.collect(opened.number, whole, line.stamp)
-                self.collector.add(opened.number, whole, line, *hit, boot=self.coverage.boot, offset=line.message_offset)
+                self.collector.add(
+                    opened.number, whole, line, *hit, boot=self.coverage.boot, offset=line.message_offset
+                )
                 return True
         return False
 
-    def _match_joined(self, opened: _OpenRecord, between: str) -> tuple[str, str, tuple[Signature, re.Match[str]] | None]:
+    def _match_joined(
+        self, opened: _OpenRecord, between: str
+    ) -> tuple[str, str, tuple[Signature, re.Match[str]] | None]:
         """The record in one line, its message, and what matches it."""
         whole = opened.text
         for _, text, _ in opened.parts:
             whole = whole[:-1] + text.strip() if whole.endswith("=") else whole.rstrip() + between + text.strip()
         message = whole[opened.line.message_offset :][:LONGEST_MESSAGE]
-        return whole, message, self.index.first_match(self.index.numbers_by_text(message), opened.line.program, opened.line.pid, message)
+        return (
+            whole,
+            message,
+            self.index.first_match(self.index.numbers_by_text(message), opened.line.program, opened.line.pid, message),
+        )
 
     def _read_around_nul_bytes(self, number: int, raw: str, found: set[int] | None) -> None:
         """What stands between runs of NUL bytes is a line each, of one number. Exports of fixed width leave single ones."""

@@ -9,8 +9,17 @@ from pveforensics.sources.readings import TimeHint, WrittenStamp
 from pveforensics.timebase import SECOND, parse_local
 
 ANCHORS = (
-    b"starting task UPID:", b"UPID:", b"__replicate_", b" TIME ", b"(@", b"Active: ", b"Date: ", b" begin", b"Linux version ", b"audit(1",
-)  # fmt: skip
+    b"starting task UPID:",
+    b"UPID:",
+    b"__replicate_",
+    b" TIME ",
+    b"(@",
+    b"Active: ",
+    b"Date: ",
+    b" begin",
+    b"Linux version ",
+    b"audit(1",
+)
 """Literals of which each hint holds one."""
 
 TASK_HINTS = 2
@@ -74,7 +83,11 @@ class TimeHints:
             dates = [(what, date[1], date[2]) for what, pattern in _DATES if (date := pattern.search(text))]
             if date := _WORDY_DATE.search(text):
                 dates.append(("date", f"{date[5]}-{month_number(date[1]):02}-{int(date[2]):02} {date[3]}", date[4]))
-            self.found += (TimeHint(line, what, local=at, zone=zone or "") for what, at, zone in dates if parse_local(at) is not None)
+            self.found += (
+                TimeHint(line, what, local=at, zone=zone or "")
+                for what, at, zone in dates
+                if parse_local(at) is not None
+            )
 
     def _epoch(self, line: int, what: str, stamp: WrittenStamp | None, epoch_us: int, *, exact: bool) -> None:
         if not _EARLIEST * SECOND < epoch_us < _LATEST * SECOND:

@@ -74,5 +74,7 @@ def test_each_maker_names_the_reason(name, text, means):
 
 
 def test_other_lists_of_names_and_values_are_no_log_of_a_controller():
-    document = read_document("alpha/notes.txt", b"Date: 2026-03-14 02:21:33\nDescription: severity of the outage\n", None)
+    document = read_document(
+        "alpha/notes.txt", b"Date: 2026-03-14 02:21:33\nDescription: severity of the outage\n", None
+    )
     assert document is None or not document.snapshots

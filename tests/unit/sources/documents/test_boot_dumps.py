@@ -85,7 +85,13 @@ def record(size: int, kind: int, user: bytes, line: bytes, epoch: int) -> bytes:
 
 @pytest.mark.parametrize("size", [384, 400])
 def test_wtmp_of_both_machines(size: int) -> None:
-    entries = [(2, b"reboot", b"~"), (1, b"runlevel", b"~"), (7, b"root", b"pts/0"), (1, b"shutdown", b"~"), (2, b"reboot", b"~")]
+    entries = [
+        (2, b"reboot", b"~"),
+        (1, b"runlevel", b"~"),
+        (7, b"root", b"pts/0"),
+        (1, b"shutdown", b"~"),
+        (2, b"reboot", b"~"),
+    ]
     data = b"".join(record(size, kind, user, line, 1773385200 + 60 * k) for k, (kind, user, line) in enumerate(entries))
     document = read(data, "alpha/var/log/wtmp")
     rows = document.snapshots[0].rows
@@ -102,7 +108,11 @@ def test_wtmpdb_shows_a_crash_as_a_boot_without_logout() -> None:
         "CREATE TABLE wtmp(ID INTEGER PRIMARY KEY, Type INTEGER, User TEXT, Login INTEGER, Logout INTEGER, TTY TEXT, RemoteHost TEXT, Service TEXT)"
     )
     base = 1773385200 * SECOND
-    rows = [(1, "reboot", base, base + 3600 * SECOND), (1, "reboot", base + 7200 * SECOND, None), (1, "reboot", base + 9000 * SECOND, None)]
+    rows = [
+        (1, "reboot", base, base + 3600 * SECOND),
+        (1, "reboot", base + 7200 * SECOND, None),
+        (1, "reboot", base + 9000 * SECOND, None),
+    ]
     for kind, user, login, logout in rows:
         connection.execute(
             "INSERT INTO wtmp(Type, User, Login, Logout, TTY, RemoteHost) VALUES (?, ?, ?, ?, '~', '6.14.8-2-pve')",
@@ -131,9 +141,20 @@ def test_wtmpdb_prints_a_shutdown_below_the_boot_that_it_ended() -> None:
 
 
 def test_json_of_wtmpdb_and_the_text_of_utmpdump_say_the_same() -> None:
-    boot = {"user": "reboot", "tty": "system boot", "hostname": "6.14.8-2-pve", "login": "Sun Dec 28 18:02:11 2025", "logout": "crash "}
+    boot = {
+        "user": "reboot",
+        "tty": "system boot",
+        "hostname": "6.14.8-2-pve",
+        "login": "Sun Dec 28 18:02:11 2025",
+        "logout": "crash ",
+    }
     (row,) = only(json.dumps({"entries": [boot], "start": boot["login"]}, indent=3).encode()).rows
-    assert (row["what"], row["start"], row["end_word"], row["kernel"]) == ("reboot", "2025-12-28 18:02:11", "crash", "6.14.8-2-pve")
+    assert (row["what"], row["start"], row["end_word"], row["kernel"]) == (
+        "reboot",
+        "2025-12-28 18:02:11",
+        "crash",
+        "6.14.8-2-pve",
+    )
     line = "[2] [00000] [~~  ] [reboot  ] [~           ] [6.8.12-9-pve        ] [0.0.0.0        ] [2025-12-28T17:02:11,000000+00:00]\n"
     (row,) = only(line.encode()).rows
     assert (row["what"], row["start"]) == ("reboot", "2025-12-28T17:02:11Z")

@@ -53,11 +53,11 @@ def test_how_full_each_osd_is() -> None:
 
 def test_a_tool_that_finds_no_daemon() -> None:
     assert [row["unit"] for row in _rows("out.txt", "Cannot initialize CMAP service\n")] == ["corosync.service"]
-    assert [row["unit"] for row in _rows("out.txt", "ipcc_send_rec[1] failed: Connection refused\n")] == ["pve-cluster.service"]
+    assert [row["unit"] for row in _rows("out.txt", "ipcc_send_rec[1] failed: Connection refused\n")] == [
+        "pve-cluster.service"
+    ]
 
 
 def test_a_node_alone_needs_no_corosync() -> None:
-    text = (
-        "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?\nCannot initialize CMAP service\n"
-    )
+    text = "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?\nCannot initialize CMAP service\n"
     assert _rows("out.txt", text) == ()

@@ -125,7 +125,10 @@ def test_hostile_names_and_circles(tmp_path):
     )
     connection.commit()
     connection.close()
-    assert [each.name for each in config_db.read_config_db((tmp_path / "config.db").read_bytes()).files] == ["?/orphan", "storage.cfg"]
+    assert [each.name for each in config_db.read_config_db((tmp_path / "config.db").read_bytes()).files] == [
+        "?/orphan",
+        "storage.cfg",
+    ]
 
 
 def test_kinds_by_their_beginning(database):

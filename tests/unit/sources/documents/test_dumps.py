@@ -120,14 +120,18 @@ def test_pvecm_status_tells_votes_quorum_and_the_moment() -> None:
 def test_a_dump_that_lacks_its_first_half_still_says_whether_votes_suffice() -> None:
     blocked = only(PVECM[PVECM.index("Votequorum") : PVECM.index("Membership")])
     assert blocked.fields["quorate"] == "no"
-    flagged = only("Votequorum information\n---\nExpected votes: 2\nTotal votes: 2\nQuorum: 2\nFlags: 2Node Quorate WaitForAll\n")
+    flagged = only(
+        "Votequorum information\n---\nExpected votes: 2\nTotal votes: 2\nQuorum: 2\nFlags: 2Node Quorate WaitForAll\n"
+    )
     assert flagged.fields["quorate"] == "yes"
     silent = only("Votequorum information\n---\nExpected votes: 2\nTotal votes: 2\nQuorum: 2\n")
     assert "quorate" not in silent.fields
 
 
 def test_squeezed_blanks_quotes_and_author_marks_do_not_matter() -> None:
-    mangled = "\n".join("> " + " ".join(line.split()) for line in PVECM.splitlines()).replace("(local)", "(local) ← pve1 is here")
+    mangled = "\n".join("> " + " ".join(line.split()) for line in PVECM.splitlines()).replace(
+        "(local)", "(local) ← pve1 is here"
+    )
     dump = only(mangled)
     assert dump.fields["quorate"] == "no"
     assert dump.rows[0]["name"] == "192.0.2.11"
@@ -137,7 +141,9 @@ def test_squeezed_blanks_quotes_and_author_marks_do_not_matter() -> None:
 def test_the_quorum_device_has_its_own_column_and_row() -> None:
     dump = only(DEVICE)
     assert [row["qdevice"] for row in dump.rows] == ["A,V,NMW", "NR", ""]
-    assert {"nodeid": "0", "votes": "1", "name": "Qdevice", "local": "no", "qdevice": ""}.items() <= dump.rows[2].items()
+    assert {"nodeid": "0", "votes": "1", "name": "Qdevice", "local": "no", "qdevice": ""}.items() <= dump.rows[
+        2
+    ].items()
 
 
 def test_unknown_keys_are_kept() -> None:
@@ -172,7 +178,10 @@ def test_the_stamp_in_the_file_name_is_absolute_and_dates_the_local_one() -> Non
 
 def test_a_log_that_quotes_a_status_stays_a_log() -> None:
     log = "".join(f"Mar 14 02:13:{k:02} alpha corosync[1]:   [TOTEM ] Retransmit List: 1\n" for k in range(40))
-    assert score_document("alpha/syslog", (log + "Expected votes: 3\nQuorum information\nTotal votes: 1\n").encode()) == 0.0
+    assert (
+        score_document("alpha/syslog", (log + "Expected votes: 3\nQuorum information\nTotal votes: 1\n").encode())
+        == 0.0
+    )
 
 
 # --- links ---------------------------------------------------------------------------------------
@@ -182,8 +191,13 @@ def test_cfgtool_of_today_tells_each_peer_on_each_link() -> None:
     dump = only(CFGTOOL)
     assert (dump.fields["node_id"], dump.fields["form"]) == ("1", "s")
     assert [(row["nodeid"], row["link"], row["connected"]) for row in dump.rows] == [
-        ("1", "0", "localhost"), ("2", "0", "yes"), ("3", "0", "no"), ("1", "1", "localhost"), ("2", "1", "yes"), ("3", "1", "yes"),
-    ]  # fmt: skip
+        ("1", "0", "localhost"),
+        ("2", "0", "yes"),
+        ("3", "0", "no"),
+        ("1", "1", "localhost"),
+        ("2", "1", "yes"),
+        ("3", "1", "yes"),
+    ]
     assert dump.rows[0]["address"] == "192.0.2.11"
     assert "address" not in dump.rows[1]
     assert dump.rows[4]["enabled"] == "no"
@@ -249,40 +263,96 @@ def test_ha_manager_status_without_quorum() -> None:
     [
         (
             "etc/pve/ha/manager_status",
-            {"master_node": "beta", "timestamp": 1773450860, "node_status": {"alpha": "fence"}, "service_status": {"vm:100": {"state": "fence", "node": "alpha"}}},
-            "manager_status", "", 1773450860, {"type": "service", "name": "vm:100", "state": "fence", "node": "alpha"},
+            {
+                "master_node": "beta",
+                "timestamp": 1773450860,
+                "node_status": {"alpha": "fence"},
+                "service_status": {"vm:100": {"state": "fence", "node": "alpha"}},
+            },
+            "manager_status",
+            "",
+            1773450860,
+            {"type": "service", "name": "vm:100", "state": "fence", "node": "alpha"},
         ),
         (
             "etc/pve/nodes/alpha/lrm_status",
-            {"mode": "active", "state": "lost_agent_lock", "timestamp": 1773450801, "results": {"u1": {"sid": "vm:100", "exit_code": 0}}},
-            "lrm_status", "alpha", 1773450801, {"uid": "u1", "sid": "vm:100", "exit_code": "0"},
+            {
+                "mode": "active",
+                "state": "lost_agent_lock",
+                "timestamp": 1773450801,
+                "results": {"u1": {"sid": "vm:100", "exit_code": 0}},
+            },
+            "lrm_status",
+            "alpha",
+            1773450801,
+            {"uid": "u1", "sid": "vm:100", "exit_code": "0"},
         ),
         (
             "etc/pve/.members",
-            {"nodename": "alpha", "version": 4, "cluster": {"name": "demo", "version": 7, "nodes": 2, "quorate": 1},
-             "nodelist": {"beta": {"id": 2, "online": 0, "ip": "192.0.2.12"}}},
-            "members", "alpha", None, {"name": "beta", "id": "2", "online": "no", "ip": "192.0.2.12"},
+            {
+                "nodename": "alpha",
+                "version": 4,
+                "cluster": {"name": "demo", "version": 7, "nodes": 2, "quorate": 1},
+                "nodelist": {"beta": {"id": 2, "online": 0, "ip": "192.0.2.12"}},
+            },
+            "members",
+            "alpha",
+            None,
+            {"name": "beta", "id": "2", "online": "no", "ip": "192.0.2.12"},
         ),
         (
             "etc/pve/.clusterlog",
-            {"data": [{"uid": 1, "time": 1773450700, "pri": 6, "tag": "pvedaemon", "pid": 9, "node": "alpha", "user": "root@pam", "msg": "starting task"}]},
-            "clusterlog", "", None, {"node": "alpha", "time": "1773450700", "msg": "starting task"},
+            {
+                "data": [
+                    {
+                        "uid": 1,
+                        "time": 1773450700,
+                        "pri": 6,
+                        "tag": "pvedaemon",
+                        "pid": 9,
+                        "node": "alpha",
+                        "user": "root@pam",
+                        "msg": "starting task",
+                    }
+                ]
+            },
+            "clusterlog",
+            "",
+            None,
+            {"node": "alpha", "time": "1773450700", "msg": "starting task"},
         ),
         (
             "cluster-status.json",
-            [{"type": "cluster", "name": "demo", "quorate": 1, "nodes": 2, "version": 7}, {"type": "node", "name": "alpha", "nodeid": 1, "ip": "192.0.2.11", "local": 1, "online": 1}],
-            "cluster_status", "alpha", None, {"name": "alpha", "nodeid": "1", "online": "yes"},
+            [
+                {"type": "cluster", "name": "demo", "quorate": 1, "nodes": 2, "version": 7},
+                {"type": "node", "name": "alpha", "nodeid": 1, "ip": "192.0.2.11", "local": 1, "online": 1},
+            ],
+            "cluster_status",
+            "alpha",
+            None,
+            {"name": "alpha", "nodeid": "1", "online": "yes"},
         ),
         (
             "ha-current.json",
             [{"type": "quorum", "status": "OK"}, {"type": "service", "sid": "vm:100", "node": "alpha", "status": "x"}],
-            "ha_status", "", None, {"type": "service", "name": "vm:100"},
+            "ha_status",
+            "",
+            None,
+            {"type": "service", "name": "vm:100"},
         ),
-        ("boots.json", [{"index": -1, "boot_id": "5f" * 16, "first_entry": 1773385201000000, "last_entry": 1773450838000001}],
-         "boot_list", "", None, {"index": "-1", "first": "1773385201.000000", "last": "1773450838.000001"}),
+        (
+            "boots.json",
+            [{"index": -1, "boot_id": "5f" * 16, "first_entry": 1773385201000000, "last_entry": 1773450838000001}],
+            "boot_list",
+            "",
+            None,
+            {"index": "-1", "first": "1773385201.000000", "last": "1773450838.000001"},
+        ),
     ],
-)  # fmt: skip
-def test_json_state_is_told_by_its_keys(path: str, value: object, kind: str, node: str, epoch: int | None, row: dict[str, str]) -> None:
+)
+def test_json_state_is_told_by_its_keys(
+    path: str, value: object, kind: str, node: str, epoch: int | None, row: dict[str, str]
+) -> None:
     document = read(json.dumps(value), path)
     dump = document.snapshots[0]
     assert (document.kind, dump.kind, dump.node) == (kind, kind, node)
@@ -291,7 +361,9 @@ def test_json_state_is_told_by_its_keys(path: str, value: object, kind: str, nod
 
 
 def test_members_names_the_node_and_its_peers_addresses() -> None:
-    document = read('{"nodename": "alpha", "version": 4, "nodelist": {"beta": {"id": 2, "online": 1, "ip": "192.0.2.12"}}}', "x")
+    document = read(
+        '{"nodename": "alpha", "version": 4, "nodelist": {"beta": {"id": 2, "online": 1, "ip": "192.0.2.12"}}}', "x"
+    )
     assert (document.hostname, document.aliases) == ("alpha", {"192.0.2.12": "beta"})
 
 
@@ -338,12 +410,53 @@ def test_a_date_that_cannot_be_is_none() -> None:
 @given(st.one_of(st.binary(max_size=400), st.text(max_size=400).map(lambda text: text.encode("utf-8", "replace"))))
 def test_no_noise_raises_or_is_taken_for_a_dump_without_reason(data: bytes) -> None:
     document = read_document("alpha/noise", data, None)
-    assert document is None or document.snapshots or document.settings or document.aliases or document.timezone or document.problems
+    assert (
+        document is None
+        or document.snapshots
+        or document.settings
+        or document.aliases
+        or document.timezone
+        or document.problems
+    )
 
 
 @settings(max_examples=100)
-@given(st.recursive(st.none() | st.booleans() | st.integers() | st.floats() | st.text(max_size=5), lambda inner: st.lists(inner, max_size=3) | st.dictionaries(
-    st.sampled_from(["node_status", "service_status", "master_node", "timestamp", "mode", "state", "results", "nodename", "version", "nodelist", "cluster",
-                     "data", "uid", "time", "msg", "type", "boot_id", "first_entry", "id", "ip"]), inner, max_size=6), max_leaves=12))  # fmt: skip
+@given(
+    st.recursive(
+        st.none() | st.booleans() | st.integers() | st.floats() | st.text(max_size=5),
+        lambda inner: (
+            st.lists(inner, max_size=3)
+            | st.dictionaries(
+                st.sampled_from(
+                    [
+                        "node_status",
+                        "service_status",
+                        "master_node",
+                        "timestamp",
+                        "mode",
+                        "state",
+                        "results",
+                        "nodename",
+                        "version",
+                        "nodelist",
+                        "cluster",
+                        "data",
+                        "uid",
+                        "time",
+                        "msg",
+                        "type",
+                        "boot_id",
+                        "first_entry",
+                        "id",
+                        "ip",
+                    ]
+                ),
+                inner,
+                max_size=6,
+            )
+        ),
+        max_leaves=12,
+    )
+)
 def test_no_json_raises(value: object) -> None:
     read_document("alpha/state.json", json.dumps(value).encode(), None)

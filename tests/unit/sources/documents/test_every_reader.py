@@ -38,10 +38,12 @@ SAMPLES = {
     "beta/etc/pve/mapping/pci.cfg": MAPPING,
     "beta/etc/network/interfaces": INTERFACES,
     "alpha/last.txt": LAST,
-    "alpha/free.log": "Sat Mar 14 02:10:01 CET 2026\n  total  used  free  shared  buff/cache  available\nMem: 62Gi 58Gi 1.1Gi 1Mi 3Gi 2Gi\n" * 3,
+    "alpha/free.log": "Sat Mar 14 02:10:01 CET 2026\n  total  used  free  shared  buff/cache  available\nMem: 62Gi 58Gi 1.1Gi 1Mi 3Gi 2Gi\n"
+    * 3,
     "alpha/vmstat.log": " r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st\n"
     + " 1  0  0  500  10  100  0  0  1  2  3  4  5  6  80  4  0  2026-03-14 02:10:01\n" * 3,
-    "alpha/top.log": "top - 02:10:01 up 9 days,  5:10,  0 users,  load average: 1.00, 1.20, 1.04\n%Cpu(s): 1.9 us, 10.4 id, 3.0 wa\nMiB Mem : 9.0 total, 1.0 used\n" * 3,
+    "alpha/top.log": "top - 02:10:01 up 9 days,  5:10,  0 users,  load average: 1.00, 1.20, 1.04\n%Cpu(s): 1.9 us, 10.4 id, 3.0 wa\nMiB Mem : 9.0 total, 1.0 used\n"
+    * 3,
     "alpha/pasted.txt": PVECM + CFGTOOL + HA + BOOTS + LAST,
     "alpha/.members": '{"nodename": "alpha", "version": 4, "nodelist": {"beta": {"id": 2}}}',
     "alpha/zfs get all.txt": f"NAME  PROPERTY  VALUE  SOURCE\n{SNAP}  creation  Sat Mar 14  1:00 2026  -\n{SNAP}  guid  {GUID}  -\n",
@@ -60,7 +62,7 @@ SAMPLES = {
     "alpha/etc/pve/.version": '{"starttime": 1773450000, "clinfo": 3, "kvstore": {}}',
     "alpha/etc/pve/.rrd": "pve2-node/alpha:86400:sublevel:1773450000:0.1:8:0.02\n",
     "alpha/etc/pve/.clusterlog": '{"data": [{"uid": 1, "time": 1773450000, "pri": 6, "tag": "pvedaemon", "pid": 7, "node": "beta", "user": "root@pam", "msg": "x"}]}',
-}  # fmt: skip
+}
 
 
 def test_every_sample_is_read_by_one_reader_without_a_problem():
@@ -86,7 +88,8 @@ def test_no_damage_raises_or_makes_a_moment_that_cannot_be(path, data):
 
 @pytest.mark.parametrize("name", sorted({path.rpartition("/")[2] for path in SAMPLES}))
 @pytest.mark.parametrize(
-    "content", [b"", b"\n", b"\0", b"\0" * 5000, b"\xff\xfe", b"{", b"[" * 3000, b"\x1f\x8b", b"NAME\n", b"\xef\xbb\xbf"]
+    "content",
+    [b"", b"\n", b"\0", b"\0" * 5000, b"\xff\xfe", b"{", b"[" * 3000, b"\x1f\x8b", b"NAME\n", b"\xef\xbb\xbf"],
 )
 def test_nothing_much_under_a_known_name(name, content):
     score_document(f"alpha/{name}", content)

@@ -45,7 +45,10 @@ def without_place(row):
         (f"{SNAP}\t{GUID}\t1773450005\n", {"name": SNAP, "guid": GUID, "creation": "1773450005"}),
         (f"{SNAP}\t{GUID}\n", {"name": SNAP, "guid": GUID}),
         (f"{SNAP}\t1773450005\n", {"name": SNAP, "creation": "1773450005"}),
-        (f"NAME  GUID  CREATION\n{SNAP}  {GUID}  Sat Mar 14  1:00 2026\n", {"name": SNAP, "guid": GUID, "creation": "2026-03-14 01:00:00"}),
+        (
+            f"NAME  GUID  CREATION\n{SNAP}  {GUID}  Sat Mar 14  1:00 2026\n",
+            {"name": SNAP, "guid": GUID, "creation": "2026-03-14 01:00:00"},
+        ),
         (
             "# zfs list -Hp -o name,used,written\nrpool/data/vm-100-disk-0\t8123456789\t0\n",
             {"name": "rpool/data/vm-100-disk-0", "used": "8123456789", "written": "0"},
@@ -93,13 +96,21 @@ def test_storage_status_names_its_unit_since_pve_9_and_has_types_of_plugins():
         "local             dir     active        98497780        12345678        81132476   12.53%\n"
         "lin              drbd   inactive               0               0               0    0.00%\n"
     )
-    assert [(row["storage"], row["type"], row["status"]) for row in rows(text)] == [("local", "dir", "active"), ("lin", "drbd", "inactive")]
+    assert [(row["storage"], row["type"], row["status"]) for row in rows(text)] == [
+        ("local", "dir", "active"),
+        ("lin", "drbd", "inactive"),
+    ]
 
 
 def test_a_guest_without_a_name_is_listed():
     text = "      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\n       102                      stopped    2048               8.00 0\n"
     (row,) = rows(text)
-    assert (row["vmid"], row["guest"], row["status"], row["rest"]) == ("102", "", "stopped", "2048               8.00 0")
+    assert (row["vmid"], row["guest"], row["status"], row["rest"]) == (
+        "102",
+        "",
+        "stopped",
+        "2048               8.00 0",
+    )
 
 
 def test_last_of_wtmpdb_shows_the_boot_that_runs():
@@ -108,7 +119,10 @@ def test_last_of_wtmpdb_shows_the_boot_that_runs():
         "reboot   system boot  6.14.8-2-pve     Fri Mar 13 20:00 - crash\n\n"
         "/var/lib/wtmpdb/wtmp.db begins Fri Mar 13 20:00:00 2026\n"
     )
-    assert [(row["start"], row["end_word"]) for row in rows(text)] == [("2026-03-14 02:00:00", "still"), ("2026-03-13 20:00:00", "crash")]
+    assert [(row["start"], row["end_word"]) for row in rows(text)] == [
+        ("2026-03-14 02:00:00", "still"),
+        ("2026-03-13 20:00:00", "crash"),
+    ]
 
 
 def test_dot_version_as_pmxcfs_writes_it():

@@ -77,7 +77,14 @@ def one(text, path):
 
 def test_a_vm_with_snapshot_pending_part_and_an_unknown_key():
     snapshot = one(QEMU, "bundle/etc/pve/nodes/beta/qemu-server/100.conf")
-    assert snapshot.fields == {"vmid": "100", "type": "vm", "node": "beta", "name": "web", "lock": "backup", "addresses": ""}
+    assert snapshot.fields == {
+        "vmid": "100",
+        "type": "vm",
+        "node": "beta",
+        "name": "web",
+        "lock": "backup",
+        "addresses": "",
+    }
     assert snapshot.node == "beta"
     values = {(row["section"], row["key"]): row["value"] for row in snapshot.rows}
     assert values["", "strange-new-key"] == "7"
@@ -99,7 +106,10 @@ def test_the_folder_of_a_collector():
 def test_section_files_become_rows_with_unknown_keys():
     snapshot = one(STORAGE, "alpha/etc/pve/storage.cfg")
     assert snapshot.kind == "storage_cfg"
-    assert [(row["_type"], row["_id"], row["_line"]) for row in snapshot.rows] == [("dir", "local", "1"), ("zfspool", "local-zfs", "5")]
+    assert [(row["_type"], row["_id"], row["_line"]) for row in snapshot.rows] == [
+        ("dir", "local", "1"),
+        ("zfspool", "local-zfs", "5"),
+    ]
     assert snapshot.rows[1]["sparse"] == "1"
     assert snapshot.rows[1]["frobnicate"] == "yes"
 

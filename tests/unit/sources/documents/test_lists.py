@@ -113,10 +113,26 @@ Label: 'data'  uuid: 12345678-1234-1234-1234-123456789abc
 """
 
 EVERY = {
-    "pvesr_status": PVESR_STATUS, "pvesr_list": PVESR_LIST, "pvesm_status": PVESM, "qm_list": QM, "pct_list": PCT, "pveversion": VERSIONS, "zfs_list": ZFS,
-    "lvs": LVS, "df": DF, "mounts": FSTAB, "apt_history": APT, "dpkg_log": DPKG, "replication_state": STATE, "vmlist": VMLIST, "ceph_status": CEPH_TREE,
-    "lv_states": LVSCAN, "btrfs": BTRFS, "raid_volumes": "0/1   RAID5 Dgrd  RW     Yes     RWBD  -   ON  1.090 TB data\n", "btrfs_subvolume_list": "ID 264 gen 1902 top level 5 path images/104/vm-104-disk-0\n",
-}  # fmt: skip
+    "pvesr_status": PVESR_STATUS,
+    "pvesr_list": PVESR_LIST,
+    "pvesm_status": PVESM,
+    "qm_list": QM,
+    "pct_list": PCT,
+    "pveversion": VERSIONS,
+    "zfs_list": ZFS,
+    "lvs": LVS,
+    "df": DF,
+    "mounts": FSTAB,
+    "apt_history": APT,
+    "dpkg_log": DPKG,
+    "replication_state": STATE,
+    "vmlist": VMLIST,
+    "ceph_status": CEPH_TREE,
+    "lv_states": LVSCAN,
+    "btrfs": BTRFS,
+    "raid_volumes": "0/1   RAID5 Dgrd  RW     Yes     RWBD  -   ON  1.090 TB data\n",
+    "btrfs_subvolume_list": "ID 264 gen 1902 top level 5 path images/104/vm-104-disk-0\n",
+}
 
 
 def rows(text, path="alpha/x.txt", kind=None):
@@ -135,7 +151,12 @@ def test_each_is_told_by_its_content(kind):
 
 def test_pvesr_status_keeps_errors_of_several_lines_and_says_never_as_a_dash():
     first, failing, off = rows(PVESR_STATUS)
-    assert (first["job"], first["target"], first["last_sync"], first["state"]) == ("100-0", "beta", "2026-03-14 02:00:04", "OK")
+    assert (first["job"], first["target"], first["last_sync"], first["state"]) == (
+        "100-0",
+        "beta",
+        "2026-03-14 02:00:04",
+        "OK",
+    )
     assert failing["fail_count"] == "97"
     assert failing["state"].endswith("failed: cannot receive incremental stream: destination has been modified")
     assert (off["enabled"], off["last_sync"]) == ("no", "-")
@@ -162,13 +183,22 @@ def test_storage_status_and_volumes():
 
 
 def test_mounts_as_they_are_planned_and_as_they_are():
-    assert [(row["device"], row["mount"]) for row in rows(FSTAB)] == [("/dev/pve/root", "/"), ("/dev/sdb1", "/mnt/disk2")]
+    assert [(row["device"], row["mount"]) for row in rows(FSTAB)] == [
+        ("/dev/pve/root", "/"),
+        ("/dev/sdb1", "/mnt/disk2"),
+    ]
     assert [(row["device"], row["mount"], row["type"]) for row in rows(MOUNT)] == [("/dev/sdb1", "/mnt/disk2", "ext4")]
 
 
 def test_guests_and_a_lock():
-    assert [(row["vmid"], row["guest"], row["status"]) for row in rows(QM)] == [("100", "web", "running"), ("101", "db", "stopped")]
-    assert [(row["vmid"], row["lock"], row["guest"]) for row in rows(PCT)] == [("150", "", "proxy"), ("151", "backup", "mail")]
+    assert [(row["vmid"], row["guest"], row["status"]) for row in rows(QM)] == [
+        ("100", "web", "running"),
+        ("101", "db", "stopped"),
+    ]
+    assert [(row["vmid"], row["lock"], row["guest"]) for row in rows(PCT)] == [
+        ("150", "", "proxy"),
+        ("151", "backup", "mail"),
+    ]
 
 
 def test_versions_and_the_running_kernel():

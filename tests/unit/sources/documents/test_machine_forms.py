@@ -12,7 +12,11 @@ CEPH = {
     "health": {
         "status": "HEALTH_ERR",
         "checks": {
-            "OSD_FULL": {"severity": "HEALTH_ERR", "summary": {"message": "1 full osd(s)"}, "detail": [{"message": "osd.3 is full"}]},
+            "OSD_FULL": {
+                "severity": "HEALTH_ERR",
+                "summary": {"message": "1 full osd(s)"},
+                "detail": [{"message": "osd.3 is full"}],
+            },
             "OSDMAP_FLAGS": {"summary": {"message": "noout flag(s) set"}, "muted": True},
         },
     }
@@ -30,7 +34,16 @@ SMART = {
     },
 }
 UPID = "UPID:alpha:00001F2A:00037B2A:69B4B200:qmstart:101:root@pam:"
-TASKS = [{"upid": UPID, "node": "alpha", "starttime": 0x69B4B200, "endtime": 0x69B4B203, "status": "got timeout", "type": "qmstart"}]
+TASKS = [
+    {
+        "upid": UPID,
+        "node": "alpha",
+        "starttime": 0x69B4B200,
+        "endtime": 0x69B4B203,
+        "status": "got timeout",
+        "type": "qmstart",
+    }
+]
 NODES = [
     {"type": "node", "name": "alpha", "online": 0, "nodeid": 1},
     {"type": "node", "name": "beta", "online": 1, "local": 1, "nodeid": 2},
@@ -46,7 +59,9 @@ def below_prompt(text):
     return f"root@beta:~# some command\n{text}\nroot@beta:~# \n"
 
 
-@pytest.mark.parametrize("save", [json.dumps, lambda value: json.dumps(value, indent=2), lambda value: below_prompt(json.dumps(value))])
+@pytest.mark.parametrize(
+    "save", [json.dumps, lambda value: json.dumps(value, indent=2), lambda value: below_prompt(json.dumps(value))]
+)
 def test_json_of_ceph_smartctl_and_tasks(save):
     (ceph,) = document(save(CEPH)).snapshots
     assert (ceph.kind, ceph.fields["health"]) == ("ceph_status", "HEALTH_ERR")
@@ -54,14 +69,24 @@ def test_json_of_ceph_smartctl_and_tasks(save):
     (disk,) = document(save(SMART)).snapshots
     assert disk.kind == "disk_health"
     assert disk.fields == {
-        "dev": "sdb", "serial": "S1", "health": "FAILED!", "failing": "Reallocated_Sector_Ct", "reallocated": "1912", "pending": "16"
-    }  # fmt: skip
+        "dev": "sdb",
+        "serial": "S1",
+        "health": "FAILED!",
+        "failing": "Reallocated_Sector_Ct",
+        "reallocated": "1912",
+        "pending": "16",
+    }
     (tasks,) = document(save(TASKS)).snapshots
-    assert [(row["type"], row["tid"], row["end"], row["status"]) for row in tasks.rows] == [("qmstart", "101", "69B4B203", "got timeout")]
+    assert [(row["type"], row["tid"], row["end"], row["status"]) for row in tasks.rows] == [
+        ("qmstart", "101", "69B4B203", "got timeout")
+    ]
 
 
 def test_a_node_of_which_nothing_is_known_is_not_offline():
-    listed = [{"type": "node", "node": node, "status": status, "cpu": 0.1} for node, status in (("alpha", "offline"), ("beta", "unknown"))]
+    listed = [
+        {"type": "node", "node": node, "status": status, "cpu": 0.1}
+        for node, status in (("alpha", "offline"), ("beta", "unknown"))
+    ]
     (dump,) = document(json.dumps(listed)).snapshots
     assert [(row["name"], row["online"]) for row in dump.rows] == [("alpha", "no"), ("beta", "")]
 
@@ -81,7 +106,8 @@ def test_yaml_of_pvesh_is_read_and_never_grows():
 
 
 @pytest.mark.parametrize(
-    "heading", ["Dateisystem Größe Benutzt Verf. Verw% Eingehängt auf", "Filesystem Inodes IUsed IFree IUse% Mounted on"]
+    "heading",
+    ["Dateisystem Größe Benutzt Verf. Verw% Eingehängt auf", "Filesystem Inodes IUsed IFree IUse% Mounted on"],
 )
 def test_df_in_another_language_and_of_inodes(heading):
     found = document(f"{heading}\n/dev/mapper/pve-root 94G 94G 0 100% /\n")
@@ -147,14 +173,26 @@ def test_the_line_above_an_output_names_its_node(above, node):
 
 def test_headings_of_a_loop_name_the_disks():
     report = "smartctl 7.3 2022-02-28 r5338\nSMART overall-health self-assessment test result: PASSED\n"
-    assert [each.fields["dev"] for each in document(f"=== sda ===\n{report}=== nvme0 ===\n{report}").snapshots] == ["sda", "nvme0"]
+    assert [each.fields["dev"] for each in document(f"=== sda ===\n{report}=== nvme0 ===\n{report}").snapshots] == [
+        "sda",
+        "nvme0",
+    ]
 
 
 LISTS = {
-    "unit_status": ({"service": "pvestatd", "desc": "x", "state": "failed"}, {"unit": "pvestatd.service", "active": "failed"}),
-    "disk_health": ({"devpath": "/dev/sdb", "health": "FAILED", "wearout": 3}, {"dev": "sdb", "health": "FAILED", "used": "97"}),
+    "unit_status": (
+        {"service": "pvestatd", "desc": "x", "state": "failed"},
+        {"unit": "pvestatd.service", "active": "failed"},
+    ),
+    "disk_health": (
+        {"devpath": "/dev/sdb", "health": "FAILED", "wearout": 3},
+        {"dev": "sdb", "health": "FAILED", "used": "97"},
+    ),
     "zpool_list": ({"name": "tank", "health": "DEGRADED", "frag": 1}, {"pool": "tank", "state": "DEGRADED"}),
-    "pvesm_status": ({"storage": "nas", "type": "nfs", "active": 0, "enabled": 1}, {"storage": "nas", "status": "inactive"}),
+    "pvesm_status": (
+        {"storage": "nas", "type": "nfs", "active": 0, "enabled": 1},
+        {"storage": "nas", "status": "inactive"},
+    ),
     "replication_state": (
         {"id": "101-0", "guest": 101, "jobnum": 0, "target": "beta", "fail_count": 3},
         {"vmid": "101", "fail_count": "3"},
@@ -173,7 +211,15 @@ def test_lists_of_the_api_say_what_the_usual_command_says(kind):
 
 
 def test_the_log_of_the_cluster_tells_last_words_and_failed_tasks():
-    entry = {"uid": 1, "time": 0x69B4B203, "pri": 3, "tag": "pvedaemon", "pid": 7, "node": "alpha", "msg": f"end task {UPID} got timeout"}
+    entry = {
+        "uid": 1,
+        "time": 0x69B4B203,
+        "pri": 3,
+        "tag": "pvedaemon",
+        "pid": 7,
+        "node": "alpha",
+        "msg": f"end task {UPID} got timeout",
+    }
     log, tasks = document(json.dumps({"data": [entry]})).snapshots
     assert (log.kind, log.rows[0]["node"]) == ("clusterlog", "alpha")
     assert (tasks.kind, tasks.node, tasks.rows[0]["status"]) == ("task_list", "alpha", "got timeout")

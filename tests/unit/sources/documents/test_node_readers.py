@@ -65,9 +65,20 @@ def test_task_log_tells_result_and_upid():
 
 
 def test_upid_survives_the_ways_of_file_names():
-    for name in (UPID, UPID.replace(":", "%3A"), UPID.replace(":", "_"), UPID.replace(":", "\uf03a"), UPID.replace(":", "_") + ".log"):
+    for name in (
+        UPID,
+        UPID.replace(":", "%3A"),
+        UPID.replace(":", "_"),
+        UPID.replace(":", "\uf03a"),
+        UPID.replace(":", "_") + ".log",
+    ):
         parts = upid_of_file(f"alpha/{name}")
-        assert (parts["type"], parts["tid"], parts["user"], parts["starttime"]) == ("qmstart", "206", "root@pam", "6A1AA280"), name
+        assert (parts["type"], parts["tid"], parts["user"], parts["starttime"]) == (
+            "qmstart",
+            "206",
+            "root@pam",
+            "6A1AA280",
+        ), name
     assert upid_of_file("alpha/syslog") == {}
 
 

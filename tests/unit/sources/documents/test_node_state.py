@@ -71,7 +71,16 @@ def pem(not_after=b"260301100000Z", name=b"alpha.example.com", tag=0x17):
     """A certificate without a key or signature: what the reader looks at stands in its first parts (RFC 5280, 4.1)."""
     common = der(0x30, der(0x31, der(0x30, b"\x06\x03\x55\x04\x03", der(0x0C, name))))
     validity = der(0x30, der(0x17, b"240301100000Z"), der(tag, not_after))
-    body = der(0x30, der(0xA0, der(2, b"\2")), der(2, b"\7"), der(0x30, b"\5\0"), common, validity, common, der(0x30, b"\0" * 200))
+    body = der(
+        0x30,
+        der(0xA0, der(2, b"\2")),
+        der(2, b"\7"),
+        der(0x30, b"\5\0"),
+        common,
+        validity,
+        common,
+        der(0x30, b"\0" * 200),
+    )
     text = base64.encodebytes(der(0x30, body, der(0x30, b"\5\0"))).decode()
     return f"-----BEGIN CERTIFICATE-----\n{text}-----END CERTIFICATE-----\n"
 
@@ -102,7 +111,9 @@ def test_certificate_that_is_cut_leaves_a_problem():
 
 
 def certificate(not_after, path="alpha/etc/pve/nodes/alpha/pve-ssl.pem"):
-    return dump("certificate", rows=[{"line": "1", "text": "x", "not_after": str(not_after), "subject": "alpha"}], path=path)
+    return dump(
+        "certificate", rows=[{"line": "1", "text": "x", "not_after": str(not_after), "subject": "alpha"}], path=path
+    )
 
 
 def test_certificate_is_judged_at_the_last_moment_of_the_log():
@@ -126,7 +137,11 @@ def test_units_that_failed_with_their_result_and_moment():
         ("mnt-nas.mount", "failed"),
     ]
     first, second = rows("alpha/status.txt", STATUS)
-    assert (first["unit"], first["result"], first["since"]) == ("pvescheduler.service", "timeout", "2026-03-14 02:13:07 UTC")
+    assert (first["unit"], first["result"], first["since"]) == (
+        "pvescheduler.service",
+        "timeout",
+        "2026-03-14 02:13:07 UTC",
+    )
     assert (second["active"], second["result"]) == ("active", "")
 
 
@@ -134,7 +149,10 @@ def test_failed_unit_is_told_once_and_only_if_no_log_tells_it():
     listed = [{**row} for text in (FAILED, STATUS) for row in rows("alpha/x.txt", text)]
     view = log(snapshots=[dump("unit_status", rows=listed)])
     found = list(failed_units(view, KNOWN, ()))
-    assert {(each.fields["unit"], each.fields["ended"]) for each in found} == {("pvestatd", "failed"), ("pvescheduler", "hang")}
+    assert {(each.fields["unit"], each.fields["ended"]) for each in found} == {
+        ("pvestatd", "failed"),
+        ("pvescheduler", "hang"),
+    }
     assert [each.fields["unit"] for each in failed_units(view, KNOWN, found[:1])] == [found[1].fields["unit"]]
 
 
@@ -147,7 +165,9 @@ def test_last_run_of_apt_that_dpkg_could_not_finish():
     [(_, _, fields)] = told(dumped_states.broken_upgrades(view, KNOWN, ()), f"packages:failed@{NODE}", "broken")
     assert fields["packages"] == "pve-manager, proxmox-ve"
     mended = {**first, "start": "2026-03-13 23:00:00"}
-    assert not list(dumped_states.broken_upgrades(log(snapshots=[dump("apt_term", rows=[first, second, mended])]), KNOWN, ()))
+    assert not list(
+        dumped_states.broken_upgrades(log(snapshots=[dump("apt_term", rows=[first, second, mended])]), KNOWN, ())
+    )
 
 
 def run(start, end=""):
@@ -167,7 +187,9 @@ def test_run_without_an_end_counts_once_something_shows_that_it_ended():
     assert not list(dumped_states.broken_upgrades(log(snapshots=[dump("apt_history", rows=open_run)]), KNOWN, ()))
     later = [*open_run, run("2026-03-13 23:01:02", "2026-03-13 23:02:00")]
     [(_, _, fields)] = told(
-        dumped_states.broken_upgrades(log(snapshots=[dump("apt_history", rows=later)]), KNOWN, ()), f"packages:cut@{NODE}", "broken"
+        dumped_states.broken_upgrades(log(snapshots=[dump("apt_history", rows=later)]), KNOWN, ()),
+        f"packages:cut@{NODE}",
+        "broken",
     )
     assert (fields["packages"], fields["command"]) == ("corosync", "apt-get dist-upgrade")
 
@@ -176,7 +198,9 @@ def test_packages_left_half_set_up_by_a_node_that_went_down():
     fields = {"cut": "pve-manager", "last": "2026-05-28 20:36:40"}  # ten minutes after the log's beginning
     lives = [boot(NODE, 0, 700, "unclean", 900), boot(NODE, 900, None, "open")]
     [(start, _, found)] = told(
-        dumped_states.broken_upgrades(log(snapshots=[dump("dpkg_log", fields)], boots=lives), KNOWN, ()), f"packages:half@{NODE}", "broken"
+        dumped_states.broken_upgrades(log(snapshots=[dump("dpkg_log", fields)], boots=lives), KNOWN, ()),
+        f"packages:half@{NODE}",
+        "broken",
     )
     assert (start, found["packages"]) == (600, "pve-manager")
     assert not list(dumped_states.broken_upgrades(log(snapshots=[dump("dpkg_log", fields)]), KNOWN, ()))
@@ -188,7 +212,9 @@ def test_needed_package_that_is_not_installed():
         {"package": "ceph-fuse", "version": "not correctly installed"},
     ]
     [(_, _, fields)] = told(
-        dumped_states.broken_upgrades(log(snapshots=[dump("pveversion", rows=lines)]), KNOWN, ()), f"packages:missing@{NODE}", "broken"
+        dumped_states.broken_upgrades(log(snapshots=[dump("pveversion", rows=lines)]), KNOWN, ()),
+        f"packages:missing@{NODE}",
+        "broken",
     )
     assert fields["packages"] == "pve-cluster"
 
@@ -210,7 +236,9 @@ def test_each_answer_of_systemctl_is_of_the_unit_that_was_asked_for():
 
 @pytest.mark.parametrize("more", ["", " gu"])
 def test_vmstat_is_read_by_the_names_of_its_columns(more):
-    heading = f" r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st{more}                 CET\n"
+    heading = (
+        f" r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st{more}                 CET\n"
+    )
     row = f" 1  0  7  500  10  100  0  0  1  2  3  4  5  6  80  4  0{' 0' if more else ''} 2026-03-14 02:10:01\n"
     found = rows("alpha/vmstat.log", heading + row * 3)[0]
     assert (found["left"], found["swapped"], found["idle"], found["iowait"]) == ("610.0", "7.0", "80.0", "4.0")

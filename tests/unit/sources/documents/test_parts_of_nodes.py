@@ -52,11 +52,17 @@ def test_other_headings_part_nothing(one, two):
 
 def test_a_session_belongs_to_whose_prompt_it_is():
     text = b"root@pve1:~# last\none\nroot@pve1:~# ssh pve2\nroot@pve2:~# last\ntwo\n"
-    assert parts_of_nodes(text) == {"pve1": b"root@pve1:~# last\none\nroot@pve1:~# ssh pve2\n", "pve2": b"\n\n\nroot@pve2:~# last\ntwo\n"}
+    assert parts_of_nodes(text) == {
+        "pve1": b"root@pve1:~# last\none\nroot@pve1:~# ssh pve2\n",
+        "pve2": b"\n\n\nroot@pve2:~# last\ntwo\n",
+    }
 
 
 def test_what_programs_put_around_lines_goes():
-    assert parts_of_nodes(b"pve1: one: 1\npve2: two\npve1: three\n") == {"pve1": b"one: 1\n\nthree\n", "pve2": b"\ntwo\n"}
+    assert parts_of_nodes(b"pve1: one: 1\npve2: two\npve1: three\n") == {
+        "pve1": b"one: 1\n\nthree\n",
+        "pve2": b"\ntwo\n",
+    }
     play = 'ok: [{}] => {{\n    "out.stdout_lines": [\n        "a \\"b\\"",\n        "c"\n    ]\n}}\n'
     parts = parts_of_nodes((play.format("pve1") + play.format("pve2")).encode())
     assert [part.split(b"\n")[-5:-3] for part in parts.values()] == [[b'a "b"', b"c"]] * 2

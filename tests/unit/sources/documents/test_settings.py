@@ -75,7 +75,10 @@ def test_corosync_conf_tells_members_votes_and_timeouts() -> None:
         125,
         2,
     )
-    assert [(member.name, member.nodeid, member.votes) for member in cluster.members] == [("alpha", 1, 1), ("beta", 2, 2)]
+    assert [(member.name, member.nodeid, member.votes) for member in cluster.members] == [
+        ("alpha", 1, 1),
+        ("beta", 2, 2),
+    ]
     assert cluster.expected_votes == 3
     assert not cluster.two_node
     assert document.aliases["198.51.100.12"] == "beta"
@@ -105,7 +108,12 @@ def test_every_key_of_corosync_conf_is_kept_with_its_line() -> None:
 def test_votes_as_corosync_counts_them(quorum: str, expected: int, two_node: bool, wait: bool, votes: int) -> None:
     text = COROSYNC.replace("provider: corosync_votequorum", f"provider: corosync_votequorum\n  {quorum}")
     (cluster,) = read(text, "corosync.conf").clusters
-    assert (cluster.expected_votes, cluster.two_node, cluster.wait_for_all, cluster.qdevice_votes) == (expected, two_node, wait, votes)
+    assert (cluster.expected_votes, cluster.two_node, cluster.wait_for_all, cluster.qdevice_votes) == (
+        expected,
+        two_node,
+        wait,
+        votes,
+    )
     assert cluster.qdevice is bool(votes)
 
 
@@ -153,8 +161,13 @@ def test_proxmox_files_are_kept_key_by_key() -> None:
     assert (told["storage.nfs:nas1.server"], told["storage.nfs:nas1.disable"]) == ("192.0.2.60", "1")
     ha = values(read("vm: 100\n\tgroup two\n\tstate started\n", "alpha/etc/pve/ha/resources.cfg"))
     assert ha["resources.vm:100.state"] == "started"
-    replication = values(read("local: 101-0\n\ttarget beta\n\tdisable \n\tschedule */15\n", "alpha/etc/pve/replication.cfg"))
-    assert (replication["replication.local:101-0.target"], replication["replication.local:101-0.disable"]) == ("beta", "1")
+    replication = values(
+        read("local: 101-0\n\ttarget beta\n\tdisable \n\tschedule */15\n", "alpha/etc/pve/replication.cfg")
+    )
+    assert (replication["replication.local:101-0.target"], replication["replication.local:101-0.disable"]) == (
+        "beta",
+        "1",
+    )
     center = values(read("keyboard: de\nha: shutdown_policy=migrate\n", "alpha/etc/pve/datacenter.cfg"))
     assert center["datacenter.ha.shutdown_policy"] == "migrate"
 
@@ -188,11 +201,18 @@ def test_assignments_are_kept_without_secrets_and_comments_set_nothing():
     ceph = b"# made by hand\n[global]\n\tpublic network = 192.0.2.0/24\n\tauth_client_required = cephx\n[client]\n\tkey = AQabc==\n"
     found = read_document("alpha/etc/pve/ceph.conf", ceph, None)
     assert found.kind == "assignments"
-    assert dict(found.snapshots[0].fields) == {"public_network": "192.0.2.0/24", "auth_client_required": "cephx", "key": "(not kept)"}
+    assert dict(found.snapshots[0].fields) == {
+        "public_network": "192.0.2.0/24",
+        "auth_client_required": "cephx",
+        "key": "(not kept)",
+    }
     assert not any("AQabc" in setting.text or "AQabc" in setting.value for setting in found.settings)
     (journal,) = read_document("alpha/etc/systemd/journald.conf", b"[Journal]\n#Storage=auto\n", None).snapshots
     assert (journal.kind, dict(journal.fields)) == ("journald_conf", {})
-    assert read_document("alpha/etc/default/pve-ha-manager", b"# WATCHDOG_MODULE=ipmi_watchdog\n", None).snapshots[0].kind == "ha_defaults"
+    assert (
+        read_document("alpha/etc/default/pve-ha-manager", b"# WATCHDOG_MODULE=ipmi_watchdog\n", None).snapshots[0].kind
+        == "ha_defaults"
+    )
     assert read_document("alpha/etc/systemd/journald.conf", b"[Journal]\nnot a pair\n", None) is None
 
 

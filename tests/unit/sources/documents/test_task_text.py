@@ -70,7 +70,8 @@ def test_a_task_that_went_well_or_still_ran_did_not_fail(text: str) -> None:
 
 def test_the_file_s_name_tells_what_the_lines_do_not() -> None:
     found = fields_of(
-        "alpha/task-qmstart-310.log", "kvm: -drive file=/dev/tank/vm-310-disk-0,if=none: Could not open it: No such file or directory\n"
+        "alpha/task-qmstart-310.log",
+        "kvm: -drive file=/dev/tank/vm-310-disk-0,if=none: Could not open it: No such file or directory\n",
     )
     assert (found["type"], found["guests"], found["result"]) == ("qmstart", "vm:310", "error")
 
@@ -78,13 +79,21 @@ def test_the_file_s_name_tells_what_the_lines_do_not() -> None:
 def test_a_reason_stands_without_those_that_passed_it_on() -> None:
     told = "ERROR: migration aborted (duration 00:00:01): Failed to sync data - storage 'tank' is not available on node 'beta'"
     assert unwrap_reason(told) == "storage 'tank' is not available on node 'beta'"
-    assert unwrap_reason("VM 310 qmp command 'backup' failed - got timeout") == "VM 310 qmp command 'backup' failed - got timeout"
+    assert (
+        unwrap_reason("VM 310 qmp command 'backup' failed - got timeout")
+        == "VM 310 qmp command 'backup' failed - got timeout"
+    )
 
 
 def test_the_cluster_log_tells_how_tasks_of_all_nodes_ended() -> None:
     row = '{{"uid": {0}, "time": 1773000000, "pri": 3, "tag": "pvedaemon", "pid": 9, "node": "{1}", "user": "root@pam", "msg": "{2}"}},\n'
     end = "end task UPID:{}:0000A1B2:00C3D4E5:69AD8F00:qmclone:310:root@pam: clone failed: got timeout"
-    text = '{\n"data": [\n' + row.format(7, "alpha", end.format("alpha")) + row.format(6, "beta", end.format("beta")) + "]\n}\n"
+    text = (
+        '{\n"data": [\n'
+        + row.format(7, "alpha", end.format("alpha"))
+        + row.format(6, "beta", end.format("beta"))
+        + "]\n}\n"
+    )
     document = read_document("alpha/etc/pve/.clusterlog", text.encode(), None)
     assert document is not None
     assert [(each.node, each.rows[0]["user"], each.rows[0]["status"]) for each in document.snapshots] == [
@@ -109,9 +118,13 @@ status: stopped
 
 
 def test_the_guest_is_known_by_its_unit_and_files() -> None:
-    found = fields_of("alpha/copied.txt", "TASK ERROR: command 'systemctl start pve-container@311' failed: exit code 1\n")
+    found = fields_of(
+        "alpha/copied.txt", "TASK ERROR: command 'systemctl start pve-container@311' failed: exit code 1\n"
+    )
     assert (found["type"], found["guests"]) == ("vzstart", "ct:311")
-    found = fields_of("alpha/copied.txt", "TASK ERROR: can't lock file '/var/lock/qemu-server/lock-310.conf' - got timeout\n")
+    found = fields_of(
+        "alpha/copied.txt", "TASK ERROR: can't lock file '/var/lock/qemu-server/lock-310.conf' - got timeout\n"
+    )
     assert found["guests"] == "vm:310"
 
 
@@ -183,4 +196,6 @@ def test_of_several_tries_in_a_terminal_the_last_one_counts():
     good = "root@alpha:~# pct migrate 311 beta --restart\nmigration finished successfully (duration 00:00:10)\n"
     [found] = read_document("terminal.txt", (first + second).encode(), None).snapshots
     assert found.fields["reason"] == "no space left on device"
-    assert all(each.kind != "task_log" for each in read_document("terminal.txt", (first + good).encode(), None).snapshots)
+    assert all(
+        each.kind != "task_log" for each in read_document("terminal.txt", (first + good).encode(), None).snapshots
+    )

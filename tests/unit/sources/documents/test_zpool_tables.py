@@ -10,7 +10,13 @@ attic  1.81T   900G   954G        -         -     9%    48%  1.00x  DEGRADED  -
 DEVICE = {"name": "sdq", "vdev_type": "disk", "state": "FAULTED", "read_errors": "7"}
 STATUS = {
     "output_version": {},
-    "pools": {"attic": {"name": "attic", "state": "DEGRADED", "vdevs": {"attic": {"state": "DEGRADED", "vdevs": {"sdq": DEVICE}}}}},
+    "pools": {
+        "attic": {
+            "name": "attic",
+            "state": "DEGRADED",
+            "vdevs": {"attic": {"state": "DEGRADED", "vdevs": {"sdq": DEVICE}}},
+        }
+    },
 }
 
 

@@ -25,10 +25,18 @@ TASK = r"<\S+> (?P<what>%s) task UPID:(?P<node>\w+):\w+:\w+:\w+:(?P<type>\w+):(?
 SIGNATURES = [
     Signature("task", "task.start", "s", TASK % "starting", programs=("pvedaemon",), everyday=""),
     Signature("end", "task.end", "s", TASK % "end", programs=("pvedaemon",), everyday=""),
-    Signature("backup", "backup.guest_start", "s", r"Starting Backup of VM (?P<vmid>\d+) ", programs=("vzdump",), everyday=""),
-    Signature("saved", "backup.guest_end", "s", r"Finished Backup of VM (?P<vmid>\d+) ", programs=("vzdump",), everyday=""),
-    Signature("retransmit", "totem_retransmit", "s", "Retransmit List: ", programs=("corosync",), storm=True, everyday=""),
-    Signature("started", "service.started", "s", r"^Started (?P<unit>\S+)\.service - ", programs=("systemd",), everyday=""),
+    Signature(
+        "backup", "backup.guest_start", "s", r"Starting Backup of VM (?P<vmid>\d+) ", programs=("vzdump",), everyday=""
+    ),
+    Signature(
+        "saved", "backup.guest_end", "s", r"Finished Backup of VM (?P<vmid>\d+) ", programs=("vzdump",), everyday=""
+    ),
+    Signature(
+        "retransmit", "totem_retransmit", "s", "Retransmit List: ", programs=("corosync",), storm=True, everyday=""
+    ),
+    Signature(
+        "started", "service.started", "s", r"^Started (?P<unit>\S+)\.service - ", programs=("systemd",), everyday=""
+    ),
     Signature("lock", "lock.guest_locked", "s", r"VM (?P<vmid>\d+) is locked", programs=("pvedaemon",)),
     Signature("quorum", "corosync_quorum_lost", "s", "within the non-primary component", programs=("corosync",)),
     Signature("boot", "boot_started", "s", "Linux version ", programs=("kernel",)),
@@ -42,7 +50,9 @@ def line(second, tag, message):
 
 
 def task(second, guest, kind="qmsnapshot", what="starting"):
-    return line(second, "pvedaemon[9]", f"<root@pam> {what} task UPID:alpha:0000000A:0000000B:69B4B5A3:{kind}:{guest}:root@pam:")
+    return line(
+        second, "pvedaemon[9]", f"<root@pam> {what} task UPID:alpha:0000000A:0000000B:69B4B5A3:{kind}:{guest}:root@pam:"
+    )
 
 
 class Clock:
@@ -71,11 +81,16 @@ def scanned_as_is(path, *lines, index=INDEX):
 def recall_of(*scans, index=INDEX, few=0, lived=0, clocks=None, **how):
     clocks = {scan.path: Clock() for scan in scans} | (clocks or {})
     with mock.patch.multiple(select_lines, FEW=few, LIVED=lived):
-        return select_everyday_lines(scans, index, clocks, {scan.path: scan.path.partition("/")[0] for scan in scans}, **how)
+        return select_everyday_lines(
+            scans, index, clocks, {scan.path: scan.path.partition("/")[0] for scan in scans}, **how
+        )
 
 
 def found(*lines, path="alpha/syslog", **how):
-    return [(record.kind, record.stamp.text[7:], record.count) for record in recall_of(scanned(path, *lines), **how)[0].records]
+    return [
+        (record.kind, record.stamp.text[7:], record.count)
+        for record in recall_of(scanned(path, *lines), **how)[0].records
+    ]
 
 
 def kinds(*lines, few=0):
@@ -107,8 +122,14 @@ def test_what_was_begun_near_something_is_taken(kind, message, before):
 
 
 def test_a_service_that_is_started_seldom_may_have_come_back_and_an_agent_that_is_asked_each_minute_tells_nothing():
-    visits = [line(60 * number, "systemd[1]", f"Started agent@{number}-192.0.2.7:6556.service - Agent.") for number in range(210)]
-    visits += [line(50 * number, "systemd[1]", f"Started {7919**number % 16**16:x}.service - Health check.") for number in range(210)]
+    visits = [
+        line(60 * number, "systemd[1]", f"Started agent@{number}-192.0.2.7:6556.service - Agent.")
+        for number in range(210)
+    ]
+    visits += [
+        line(50 * number, "systemd[1]", f"Started {7919**number % 16**16:x}.service - Health check.")
+        for number in range(210)
+    ]
     returns = [line(second, "systemd[1]", "Started pvestatd.service - PVE Status Daemon.") for second in (30, 4000)]
     assert kinds(*visits, *returns) == [("service.started", "00:00:30"), ("service.started", "01:06:40")]
 
@@ -120,7 +141,9 @@ def test_backups_say_nothing_by_being_near():
 
 @pytest.mark.parametrize("message", ["  [QUORUM] within the non-primary component", "link: host: 2 is down"])
 def test_the_last_backup_before_something_happened_is_taken_and_no_others(message):
-    nights = [f"Mar {day:2} 02:00:00 alpha vzdump[7]: INFO: Finished Backup of VM 100 (00:30:00)\n" for day in range(1, 29)]
+    nights = [
+        f"Mar {day:2} 02:00:00 alpha vzdump[7]: INFO: Finished Backup of VM 100 (00:30:00)\n" for day in range(1, 29)
+    ]
     nights.insert(20, f"Mar 20 12:00:00 alpha corosync[1]: {message}\n")
     (scan,) = recall_of(scanned_as_is("alpha/syslog", *nights))
     assert [record.stamp.day for record in scan.records if record.kind == "backup.guest_end"] == [20, 28]
@@ -128,9 +151,15 @@ def test_the_last_backup_before_something_happened_is_taken_and_no_others(messag
 
 def test_of_very_many_backups_one_a_day_and_the_last_count():
     hours = [
-        f"Mar {day:2} {hour:02}:30:00 alpha vzdump[7]: INFO: Finished Backup of VM 100 (00:10:00)\n" for day in (2, 3) for hour in range(24)
+        f"Mar {day:2} {hour:02}:30:00 alpha vzdump[7]: INFO: Finished Backup of VM 100 (00:10:00)\n"
+        for day in (2, 3)
+        for hour in range(24)
     ]
-    links = [f"Mar {day:2} {hour:02}:40:00 alpha corosync[1]: link: host: 2 is down\n" for day in (2, 3) for hour in range(24)]
+    links = [
+        f"Mar {day:2} {hour:02}:40:00 alpha corosync[1]: link: host: 2 is down\n"
+        for day in (2, 3)
+        for hour in range(24)
+    ]
     logs = scanned_as_is("alpha/syslog", *hours), scanned_as_is("beta/syslog", *links)
     assert len(recall_of(*logs)[0].records) == 48
     with mock.patch.object(last_backups, "_MOST", 47):
@@ -152,7 +181,11 @@ def test_all_that_was_done_to_a_locked_guest_is_taken_from_every_file():
     other = line(200, "pvescheduler[7]", "INFO: Starting Backup of VM 101 (qemu)")
     done = scanned("a/syslog", backup, other, task(300, 100), task(400, 101), task(500, "", "vzdump"))
     met = scanned("b/syslog", line(80_000, "pvedaemon[9]", "VM 100 is locked (backup)"))
-    expected = [("backup.guest_start", 1), ("task.start", 3), ("task.start", 5)]  # of a backup of several guests nobody can say
+    expected = [
+        ("backup.guest_start", 1),
+        ("task.start", 3),
+        ("task.start", 5),
+    ]  # of a backup of several guests nobody can say
     first, second = recall_of(done, met)
     assert [(record.kind, record.line) for record in first.records] == expected
     assert [record.kind for record in second.records] == ["lock.guest_locked"]
@@ -161,7 +194,11 @@ def test_all_that_was_done_to_a_locked_guest_is_taken_from_every_file():
 
 def test_a_number_in_the_id_of_a_task_is_no_guest():
     digits = task(300, 101).replace("0000000B", "12345678")
-    lines = [digits, task(400, 100).replace("0000000B", "12345678"), line(80_000, "pvedaemon[9]", "VM 101 is locked (backup)")]
+    lines = [
+        digits,
+        task(400, 100).replace("0000000B", "12345678"),
+        line(80_000, "pvedaemon[9]", "VM 101 is locked (backup)"),
+    ]
     assert kinds(*lines) == [("task.start", "00:05:00"), ("lock.guest_locked", "22:13:20")]
 
 
@@ -227,7 +264,9 @@ def test_where_the_clocks_of_two_nodes_differ_they_are_set_beside_each_other():
 
 def test_where_a_log_ends_its_node_may_have_gone_down():
     alpha = scanned("alpha/syslog", ends(1000, 100), ends(2000, 100), line(20_000, "corosync[1]", "x"))
-    beta = scanned("beta/syslog", *(ends(second, 100) for second in (26_000, 40_000, 50_000)), line(80_000, "corosync[1]", "x"))
+    beta = scanned(
+        "beta/syslog", *(ends(second, 100) for second in (26_000, 40_000, 50_000)), line(80_000, "corosync[1]", "x")
+    )
     first, second = recall_of(alpha, beta)
     assert seconds(first.records) == [2000]
     assert 26_000 in seconds(second.records)
@@ -239,7 +278,9 @@ class Berlin:
     zone = zoneinfo.ZoneInfo("Europe/Berlin")
 
     def instant(self, _line, stamp, _after=None):
-        naive = datetime.datetime(2025, stamp.month, stamp.day, tzinfo=self.zone) + datetime.timedelta(seconds=stamp.second_of_day)
+        naive = datetime.datetime(2025, stamp.month, stamp.day, tzinfo=self.zone) + datetime.timedelta(
+            seconds=stamp.second_of_day
+        )
         return Instant(int(naive.timestamp()) * SECOND, SECOND)
 
 
@@ -248,7 +289,9 @@ class Berlin:
 def test_all_moments_are_what_the_clock_gives_for_each_line(hours, every):
     year = datetime.datetime(2025, 1, 1, tzinfo=datetime.UTC)
     stamps = [year + datetime.timedelta(hours=hour) for hour in sorted(hours)]
-    lines = [f"{at:%b} {at.day:2d} {at:%H:%M:%S} alpha pvedaemon[9]: {TASK_LINE}\n" for at in stamps for _ in range(every)]
+    lines = [
+        f"{at:%b} {at.day:2d} {at:%H:%M:%S} alpha pvedaemon[9]: {TASK_LINE}\n" for at in stamps for _ in range(every)
+    ]
     scan = scanned_as_is("alpha/syslog", *lines)
     shelf = EverydayLog(scan.everyday, FileTimes(scan, Berlin()))
     expected = [int(at.replace(tzinfo=Berlin.zone).timestamp()) * SECOND for at in stamps for _ in range(every)]
@@ -261,7 +304,9 @@ def test_few_lives_are_all_taken():
 
 
 @pytest.mark.parametrize(
-    "zone", [NodeZone("Europe/Berlin", "etc/timezone", zoneinfo.ZoneInfo("Europe/Berlin")), NodeZone()], ids=["a rule", "none"]
+    "zone",
+    [NodeZone("Europe/Berlin", "etc/timezone", zoneinfo.ZoneInfo("Europe/Berlin")), NodeZone()],
+    ids=["a rule", "none"],
 )
 def test_a_recalled_storm_ends_when_its_last_line_was_written(zone):
     lines = [line(7200 + 10 * step, "corosync[5]", "[TOTEM ] Retransmit List: 1a") for step in range(6)]
@@ -278,10 +323,14 @@ def test_storms_are_taken_and_single_repetitions_are_not():
 
     ends = [("totem_retransmit", "00:00:00", 1), ("totem_retransmit", "19:00:00", 1)]
     assert found(*(retransmit(3600 * hour) for hour in range(20))) == ends
-    across = [(time, count) for _, time, count in found(*(retransmit(7250 + 5 * step) for step in range(6)), retransmit(7400))]
+    across = [
+        (time, count) for _, time, count in found(*(retransmit(7250 + 5 * step) for step in range(6)), retransmit(7400))
+    ]
     assert across == [("02:00:50", 2), ("02:01:00", 4), ("02:03:20", 1)]
     assert found(*(retransmit(7200 + second) for second in range(5))) == [("totem_retransmit", "02:00:00", 5)]
-    slow = found(*(retransmit(7200 + 30 * step) for step in range(20)), *(retransmit(80_000 + hour) for hour in (0, 3600)))
+    slow = found(
+        *(retransmit(7200 + 30 * step) for step in range(20)), *(retransmit(80_000 + hour) for hour in (0, 3600))
+    )
     assert sum(count for _, _, count in slow) == 20 + 1
 
 

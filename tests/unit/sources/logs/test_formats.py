@@ -12,9 +12,27 @@ FORMATS = (*STRICT, *WEAK)
 
 # name of the format -> (line, host, program, pid, start of the message)
 SAMPLES = {
-    "syslog": ("Mar  4 02:13:07 alpha pmxcfs[1411]: [status] notice: node lost quorum", "alpha", "pmxcfs", "1411", "[status]"),
-    "rfc3339": ("2026-03-14T02:13:07.482913+01:00 alpha pve-ha-lrm[1820]: watchdog active", "alpha", "pve-ha-lrm", "1820", "watchdog"),
-    "rfc5424": ("<29>1 2026-03-14T02:13:07.193667+00:00 alpha pmxcfs 38 - -  [main] notice: x", "alpha", "pmxcfs", "38", " [main]"),
+    "syslog": (
+        "Mar  4 02:13:07 alpha pmxcfs[1411]: [status] notice: node lost quorum",
+        "alpha",
+        "pmxcfs",
+        "1411",
+        "[status]",
+    ),
+    "rfc3339": (
+        "2026-03-14T02:13:07.482913+01:00 alpha pve-ha-lrm[1820]: watchdog active",
+        "alpha",
+        "pve-ha-lrm",
+        "1820",
+        "watchdog",
+    ),
+    "rfc5424": (
+        "<29>1 2026-03-14T02:13:07.193667+00:00 alpha pmxcfs 38 - -  [main] notice: x",
+        "alpha",
+        "pmxcfs",
+        "38",
+        " [main]",
+    ),
     "short-precise": (
         "Mar 14 02:13:07.482913 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up",
         "alpha",
@@ -22,15 +40,51 @@ SAMPLES = {
         "1532",
         "  [KNET",
     ),
-    "short-iso": ("2026-03-14T02:13:07+0100 alpha systemd[1]: Reached target Shutdown.", "alpha", "systemd", "1", "Reached"),
-    "short-full": ("Sat 2026-03-14 02:13:07 CET alpha corosync.service[1532]:   [TOTEM ] x", "alpha", "corosync", "1532", "  [TOTEM"),
+    "short-iso": (
+        "2026-03-14T02:13:07+0100 alpha systemd[1]: Reached target Shutdown.",
+        "alpha",
+        "systemd",
+        "1",
+        "Reached",
+    ),
+    "short-full": (
+        "Sat 2026-03-14 02:13:07 CET alpha corosync.service[1532]:   [TOTEM ] x",
+        "alpha",
+        "corosync",
+        "1532",
+        "  [TOTEM",
+    ),
     "busybox": ("Mar 14 02:13:07 alpha daemon.alert apcupsd[9]: Power failure.", "alpha", "apcupsd", "9", "Power"),
-    "iso-leveled": ("2026-03-14T02:13:07+01:00 alpha daemon.info pmxcfs[9]: [status] notice: ok", "alpha", "pmxcfs", "9", "[status]"),
+    "iso-leveled": (
+        "2026-03-14T02:13:07+01:00 alpha daemon.info pmxcfs[9]: [status] notice: ok",
+        "alpha",
+        "pmxcfs",
+        "9",
+        "[status]",
+    ),
     "short-unix": ("1773450787.482913 alpha sshd[99]: Server listening", "alpha", "sshd", "99", "Server"),
     "short-monotonic": ("[ 7998.259409] alpha sshd[99]: Server listening", "alpha", "sshd", "99", "Server"),
-    "short-localised": ("мар 14 02:13:07 alpha pmxcfs[1411]: [dcdb] notice: all data is up to date", "alpha", "pmxcfs", "1411", "[dcdb]"),
-    "corosync": ("Mar 14 02:13:07.482 [1532] alpha corosync notice  [TOTEM ] A processor failed", "alpha", "corosync", "1532", "[TOTEM"),
-    "pacemaker": ("Mar 14 02:13:07 [4178] alpha      crmd:     info: peer_update: gone", "alpha", "crmd", "4178", "info:"),
+    "short-localised": (
+        "мар 14 02:13:07 alpha pmxcfs[1411]: [dcdb] notice: all data is up to date",
+        "alpha",
+        "pmxcfs",
+        "1411",
+        "[dcdb]",
+    ),
+    "corosync": (
+        "Mar 14 02:13:07.482 [1532] alpha corosync notice  [TOTEM ] A processor failed",
+        "alpha",
+        "corosync",
+        "1532",
+        "[TOTEM",
+    ),
+    "pacemaker": (
+        "Mar 14 02:13:07 [4178] alpha      crmd:     info: peer_update: gone",
+        "alpha",
+        "crmd",
+        "4178",
+        "info:",
+    ),
     "firewall": (
         "0 6 PVEFW-HOST-IN 14/Mar/2026:02:13:07 +0100 policy DROP: IN=vmbr0 SRC=192.0.2.12 DST=192.0.2.11",
         "",
@@ -45,16 +99,46 @@ SAMPLES = {
         "",
         "::ffff",
     ),
-    "dmesg-time": ("[Sat Mar 14 02:13:07 2026] e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang", "", "kernel", "", "e1000e"),
+    "dmesg-time": (
+        "[Sat Mar 14 02:13:07 2026] e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang",
+        "",
+        "kernel",
+        "",
+        "e1000e",
+    ),
     "corosync-bare": ("Mar 14 02:13:07 debug   [VOTEQ ] flags: quorate: Yes", "", "corosync", "", "[VOTEQ"),
     "hostless": ("Mar 14 02:13:07 corosync[1321]:   [QUORUM] Members[2]: 1 2", "", "corosync", "1321", "  [QUORUM"),
-    "host-with-blanks": ("Mar 14 02:13:07 node  02 corosync[1321]:  [KNET  ] link: host: 1", "node  02", "corosync", "1321", " [KNET"),
+    "host-with-blanks": (
+        "Mar 14 02:13:07 node  02 corosync[1321]:  [KNET  ] link: host: 1",
+        "node  02",
+        "corosync",
+        "1321",
+        " [KNET",
+    ),
     "dmesg": ("[44340.409058] BUG: unable to handle page fault", "", "kernel", "", "BUG"),
     "dmesg-iso": ("2026-03-14T02:13:07,123456+01:00 usb 1-1 disconnected", "", "kernel", "", "usb"),
-    "message-only": ("Mar 14 02:13:07  node 'beta': state changed from 'online' => 'unknown'", "", "", "", "node 'beta'"),
-    "time-only": ("02:13:07 alpha corosync[1321]:   [QUORUM] Members[2]: 1 2", "alpha", "corosync", "1321", "  [QUORUM"),
+    "message-only": (
+        "Mar 14 02:13:07  node 'beta': state changed from 'online' => 'unknown'",
+        "",
+        "",
+        "",
+        "node 'beta'",
+    ),
+    "time-only": (
+        "02:13:07 alpha corosync[1321]:   [QUORUM] Members[2]: 1 2",
+        "alpha",
+        "corosync",
+        "1321",
+        "  [QUORUM",
+    ),
     "time-only-hostless": ("02:13:07 corosync[1321]:   [QUORUM] Members[2]: 1 2", "", "corosync", "1321", "  [QUORUM"),
-    "corosync-unstamped": ("[1532] alpha corosyncnotice  [TOTEM ] A processor failed", "alpha", "corosync", "1532", "[TOTEM"),
+    "corosync-unstamped": (
+        "[1532] alpha corosyncnotice  [TOTEM ] A processor failed",
+        "alpha",
+        "corosync",
+        "1532",
+        "[TOTEM",
+    ),
     "corosync-tag": ("[QUORUM] Members[2]: 1 2", "", "corosync", "", "[QUORUM"),
     "unstamped": ("corosync[12]:   [QUORUM] Members[2]: 1 2", "", "corosync", "12", "  [QUORUM"),
 }
@@ -91,7 +175,24 @@ def test_two_lines_under_a_generic_name_are_enough(name):
 
 
 @pytest.mark.parametrize(
-    "prefix", ["# ", "> ", "\t", "   ", "  17 ", "17: ", "/var/log/syslog:17:", "syslog.1:", "<30>", "- ", "* `", '"', "| ", "> > ", "17\t"]
+    "prefix",
+    [
+        "# ",
+        "> ",
+        "\t",
+        "   ",
+        "  17 ",
+        "17: ",
+        "/var/log/syslog:17:",
+        "syslog.1:",
+        "<30>",
+        "- ",
+        "* `",
+        '"',
+        "| ",
+        "> > ",
+        "17\t",
+    ],
 )
 @pytest.mark.parametrize("name", ["syslog", "rfc3339", "corosync", "short-localised", "dmesg-time"])
 def test_what_people_paste_in_front_is_no_hindrance(prefix, name):
@@ -105,11 +206,27 @@ def test_what_people_paste_in_front_is_no_hindrance(prefix, name):
 @pytest.mark.parametrize(
     ("written", "month", "day"),
     [
-        ("Mär 14", 3, 14), ("mars 14", 3, 14), ("févr. 03", 2, 3), ("ene 03", 1, 3), ("mag 03", 5, 3), ("dez 03", 12, 3), ("mrt 03", 3, 3),
-        ("paź 21", 10, 21), ("июл 21", 7, 21), ("ноя 21", 11, 21), ("říj 21", 10, 21), ("maj 21", 5, 21), ("kesä 21", 6, 21),
-        ("szept 21", 9, 21), ("Ağu 21", 8, 21), ("лют 21", 2, 21), ("11月 21", 11, 21), ("9 月 16 日", 9, 16), ("noi 05", 11, 5),
+        ("Mär 14", 3, 14),
+        ("mars 14", 3, 14),
+        ("févr. 03", 2, 3),
+        ("ene 03", 1, 3),
+        ("mag 03", 5, 3),
+        ("dez 03", 12, 3),
+        ("mrt 03", 3, 3),
+        ("paź 21", 10, 21),
+        ("июл 21", 7, 21),
+        ("ноя 21", 11, 21),
+        ("říj 21", 10, 21),
+        ("maj 21", 5, 21),
+        ("kesä 21", 6, 21),
+        ("szept 21", 9, 21),
+        ("Ağu 21", 8, 21),
+        ("лют 21", 2, 21),
+        ("11月 21", 11, 21),
+        ("9 月 16 日", 9, 16),
+        ("noi 05", 11, 5),
     ],
-)  # fmt: skip
+)
 def test_months_of_other_languages(written, month, day):
     shape, line = LineReader().read(f"{written} 02:13:07 alpha corosync[1]: x")
     assert shape.name == "short-localised"
@@ -139,7 +256,10 @@ def test_a_stamp_without_an_offset_stays_local():
 
 @pytest.mark.parametrize("stamp", ["Feb 30 02:13:07", "Mar 14 25:13:07", "Foo 14 02:13:07", "Mar 14 02:61:07"])
 def test_an_impossible_time_is_no_stamp(stamp):
-    assert LineReader().read(f"{stamp} alpha corosync[1]: x") is None or LineReader().read(f"{stamp} alpha corosync[1]: x")[1].stamp is None
+    assert (
+        LineReader().read(f"{stamp} alpha corosync[1]: x") is None
+        or LineReader().read(f"{stamp} alpha corosync[1]: x")[1].stamp is None
+    )
 
 
 def test_a_leap_day_without_a_year_is_possible():
@@ -169,7 +289,9 @@ def test_netconsole_sends_the_kernels_words_alone(text, program):
 
 def test_one_file_may_change_its_shape():
     reader = LineReader()
-    names = [reader.read(SAMPLES[name][0])[0].name for name in ("syslog", "syslog", "rfc3339", "message-only", "syslog")]
+    names = [
+        reader.read(SAMPLES[name][0])[0].name for name in ("syslog", "syslog", "rfc3339", "message-only", "syslog")
+    ]
     assert names == ["syslog", "syslog", "rfc3339", "message-only", "syslog"]
 
 

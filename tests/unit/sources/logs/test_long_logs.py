@@ -17,8 +17,17 @@ from pveforensics.sources.logs.scan.text_scan import TextScan
 
 SIGNATURES = [
     Signature("lost", "lost", "s", r"\[QUORUM\] This node is within the non-primary component", programs=("corosync",)),
-    Signature("retransmit", "retransmit", "s", r"\[TOTEM *\] Retransmit List: (?P<seqs>[0-9a-f ]+)", programs=("corosync",), storm=True),
-    Signature("slow", "slow", "s", r"^status update time \((?P<seconds>[\d.]+) seconds\)$", programs=("pvestatd",), storm=True),
+    Signature(
+        "retransmit",
+        "retransmit",
+        "s",
+        r"\[TOTEM *\] Retransmit List: (?P<seqs>[0-9a-f ]+)",
+        programs=("corosync",),
+        storm=True,
+    ),
+    Signature(
+        "slow", "slow", "s", r"^status update time \((?P<seconds>[\d.]+) seconds\)$", programs=("pvestatd",), storm=True
+    ),
     Signature("crm", "crm", "s", r"status change (?P<from>\w+) => (?P<to>\w+)", programs=("pve-ha-crm",)),
     Signature("started", "started", "s", r"^Started (?P<what>.+)\.", programs=("systemd",), pid="1"),
     Signature("link", "link", "s", r"(?P<nic>\w+): [Ll]ink (?P<state>down|up)\b", programs=("kernel",), storm=True),
@@ -50,25 +59,58 @@ class NoClock:
 
 HOSTS = ["alpha", "alpha", "alpha", "beta", "gamma.example.net", "a-host-with-a-very-long-name.example.net"]
 MESSAGES = [
-    ("pvestatd[1201]", "auth key pair too old, rotating.."), ("CRON[77123]", "pam_unix(cron:session): session closed for user root"),
-    ("pvestatd[1201]", "status update time (12.5 seconds)"), ("systemd[1]", "Started session-4.scope - Session 4 of User root."),
-    ("systemd[812]", "Started x.service."), ("postfix/smtpd[31]", "disconnect from unknown[192.0.2.7]: x"), ("(sd-pam)[55]", "closing"),
-    ("kernel", "[12345.678901] eno1: Link down"), ("kernel", "eno1: link up"), ("kernel", "[    0.000000] Linux version 6.8.12-4-pve (x) (2024-11-06T15:04Z)"),
-    ("corosync[15]", "  [QUORUM] This node is within the non-primary component and will NOT"), ("corosync", "[TOTEM ] Retransmit List: 4a 4b"),
-    ("corosync[15]", "  [TOTEM ] Retransmit List: 4a 4b 4c"), ("corosync[15]", "notice  [TOTEM ] Retransmit List: 4a 4b 4c"),
+    ("pvestatd[1201]", "auth key pair too old, rotating.."),
+    ("CRON[77123]", "pam_unix(cron:session): session closed for user root"),
+    ("pvestatd[1201]", "status update time (12.5 seconds)"),
+    ("systemd[1]", "Started session-4.scope - Session 4 of User root."),
+    ("systemd[812]", "Started x.service."),
+    ("postfix/smtpd[31]", "disconnect from unknown[192.0.2.7]: x"),
+    ("(sd-pam)[55]", "closing"),
+    ("kernel", "[12345.678901] eno1: Link down"),
+    ("kernel", "eno1: link up"),
+    ("kernel", "[    0.000000] Linux version 6.8.12-4-pve (x) (2024-11-06T15:04Z)"),
+    ("corosync[15]", "  [QUORUM] This node is within the non-primary component and will NOT"),
+    ("corosync", "[TOTEM ] Retransmit List: 4a 4b"),
+    ("corosync[15]", "  [TOTEM ] Retransmit List: 4a 4b 4c"),
+    ("corosync[15]", "notice  [TOTEM ] Retransmit List: 4a 4b 4c"),
     ("pvedaemon[9]", "<root@pam> starting task UPID:alpha:000003E0:000005E8:69B4B5A3:qmstart:100:root@pam:"),
-    ("pve-ha-crm[8]", "status change startup =>"), ("pve-ha-crm[8]", "status change slave => master"), ("a:b[3]", "x"), ("x y[3]", "z"), ("é[3]", "z"),
-    ("corosync[15]", "message repeated 3 times: [   [TOTEM ] Retransmit List: 5a]"), ("python3[99]", "Grüße \ufffd"), ("systemd[12345678]", "Started a."),
-    ("tag-that-is-longer-than-any-column-of-the-fast-scan[4]", "x"), ("logger", ""), ("logger", "  "), ("foo(bar)[3]", "x"), ("pvestatd[1201]", "x" * 300),
+    ("pve-ha-crm[8]", "status change startup =>"),
+    ("pve-ha-crm[8]", "status change slave => master"),
+    ("a:b[3]", "x"),
+    ("x y[3]", "z"),
+    ("é[3]", "z"),
+    ("corosync[15]", "message repeated 3 times: [   [TOTEM ] Retransmit List: 5a]"),
+    ("python3[99]", "Grüße \ufffd"),
+    ("systemd[12345678]", "Started a."),
+    ("tag-that-is-longer-than-any-column-of-the-fast-scan[4]", "x"),
+    ("logger", ""),
+    ("logger", "  "),
+    ("foo(bar)[3]", "x"),
+    ("pvestatd[1201]", "x" * 300),
     ("logger[3]", "said Mar 14 02:13:09 alpha corosync[1]: [TOTEM ] Retransmit List: 4a"),
     ("systemd[1]", "Started x. Mar 14 02:13:09 alpha corosync[15]: [TOTEM ] Retransmit List: 4a"),
-]  # fmt: skip
+]
 LOOSE = [
-    "  continued", "", "wait_for_quorum", "-- Reboot --", "-- Boot 0123456789abcdef0123456789abcdef --", "…", "\r", "\0" * 40, "> quoted", "Mar 14 x",
-    "[QUORUM] This node is within the non-primary component", "     Active: active since Sat 2026-03-14 01:00:00 CET; 1h", "\tat Foo::bar line 3",
-    "Mar 14 02:13:07 alpha last message repeated 3 times", "Mär 14 02:13:07 alpha x[1]: y",
-    "Mar 14 02:13:60 alpha x[1]: y", "Mar  4 02:13:07.123456 alpha x[1]: y", "2026-03-14T02:13:07,123456+01:00 alpha x[1]: y", "y" * 9_000,
-]  # fmt: skip
+    "  continued",
+    "",
+    "wait_for_quorum",
+    "-- Reboot --",
+    "-- Boot 0123456789abcdef0123456789abcdef --",
+    "…",
+    "\r",
+    "\0" * 40,
+    "> quoted",
+    "Mar 14 x",
+    "[QUORUM] This node is within the non-primary component",
+    "     Active: active since Sat 2026-03-14 01:00:00 CET; 1h",
+    "\tat Foo::bar line 3",
+    "Mar 14 02:13:07 alpha last message repeated 3 times",
+    "Mär 14 02:13:07 alpha x[1]: y",
+    "Mar 14 02:13:60 alpha x[1]: y",
+    "Mar  4 02:13:07.123456 alpha x[1]: y",
+    "2026-03-14T02:13:07,123456+01:00 alpha x[1]: y",
+    "y" * 9_000,
+]
 MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
 
@@ -79,7 +121,10 @@ def stamp(kind, at):
     if kind == "bsd":
         return f"{MONTHS[month]} {day:2} {clock}"
     date = f"{2025 + at // 86_400 // 336}-{month + 1:02}-{day:02}T{clock}"
-    return date + {"iso": f".{at * 7919 % 1_000_000:06}+01:00", "short": "+0100", "zulu": f".{at * 31 % 1_000_000:06}Z"}[kind]
+    return (
+        date
+        + {"iso": f".{at * 7919 % 1_000_000:06}+01:00", "short": "+0100", "zulu": f".{at * 31 % 1_000_000:06}Z"}[kind]
+    )
 
 
 def text_of(seed, *, length=400, loose=0.02, kinds=("bsd", "iso", "short", "zulu"), changes=True, torn=True):
@@ -109,7 +154,10 @@ def text_of(seed, *, length=400, loose=0.02, kinds=("bsd", "iso", "short", "zulu
 def by_page(data, *, size=0, page=1 << 20, index=INDEX, matcher=None, store=False):
     """The scan of a text that counts as long, cut into pages of so many bytes."""
     chunks = [data[at : at + size] for at in range(0, len(data), size)] if size else [data]
-    with mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1), mock.patch.multiple(page_scan, LEAST=200, SIZE=page):
+    with (
+        mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1),
+        mock.patch.multiple(page_scan, LEAST=200, SIZE=page),
+    ):
         return recalled(scan_log("syslog", chunks, index, matcher=matcher, keeps_everyday=store), index)
 
 
@@ -147,19 +195,28 @@ def test_times_of_a_long_log_are_those_of_its_lines(seed, page):
 def test_few_everyday_lines_are_all_recalled(seed, page):
     data = text_of(seed, torn=False)
     long, short = (
-        scan.records for scan in (by_page(data, page=page, index=EVERYDAY, store=True), by_line(data, index=EVERYDAY, store=True))
+        scan.records
+        for scan in (by_page(data, page=page, index=EVERYDAY, store=True), by_line(data, index=EVERYDAY, store=True))
     )
     storms = {signature.id for signature in EVERYDAY.signatures if signature.storm}
-    assert [each for each in long if each.signature not in storms] == [each for each in short if each.signature not in storms]
+    assert [each for each in long if each.signature not in storms] == [
+        each for each in short if each.signature not in storms
+    ]
     counts = [sum(each.count for each in records if each.signature in storms) for records in (long, short)]
-    assert max(counts) <= 1.1 * min(counts) + 2  # second copies of storms with and without a level are told apart minute by minute
+    assert (
+        max(counts) <= 1.1 * min(counts) + 2
+    )  # second copies of storms with and without a level are told apart minute by minute
 
 
 @pytest.mark.parametrize("read", [by_page, by_line])
 def test_clocks_of_hosts_that_differ_are_no_holes_in_their_common_log(read):
     hosts = [("alpha", 0), ("beta", 300), ("gamma", -7_200)]
-    rows = [f"{stamp('bsd', 30_000_000 + 10 * at + late)} {host} cron[7]: y" for at in range(400) for host, late in hosts]
-    rows += [f"{stamp('bsd', 30_090_000 + 10 * at + late)} {host} cron[7]: y" for at in range(400) for host, late in hosts]
+    rows = [
+        f"{stamp('bsd', 30_000_000 + 10 * at + late)} {host} cron[7]: y" for at in range(400) for host, late in hosts
+    ]
+    rows += [
+        f"{stamp('bsd', 30_090_000 + 10 * at + late)} {host} cron[7]: y" for at in range(400) for host, late in hosts
+    ]
     scan = read("\n".join(rows).encode())
     assert len(scan.runs) <= 6
     assert {host: len(runs) for host, runs in scan.runs_of_hosts.items()} == {"alpha": 2, "beta": 2, "gamma": 2}
@@ -203,7 +260,11 @@ def test_every_engine_finds_the_same(make):
 @pytest.mark.parametrize("store", [True, False])
 def test_a_storm_of_which_corosync_2_left_each_line_twice_counts_once(store):
     shown = "Retransmit List: 4a"
-    rows = [f"Mar 14 02:13:{at:02} alpha corosync[15]: {level} [TOTEM ] {shown}" for at in range(40) for level in ("", "notice ")]
+    rows = [
+        f"Mar 14 02:13:{at:02} alpha corosync[15]: {level} [TOTEM ] {shown}"
+        for at in range(40)
+        for level in ("", "notice ")
+    ]
     data = "\n".join(rows).encode()
     for scan in (by_page(data, index=EVERYDAY, store=store), by_line(data, index=EVERYDAY, store=store)):
         assert sum(record.count for record in scan.records) == 40
@@ -217,20 +278,29 @@ def test_of_many_hosts_and_programs_a_thousand_are_named():
 
 def test_a_minute_of_a_storm_counts_though_its_first_line_is_a_damaged_one():
     rows = [
-        f"{stamp('bsd', 30_000_000 + at)} alpha corosync[15]:   [TOTEM ] Retransmit List: {'4a' if at % 60 else '?'}" for at in range(1_200)
+        f"{stamp('bsd', 30_000_000 + at)} alpha corosync[15]:   [TOTEM ] Retransmit List: {'4a' if at % 60 else '?'}"
+        for at in range(1_200)
     ]
     scan = by_page("\n".join(rows).encode(), index=EVERYDAY, store=True)
     assert sum(record.count for record in scan.records) == 1_180
 
 
 def test_a_storm_of_the_kernel_counts_though_its_expression_begins_behind_the_kernel_seconds():
-    index = SignatureIndex([Signature("full", "full", "s", "^table full, dropping packet", programs=("kernel",), storm=True)])
-    rows = [f"{stamp('bsd', 30_000_000 + at)} alpha kernel: [{at + 10_000}.123456] table full, dropping packet" for at in range(1_200)]
+    index = SignatureIndex(
+        [Signature("full", "full", "s", "^table full, dropping packet", programs=("kernel",), storm=True)]
+    )
+    rows = [
+        f"{stamp('bsd', 30_000_000 + at)} alpha kernel: [{at + 10_000}.123456] table full, dropping packet"
+        for at in range(1_200)
+    ]
     assert sum(record.count for record in by_page("\n".join(rows).encode(), index=index, store=True).records) == 1_200
 
 
 def test_a_complaint_that_is_repeated_for_days_is_counted_without_being_read():
-    rows = [f"{stamp('bsd', 30_000_000 + 10 * at)} alpha pve-ha-crm[{at + 10}]: status change slave => master" for at in range(9_000)]
+    rows = [
+        f"{stamp('bsd', 30_000_000 + 10 * at)} alpha pve-ha-crm[{at + 10}]: status change slave => master"
+        for at in range(9_000)
+    ]
     rows[2_000] = rows[2_000].replace("alpha pve", "beta pve")
     rows.insert(2_200, rows[2_199].partition(" pve")[0] + " last message repeated 3 times")
     with mock.patch.object(TextScan, "read_line", autospec=True, side_effect=TextScan.read_line) as read:
@@ -238,7 +308,10 @@ def test_a_complaint_that_is_repeated_for_days_is_counted_without_being_read():
     assert read.call_count < 20
     assert len(scan.records) < 80
     assert [sum(each.count for each in scan.records if each.host == host) for host in ("alpha", "beta")] == [9_002, 1]
-    assert (scan.records[0].stamp.text, scan.records[-1].last.second_of_day) == (rows[0][:15], (30_000_000 + 89_990) % 86_400)
+    assert (scan.records[0].stamp.text, scan.records[-1].last.second_of_day) == (
+        rows[0][:15],
+        (30_000_000 + 89_990) % 86_400,
+    )
 
 
 @pytest.mark.parametrize(
@@ -251,7 +324,10 @@ def test_a_complaint_that_is_repeated_for_days_is_counted_without_being_read():
     ],
 )
 def test_lines_of_a_habit_are_counted_together_only_if_they_tell_of_the_same_thing(message, are_alike):
-    rows = [f"{stamp('bsd', 30_000_000 + at)} alpha systemd[1]: {message.format(2 if at == 500 else 1)}" for at in range(900)]
+    rows = [
+        f"{stamp('bsd', 30_000_000 + at)} alpha systemd[1]: {message.format(2 if at == 500 else 1)}"
+        for at in range(900)
+    ]
     said = {record.fields["what"] for record in by_page("\n".join(rows).encode(), store=True).records}
     assert len(said) == (1 if are_alike else 2)
 

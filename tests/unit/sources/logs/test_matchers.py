@@ -8,7 +8,9 @@ from pveforensics.sources.logs.scan.matcher import LITERAL_BITS, cut_literals
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 
 WORDS = [f"literal number {number:03}" for number in range(150)]
-BUFFER = "\n".join(f"Mar 14 02:13:07 alpha x[1]: literal number {number % 200:03} and so on" for number in range(500)).encode()
+BUFFER = "\n".join(
+    f"Mar 14 02:13:07 alpha x[1]: literal number {number % 200:03} and so on" for number in range(500)
+).encode()
 
 
 @pytest.fixture
@@ -55,7 +57,12 @@ def test_an_engine_that_fails_is_passed_over():
 
 @pytest.mark.parametrize(
     ("machine", "flags", "runs"),
-    [("x86_64", {"sse4_2", "popcnt"}, True), ("x86_64", {"sse2"}, False), ("aarch64", set(), True), ("riscv64", {"sse4_2"}, False)],
+    [
+        ("x86_64", {"sse4_2", "popcnt"}, True),
+        ("x86_64", {"sse2"}, False),
+        ("aarch64", set(), True),
+        ("riscv64", {"sse4_2"}, False),
+    ],
 )
 def test_processors(monkeypatch, machine, flags, runs):
     monkeypatch.setattr(cpu.platform, "machine", lambda: machine)

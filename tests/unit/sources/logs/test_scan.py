@@ -15,15 +15,34 @@ from pveforensics.sources.members import MadeMember
 from pveforensics.sources.readings import WrittenStamp
 from pveforensics.sources.saved_text.member import restore_member
 
-INDEX = SignatureIndex([
-    Signature("quorum.lost", "lost", "s", r"\[QUORUM\] This node is within the non-primary component", programs=("corosync",)),
-    Signature("retransmit", "retransmit", "s", r"\[TOTEM *\] Retransmit List: (?P<seqs>[0-9a-f ]+)", programs=("corosync",), storm=True),
-    Signature("members", "members", "s", r"\[QUORUM\] Members\[(?P<n>\d+)\]:(?P<ids>[ \d]*)", programs=("corosync",)),
-    Signature("crm", "crm", "s", r"status change (?P<from>\w+) => (?P<to>\w+)", programs=("pve-ha-crm",)),
-    Signature("expired", "expired", "s", r"client \(PID (?P<client>\d+)\) watchdog expired", programs=("watchdog-mux",)),
-    Signature("linux", "linux", "s", r"Linux version (?P<release>\S+)", programs=("kernel",)),
-    Signature("task", "task", "s", r"starting task UPID:(?P<node>[^:]+):", programs=()),
-])  # fmt: skip
+INDEX = SignatureIndex(
+    [
+        Signature(
+            "quorum.lost",
+            "lost",
+            "s",
+            r"\[QUORUM\] This node is within the non-primary component",
+            programs=("corosync",),
+        ),
+        Signature(
+            "retransmit",
+            "retransmit",
+            "s",
+            r"\[TOTEM *\] Retransmit List: (?P<seqs>[0-9a-f ]+)",
+            programs=("corosync",),
+            storm=True,
+        ),
+        Signature(
+            "members", "members", "s", r"\[QUORUM\] Members\[(?P<n>\d+)\]:(?P<ids>[ \d]*)", programs=("corosync",)
+        ),
+        Signature("crm", "crm", "s", r"status change (?P<from>\w+) => (?P<to>\w+)", programs=("pve-ha-crm",)),
+        Signature(
+            "expired", "expired", "s", r"client \(PID (?P<client>\d+)\) watchdog expired", programs=("watchdog-mux",)
+        ),
+        Signature("linux", "linux", "s", r"Linux version (?P<release>\S+)", programs=("kernel",)),
+        Signature("task", "task", "s", r"starting task UPID:(?P<node>[^:]+):", programs=()),
+    ]
+)
 
 LOST = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
 
@@ -43,11 +62,22 @@ def test_a_record_keeps_its_line_its_match_and_its_neighbours():
         f"Mar 14 02:13:06 alpha a[1]: one\nMar 14 02:13:06 alpha a[1]: two\nMar 14 02:13:07 alpha corosync[15]:   {LOST}\nMar 14 02:13:08 alpha a[1]: x\n"
     )
     (record,) = result.records
-    assert (record.line, record.host, record.program, record.pid, record.stamp.text) == (3, "alpha", "corosync", "15", "Mar 14 02:13:07")
+    assert (record.line, record.host, record.program, record.pid, record.stamp.text) == (
+        3,
+        "alpha",
+        "corosync",
+        "15",
+        "Mar 14 02:13:07",
+    )
     assert record.text[slice(*record.match)] == LOST[:54]
     assert record.before == ("Mar 14 02:13:06 alpha a[1]: one", "Mar 14 02:13:06 alpha a[1]: two")
     assert record.after == ("Mar 14 02:13:08 alpha a[1]: x",)
-    assert (result.lines, result.recognized, dict(result.hosts), result.programs) == (4, 4, {"alpha": 4}, {"a", "corosync"})
+    assert (result.lines, result.recognized, dict(result.hosts), result.programs) == (
+        4,
+        4,
+        {"alpha": 4},
+        {"a", "corosync"},
+    )
 
 
 def test_another_programs_words_are_not_taken():
@@ -67,7 +97,9 @@ def test_crlf_invalid_utf8_and_no_newline_at_the_end():
 
 def test_nul_bytes_are_evidence_and_hide_nothing():
     result = scan(
-        "Mar 14 02:13:07 alpha x[1]: a\n" + "\0" * 692 + f"Mar 14 02:20:07 alpha corosync[15]: {LOST}\nMar 14 02:20:08 alpha x[1]: b\n"
+        "Mar 14 02:13:07 alpha x[1]: a\n"
+        + "\0" * 692
+        + f"Mar 14 02:20:07 alpha corosync[15]: {LOST}\nMar 14 02:20:08 alpha x[1]: b\n"
     )
     (run,) = result.nul_runs
     assert (run.line, run.length, run.before.text, run.after.text) == (2, 692, "Mar 14 02:13:07", "Mar 14 02:20:07")
@@ -82,20 +114,25 @@ def test_nul_bytes_at_the_end_have_nothing_behind_them():
 
 
 def test_a_repeated_message_counts():
-    result = scan("Mar 14 02:13:07 alpha corosync[1]: message repeated 156 times: [   [TOTEM ] Retransmit List: 4a 4b]\n")
+    result = scan(
+        "Mar 14 02:13:07 alpha corosync[1]: message repeated 156 times: [   [TOTEM ] Retransmit List: 4a 4b]\n"
+    )
     (record,) = result.records
     assert (record.kind, record.count, record.fields["seqs"]) == ("retransmit", 156, "4a 4b")
     assert record.text[slice(*record.match)].endswith("4a 4b")
 
 
 def test_last_message_repeated_counts_too():
-    (record,) = scan(f"Mar 14 02:13:07 alpha corosync[1]: {LOST}\nMar 14 02:13:37 alpha last message repeated 3 times\n").records
+    (record,) = scan(
+        f"Mar 14 02:13:07 alpha corosync[1]: {LOST}\nMar 14 02:13:37 alpha last message repeated 3 times\n"
+    ).records
     assert record.count == 4
 
 
 def test_a_storm_is_one_record_a_minute():
     lines = [
-        f"Mar 14 02:{13 + second // 60}:{second % 60:02} alpha corosync[1]:   [TOTEM ] Retransmit List: {second:x}" for second in range(120)
+        f"Mar 14 02:{13 + second // 60}:{second % 60:02} alpha corosync[1]:   [TOTEM ] Retransmit List: {second:x}"
+        for second in range(120)
     ]
     result = scan("\n".join(lines))
     assert [(record.count, record.stamp.text[-5:], record.last.text[-5:]) for record in result.records] == [
@@ -107,14 +144,25 @@ def test_a_storm_is_one_record_a_minute():
 def test_a_complaint_that_comes_for_hours_is_counted_by_the_minute_and_no_other_with_it(monkeypatch):
     monkeypatch.setattr("pveforensics.sources.logs.scan.records.HABIT", 4)
     messages = ["status change a => b", "status change a => b", "status change b => a"]
-    lines = [f"Mar 14 02:{second // 60:02}:{second % 60:02} alpha pve-ha-crm[1]: {messages[second % 3]}" for second in range(120)]
+    lines = [
+        f"Mar 14 02:{second // 60:02}:{second % 60:02} alpha pve-ha-crm[1]: {messages[second % 3]}"
+        for second in range(120)
+    ]
     result = scan("\n".join(lines))
-    assert [(record.fields["to"], record.count) for record in result.records[4:]] == [("b", 37), ("a", 19), ("b", 40), ("a", 20)]
+    assert [(record.fields["to"], record.count) for record in result.records[4:]] == [
+        ("b", 37),
+        ("a", 19),
+        ("b", 40),
+        ("a", 20),
+    ]
 
 
 def test_a_complaint_that_comes_for_weeks_is_counted_by_ten_minutes(monkeypatch):
     monkeypatch.setattr("pveforensics.sources.logs.scan.records.HABIT", 4)
-    lines = [f"Mar 14 {at // 360:02}:{at // 6 % 60:02}:{at % 6}0 alpha pve-ha-crm[1]: status change a => b" for at in range(360)]
+    lines = [
+        f"Mar 14 {at // 360:02}:{at // 6 % 60:02}:{at % 6}0 alpha pve-ha-crm[1]: status change a => b"
+        for at in range(360)
+    ]
     result = scan("\n".join(lines))
     assert [record.count for record in result.records] == [1] * 4 + [2, 6, 6, 6] + [36] + [60] * 5
 
@@ -155,7 +203,12 @@ def test_lines_without_any_stamp_give_records_without_a_moment():
 def test_two_records_on_one_physical_line():
     text = f"Mar 14 02:13:07 alpha corosync[1]: {LOST} Mar 14 02:13:09 alpha corosync[1]: [QUORUM] Members[2]: 1 2"
     first, second = scan(text).records
-    assert (first.kind, first.stamp.text, second.kind, second.stamp.text) == ("lost", "Mar 14 02:13:07", "members", "Mar 14 02:13:09")
+    assert (first.kind, first.stamp.text, second.kind, second.stamp.text) == (
+        "lost",
+        "Mar 14 02:13:07",
+        "members",
+        "Mar 14 02:13:09",
+    )
     assert second.text[slice(*second.match)] == "[QUORUM] Members[2]: 1 2"
     quoted = f"Mar 14 02:13:07 alpha logger[1]: said Mar 14 02:13:09 beta corosync[1]: {LOST}"
     assert not scan(quoted).records
@@ -215,14 +268,19 @@ def test_runs_end_at_holes_and_at_steps_back_but_not_at_a_years_end():
 
 
 def test_a_log_may_change_from_traditional_to_rfc_3339():
-    result = scan(f"Mar 14 02:13:07 alpha corosync[1]: {LOST}\n2026-03-14T02:14:07.000001+01:00 alpha corosync[1]: {LOST}\n")
+    result = scan(
+        f"Mar 14 02:13:07 alpha corosync[1]: {LOST}\n2026-03-14T02:14:07.000001+01:00 alpha corosync[1]: {LOST}\n"
+    )
     assert kinds(result) == ["lost", "lost"]
     assert result.format == "rfc3339+syslog"
     assert result.records[1].stamp.epoch_us == 1773450847_000001
 
 
 def test_an_endless_line_is_cut_and_told():
-    result = scan("Mar 14 02:13:07 alpha x[1]: " + "y" * (3 << 20) + f"\nMar 14 02:13:08 alpha corosync[1]: {LOST}\n", size=1 << 20)
+    result = scan(
+        "Mar 14 02:13:07 alpha x[1]: " + "y" * (3 << 20) + f"\nMar 14 02:13:08 alpha corosync[1]: {LOST}\n",
+        size=1 << 20,
+    )
     assert kinds(result) == ["lost"]
     assert result.records[0].line == 2
     assert "longer than 1 MiB" in result.problems[0]
@@ -238,7 +296,9 @@ def test_a_task_that_begins_tells_its_moment_exactly(parts):
     hints = TimeHints()
     hints.collect(1, text, WrittenStamp("Mar 14 02:13:07", month=3, day=14))
     told = [(hint.epoch_us, hint.exact) for hint in hints.found]
-    assert told == [(int(found["epoch"], 16) * 1_000_000, found["what"] == "starting") for found in STARTS.finditer(text)]
+    assert told == [
+        (int(found["epoch"], 16) * 1_000_000, found["what"] == "starting") for found in STARTS.finditer(text)
+    ]
 
 
 def test_time_hints():
@@ -312,7 +372,10 @@ def test_journal_json():
 def test_pretty_json_and_server_sent_events():
     pretty = scan_saved("\n".join(json.dumps(json_entry(0, LOST), indent=8) for _ in range(2)))
     assert [(record.kind, record.line) for record in pretty.records] == [("lost", 7), ("lost", 15)]
-    assert kinds(scan_saved("".join(f"data: {json.dumps(json_entry(0, LOST))}\n\n" for _ in range(2)))) == ["lost", "lost"]
+    assert kinds(scan_saved("".join(f"data: {json.dumps(json_entry(0, LOST))}\n\n" for _ in range(2)))) == [
+        "lost",
+        "lost",
+    ]
 
 
 def test_journal_verbose():
@@ -328,17 +391,41 @@ def test_journal_verbose():
 def test_journal_export_with_binary_fields():
     message = f"{LOST}\nsecond line".encode()
     entry = b"__REALTIME_TIMESTAMP=1773450787000000\n_HOSTNAME=alpha\nSYSLOG_IDENTIFIER=corosync\n_BOOT_ID=" + b"a" * 32
-    data = entry + b"\nMESSAGE\n" + len(message).to_bytes(8, "little") + message + b"\n\n" + entry + b"\nMESSAGE=" + LOST.encode() + b"\n\n"
+    data = (
+        entry
+        + b"\nMESSAGE\n"
+        + len(message).to_bytes(8, "little")
+        + message
+        + b"\n\n"
+        + entry
+        + b"\nMESSAGE="
+        + LOST.encode()
+        + b"\n\n"
+    )
     result = scan_saved(data)
     assert [(record.kind, record.line) for record in result.records] == [("lost", 5), ("lost", 13)]
 
 
-ROWS = st.sampled_from([
-    f"Mar 14 02:13:07 alpha corosync[15]:   {LOST}", "Mar 14 02:13:09 alpha corosync[15]:   [TOTEM ] Retransmit List: 4a", "  continued", "",
-    "2026-03-14T02:14:07.000001+01:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (x)", "-- Reboot --", "\0\0\0\0", "…",
-    "Mar 14 02:13:07 alpha pve-ha-crm[1]: status change startup =>", "wait_for_quorum", "> [QUORUM] Members[2]: 1 2", "\xe9\xff", "Jan 01 00:00:00 x y: z",
-    "Mar 14 05:13:07 alpha corosync[15]: message repeated 3 times: [  [QUORUM] Members[2]: 1 2]", "\r", "     Active: x since Sat 2026-03-14 01:00:00 CET;",
-])  # fmt: skip
+ROWS = st.sampled_from(
+    [
+        f"Mar 14 02:13:07 alpha corosync[15]:   {LOST}",
+        "Mar 14 02:13:09 alpha corosync[15]:   [TOTEM ] Retransmit List: 4a",
+        "  continued",
+        "",
+        "2026-03-14T02:14:07.000001+01:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (x)",
+        "-- Reboot --",
+        "\0\0\0\0",
+        "…",
+        "Mar 14 02:13:07 alpha pve-ha-crm[1]: status change startup =>",
+        "wait_for_quorum",
+        "> [QUORUM] Members[2]: 1 2",
+        "\xe9\xff",
+        "Jan 01 00:00:00 x y: z",
+        "Mar 14 05:13:07 alpha corosync[15]: message repeated 3 times: [  [QUORUM] Members[2]: 1 2]",
+        "\r",
+        "     Active: x since Sat 2026-03-14 01:00:00 CET;",
+    ]
+)
 
 
 @given(st.lists(ROWS, max_size=12), st.sampled_from(["\n", "\r\n", "\n\0\0\n", ""]), st.integers(1, 40))
@@ -348,7 +435,10 @@ def test_where_chunks_are_cut_makes_no_difference(rows, between, size):
     assert scan(data, size=size) == scan(data)
 
 
-@given(st.binary(max_size=400) | st.lists(ROWS, max_size=6).map(lambda rows: "\n".join(rows).encode("utf-16")), st.integers(1, 64))
+@given(
+    st.binary(max_size=400) | st.lists(ROWS, max_size=6).map(lambda rows: "\n".join(rows).encode("utf-16")),
+    st.integers(1, 64),
+)
 @settings(max_examples=150)
 def test_no_bytes_raise(data, size):
     assert scan(data, size=size).lines <= len(data)

@@ -35,7 +35,12 @@ class Row(NamedTuple):
 
     @property
     def entry(self):
-        return {"MESSAGE": self.message, "_HOSTNAME": self.host, "__REALTIME_TIMESTAMP": self.at, "SYSLOG_IDENTIFIER": self.program}
+        return {
+            "MESSAGE": self.message,
+            "_HOSTNAME": self.host,
+            "__REALTIME_TIMESTAMP": self.at,
+            "SYSLOG_IDENTIFIER": self.program,
+        }
 
     @property
     def iso(self):
@@ -43,7 +48,13 @@ class Row(NamedTuple):
 
 
 ROWS = [
-    Row(datetime(2026, 2, 17, 4, 10 + number, 20, tzinfo=UTC), f"kestrel{number % 2}", program, str(700 + number), message)
+    Row(
+        datetime(2026, 2, 17, 4, 10 + number, 20, tzinfo=UTC),
+        f"kestrel{number % 2}",
+        program,
+        str(700 + number),
+        message,
+    )
     for number, (program, message) in enumerate(
         [
             ("corosync", "  [KNET  ] link: host: 3 link: 0 is down"),
@@ -68,23 +79,30 @@ def each(form):
 
 
 FORMS = {
-    "names that nobody knows": table(["When it was", "Wer", "Quelle", "Inhalt"], lambda row: [row.iso, row.host, row.program, row.message]),
+    "names that nobody knows": table(
+        ["When it was", "Wer", "Quelle", "Inhalt"], lambda row: [row.iso, row.host, row.program, row.message]
+    ),
     "names in camel case with a zone": table(
         ["TimeGenerated [UTC]", "Computer", "Facility", "SyslogMessage", "ProcessID", "ProcessName"],
         lambda row: [f"{row.at:%m/%d/%Y, %I:%M:%S.000 %p}", row.host, "daemon", row.message, row.pid, row.program],
     ),
     "a table without names": table(
-        None, lambda row: [row.pid, row.iso, "77", row.host, "192.0.2.7", "Daemon", "Notice", row.program, row.message], "\t"
+        None,
+        lambda row: [row.pid, row.iso, "77", row.host, "192.0.2.7", "Daemon", "Notice", row.program, row.message],
+        "\t",
     ),
     "a table whose first rows are missing": "s gone\n" + table(None, lambda row: row.cells),
     "whole lines in a table without names": table(
         None, lambda row: [f"{row.at:%Y-%m-%d %H:%M:%S}", "Daemon.Info", "192.0.2.7", row.line], "\t"
     ),
-    "rows of a database": each(lambda row: f"{row.pid}|{row.at:%Y-%m-%d %H:%M:%S}|{row.host}|{row.program}|{row.message}"),
+    "rows of a database": each(
+        lambda row: f"{row.pid}|{row.at:%Y-%m-%d %H:%M:%S}|{row.host}|{row.program}|{row.message}"
+    ),
     "columns below names that dashes underline": "Time                Host     Program      Message\n----                ----     -------      -------\n"
     + each(lambda row: f"{row.at:%Y-%m-%d %H:%M:%S} {row.host:8} {row.program:12} {row.message}"),
     "an event of JSON in each cell": table(
-        ["_time", "_raw"], lambda row: [row.iso, json.dumps({"host": row.host, "program": row.program, "message": row.message})]
+        ["_time", "_raw"],
+        lambda row: [row.iso, json.dumps({"host": row.host, "program": row.program, "message": row.message})],
     ),
     "records as Fluent Bit prints them": each(
         lambda row: (
@@ -99,16 +117,26 @@ FORMS = {
         for row in ROWS
     )
     + ";\n",
-    "facility and level before the host": each(lambda row: f"{row.at:%a %b %d %H:%M:%S %Y} daemon.info {row.line[16:]}"),
-    "labels between braces": each(lambda row: f'{row.iso} {{host="{row.host}", unit="{row.program}.service"}} {row.message}'),
-    "a window of logs": each(lambda row: f"{row.at:%Y-%m-%d %I:%M:%S %p} [{row.host} {row.program}.service] {row.message}"),
+    "facility and level before the host": each(
+        lambda row: f"{row.at:%a %b %d %H:%M:%S %Y} daemon.info {row.line[16:]}"
+    ),
+    "labels between braces": each(
+        lambda row: f'{row.iso} {{host="{row.host}", unit="{row.program}.service"}} {row.message}'
+    ),
+    "a window of logs": each(
+        lambda row: f"{row.at:%Y-%m-%d %I:%M:%S %p} [{row.host} {row.program}.service] {row.message}"
+    ),
     "a name before each value": each(
         lambda row: f"time={row.iso} level=info host={row.host} app={row.program} msg={json.dumps(row.message)}"
     ),
     "time and tag before an object": each(
-        lambda row: f"{row.iso}\tsyslog.daemon\t{json.dumps({'host': row.host, 'ident': row.program, 'message': row.message})}"
+        lambda row: (
+            f"{row.iso}\tsyslog.daemon\t{json.dumps({'host': row.host, 'ident': row.program, 'message': row.message})}"
+        )
     ),
-    "whole lines in objects": each(lambda row: json.dumps({"agent": {"id": "001"}, "full_log": row.line, "location": "journald"})),
+    "whole lines in objects": each(
+        lambda row: json.dumps({"agent": {"id": "001"}, "full_log": row.line, "location": "journald"})
+    ),
     "objects without blanks": each(
         lambda row: json.dumps({"labels": {"job": "x"}, "line": row.line, "timestamp": row.iso}, separators=(",", ":"))
     ),
@@ -126,7 +154,11 @@ FORMS = {
     "seconds since 1970": each(lambda row: row.line.replace(row.line[:15], str(int(row.at.timestamp())))),
     "line ends as cat -A shows them": each(lambda row: f"{row.line}$"),
     "a table in a document": '<?xml version="1.0"?><w:document xmlns:w="w"><w:body><w:tbl>'
-    + each(lambda row: f"<w:tr>{''.join(f'<w:tc><w:p><w:r><w:t>{escape(cell)}</w:t></w:r></w:p></w:tc>' for cell in row.cells)}</w:tr>")
+    + each(
+        lambda row: (
+            f"<w:tr>{''.join(f'<w:tc><w:p><w:r><w:t>{escape(cell)}</w:t></w:r></w:p></w:tc>' for cell in row.cells)}</w:tr>"
+        )
+    )
     + "</w:tbl></w:body></w:document>",
     "a table in a document whose cells have several paragraphs": '<?xml version="1.0"?><w:document xmlns:w="w"><w:body><w:tbl>'
     + each(
@@ -136,8 +168,12 @@ FORMS = {
         )
     )
     + "</w:tbl></w:body></w:document>",
-    "messages that name their programs": table(["Zeit", "Knoten", "Meldung"], lambda row: [row.iso, row.host, row.line[25:]]),
-    "names above some columns of a sheet": table(["time", "host", "program", "message"], lambda row: [*row.cells, "", ""]),
+    "messages that name their programs": table(
+        ["Zeit", "Knoten", "Meldung"], lambda row: [row.iso, row.host, row.line[25:]]
+    ),
+    "names above some columns of a sheet": table(
+        ["time", "host", "program", "message"], lambda row: [*row.cells, "", ""]
+    ),
     "a column for the stamp": table(None, lambda row: [row.line[:15], row.line[16:]]),
     "a column behind the first colon of the message": table(None, lambda row: row.line.split(": ", 1)),
     "a spreadsheet": '<?xml version="1.0"?><office:document-content><table:table>'
@@ -169,22 +205,36 @@ FORMS = {
     "a stream of containers": each(lambda row: f"[pod/relay-0/syslog] {row.iso[:-1]}.250Z {row.line}"),
     "lines joined to one": " ".join(row.line for row in ROWS),
     "values that a console wrapped": each(
-        lambda row: fill(f"Line     : {row.line}", 70, subsequent_indent=" " * 11, break_on_hyphens=False) + "\nFilename : syslog\n"
+        lambda row: (
+            fill(f"Line     : {row.line}", 70, subsequent_indent=" " * 11, break_on_hyphens=False)
+            + "\nFilename : syslog\n"
+        )
     ),
     "a page of a log server that a mail program wrapped, newest first": "".join(
         fill(line, 64, break_long_words=False, break_on_hyphens=False) + "\n"
         for row in reversed(ROWS)
-        for line in (f"{row.at:%m/%d/%y}", f"{row.at:%I:%M:%S}.000 {row.at:%p}", row.line, f"host = {row.host} source = /var/log/syslog")
+        for line in (
+            f"{row.at:%m/%d/%y}",
+            f"{row.at:%I:%M:%S}.000 {row.at:%p}",
+            row.line,
+            f"host = {row.host} source = /var/log/syslog",
+        )
     ),
     "values that a console broke within words": each(
         lambda row: f"{f'Line    : {row.line}'[:60]}\n{' ' * 10}{f'Line    : {row.line}'[60:]}\nPath    : syslog\n"
     ),
-    "one paragraph of a mail": fill(" ".join(row.line for row in ROWS), 78, break_long_words=False, break_on_hyphens=False),
-    "line ends within a text of JSON": 'ok: [kestrel0] => {\n    "msg": ' + json.dumps("\n".join(row.line for row in ROWS)) + "\n}\n",
-    "objects with texts of many lines": '{"type": "version"}\n' + json.dumps({"post": {"message": "\n".join(row.line for row in ROWS)}}),
+    "one paragraph of a mail": fill(
+        " ".join(row.line for row in ROWS), 78, break_long_words=False, break_on_hyphens=False
+    ),
+    "line ends within a text of JSON": 'ok: [kestrel0] => {\n    "msg": '
+    + json.dumps("\n".join(row.line for row in ROWS))
+    + "\n}\n",
+    "objects with texts of many lines": '{"type": "version"}\n'
+    + json.dumps({"post": {"message": "\n".join(row.line for row in ROWS)}}),
     "a column for each word": table(None, lambda row: row.line.split()),
     "two blanks between words": each(lambda row: "  ".join(row.line.split())),
-    "a recorded terminal": '{"version": 2, "width": 80}\n' + each(lambda row: json.dumps([0.5, "o", f"{row.line}\r\n"])),
+    "a recorded terminal": '{"version": 2, "width": 80}\n'
+    + each(lambda row: json.dumps([0.5, "o", f"{row.line}\r\n"])),
     "the source of a mail": encodestring(each(lambda row: row.line).encode()).decode(),
     "text read off a picture": each(lambda row: " ".join(row.line.replace("[", " [ ", 1).replace("]:", "] :").split())),
     "a text in an address": quote(each(lambda row: row.line)),
@@ -206,21 +256,32 @@ FORMS = {
         break_on_hyphens=False,
     ),
     "frames that were wrapped with an indent": fill(
-        "".join(f"{len(text)} {text}" for row in ROWS if (text := f"<30>{row.line}")), 78, subsequent_indent="    ", break_on_hyphens=False
+        "".join(f"{len(text)} {text}" for row in ROWS if (text := f"<30>{row.line}")),
+        78,
+        subsequent_indent="    ",
+        break_on_hyphens=False,
     ),
     "dictionaries of Python": each(lambda row: repr(row.entry)),
     "a list of dictionaries, one field a line": pformat([row.entry for row in ROWS], width=60),
     "hashes of Ruby": each(
-        lambda row: f"{{{', '.join(f'{json.dumps(name)} => {json.dumps(str(value))}' for name, value in row.entry.items())}}}"
+        lambda row: (
+            f"{{{', '.join(f'{json.dumps(name)} => {json.dumps(str(value))}' for name, value in row.entry.items())}}}"
+        )
     ),
     "maps of Go": each(lambda row: f"map[{' '.join(f'{name}:{value}' for name, value in row.entry.items())}]"),
-    "objects of JavaScript": each(lambda row: "{\n" + "".join(f"  {name}: {str(value)!r},\n" for name, value in row.entry.items()) + "}"),
-    "a list in YAML": each(lambda row: "- " + "\n  ".join(f"{name}: {str(value)!r}" for name, value in row.entry.items())),
+    "objects of JavaScript": each(
+        lambda row: "{\n" + "".join(f"  {name}: {str(value)!r},\n" for name, value in row.entry.items()) + "}"
+    ),
+    "a list in YAML": each(
+        lambda row: "- " + "\n  ".join(f"{name}: {str(value)!r}" for name, value in row.entry.items())
+    ),
     "tables of TOML": each(
         lambda row: "[[entry]]\n" + "\n".join(f"{name} = {json.dumps(str(value))}" for name, value in row.entry.items())
     ),
     "names before a colon": each(
-        lambda row: f"{row.at:%b %d, %Y @ %H:%M:%S}.000\thost.name:{row.host} message:{row.message} process.name:{row.program} _id:x"
+        lambda row: (
+            f"{row.at:%b %d, %Y @ %H:%M:%S}.000\thost.name:{row.host} message:{row.message} process.name:{row.program} _id:x"
+        )
     ),
     "one field a line": each(
         lambda row: (
@@ -254,20 +315,29 @@ def test_a_log_is_the_same_from_every_export(text):
 def messages_of(text):
     return [
         line.rpartition(": ")[2]
-        for line in restore_member(MadeMember("export.json", text.encode(), None, "")).read(1 << 20).decode().splitlines()
+        for line in restore_member(MadeMember("export.json", text.encode(), None, ""))
+        .read(1 << 20)
+        .decode()
+        .splitlines()
     ]
 
 
 @pytest.mark.parametrize("indent", [None, 2])
 @pytest.mark.parametrize("around", ["[]", '{"data": []}'])
 def test_a_document_of_json_is_read_without_its_beginning_or_end_and_wrapped(indent, around):
-    records = [{"time": row.iso, "host": {"name": row.host}, "program": row.program, "message": row.message} for row in 2 * ROWS]
+    records = [
+        {"time": row.iso, "host": {"name": row.host}, "program": row.program, "message": row.message}
+        for row in 2 * ROWS
+    ]
     text = around.replace("[]", json.dumps(records, indent=indent))
     whole = messages_of(text)
     assert len(whole) == len(records)
     assert messages_of(text[text.index("name") :]) == whole[1:]
     assert messages_of(text[: text.rindex("name")]) == whole[:-1]
-    assert messages_of("\n".join(line[at : at + 60] for line in text.split("\n") for at in range(0, len(line), 60))) == whole
+    assert (
+        messages_of("\n".join(line[at : at + 60] for line in text.split("\n") for at in range(0, len(line), 60)))
+        == whole
+    )
 
 
 def test_a_dump_of_a_database_is_read_without_its_beginning():
@@ -288,14 +358,21 @@ def test_a_row_whose_end_is_cut_holds_nothing_of_the_next_one():
 )
 def test_whole_objects_on_lines_of_their_own_are_never_taken_for_cut_ones(begin, between, end):
     records = [{"time": row.iso, "host": row.host, "program": row.program, "message": row.message} for row in 3 * ROWS]
-    member = restore_member(MadeMember("export.json", (begin + between.join(map(json.dumps, records)) + end).encode(), None, ""))
+    member = restore_member(
+        MadeMember("export.json", (begin + between.join(map(json.dumps, records)) + end).encode(), None, "")
+    )
     assert sum("2026" in line for line in member.read(1 << 20).decode().splitlines()) == len(records)
     assert (member.is_cut, member.problems) == (False, ())
 
 
 def test_a_document_of_json_whose_lines_are_cut_says_so():
-    text = json.dumps([{"time": row.iso, "host": row.host, "program": row.program, "message": row.message} for row in 3 * ROWS], indent=2)
-    member = restore_member(MadeMember("export.json", "\n".join(line[:50] for line in text.split("\n")).encode(), None, ""))
+    text = json.dumps(
+        [{"time": row.iso, "host": row.host, "program": row.program, "message": row.message} for row in 3 * ROWS],
+        indent=2,
+    )
+    member = restore_member(
+        MadeMember("export.json", "\n".join(line[:50] for line in text.split("\n")).encode(), None, "")
+    )
     member.read(1 << 20)
     assert member.is_cut
 
@@ -335,8 +412,13 @@ def test_boots_of_a_journal_that_was_exported_newest_first_begin_before_their_ho
     text = "".join(f"{json.dumps(entry)}\n" for entry in entries)
     lines = restore_member(MadeMember("journal.json", text.encode(), None, "")).read(1 << 20).decode().splitlines()
     assert [(line[8:9] if line.startswith("-- Boot ") else "", line.rpartition(": ")[2]) for line in lines] == [
-        ("a", "go"), ("", "down"), ("c", "sees"), ("b", "start"), ("", "on"), ("", "up"),
-    ]  # fmt: skip
+        ("a", "go"),
+        ("", "down"),
+        ("c", "sees"),
+        ("b", "start"),
+        ("", "on"),
+        ("", "up"),
+    ]
 
 
 def test_a_boot_between_lines_that_were_turned_round_is_named_by_nobody():
@@ -355,7 +437,10 @@ def test_entries_of_the_journal_whose_time_is_cut_tell_nothing():
 
 
 def test_a_long_journal_in_one_line_is_read_to_its_end():
-    entries = [{"__REALTIME_TIMESTAMP": f"{second}000000", "MESSAGE": f'{second}"}},{{"{"x" * 90_000}'} for second in range(1, 60)]
+    entries = [
+        {"__REALTIME_TIMESTAMP": f"{second}000000", "MESSAGE": f'{second}"}},{{"{"x" * 90_000}'}
+        for second in range(1, 60)
+    ]
     member = restore_member(MadeMember("journal.json", json.dumps(entries).encode(), None, ""))
     lines = [line for line in member.read(1 << 30).decode().splitlines() if line]
     assert [len(line.rpartition(": ")[2]) for line in lines] == [len(entry["MESSAGE"]) for entry in entries]

@@ -57,8 +57,13 @@ def test_ways_that_lose_nothing_can_be_combined(ways, encoding):
 
 
 def test_tabs_in_the_stamps_of_one_day_make_no_table_of_it():
-    lines = [f"Mar 14 02:13:0{second} alpha corosync[1532]: [KNET  ] link: host: 2 link: {second} is down" for second in range(5)]
-    assert messages(restored("\n".join(line.replace(" ", "\t", 2) for line in lines).encode())) == messages("\n".join(lines))
+    lines = [
+        f"Mar 14 02:13:0{second} alpha corosync[1532]: [KNET  ] link: host: 2 link: {second} is down"
+        for second in range(5)
+    ]
+    assert messages(restored("\n".join(line.replace(" ", "\t", 2) for line in lines).encode())) == messages(
+        "\n".join(lines)
+    )
 
 
 POOL = """  pool: tank
@@ -90,12 +95,19 @@ def mark_lines(form, text=POOL):
         pytest.param(repr(POOL.splitlines()), id="lines of Python"),
         pytest.param(repr({"rc": 0, "stdout": POOL}), id="an object of Python"),
         pytest.param(
-            "".join(json.dumps({"n": number, "line": line}) + "\n" for number, line in enumerate(POOL.splitlines())), id="objects"
+            "".join(json.dumps({"n": number, "line": line}) + "\n" for number, line in enumerate(POOL.splitlines())),
+            id="objects",
         ),
-        pytest.param(json.dumps({"rc": 0, "stdout_lines": POOL.splitlines(), "stdout": POOL}, indent=2), id="what Ansible returns"),
+        pytest.param(
+            json.dumps({"rc": 0, "stdout_lines": POOL.splitlines(), "stdout": POOL}, indent=2),
+            id="what Ansible returns",
+        ),
         pytest.param(yaml.safe_dump({"rc": 0, "stdout": POOL}), id="a text in YAML"),
         pytest.param(yaml.safe_dump({"rc": 0, "stdout_lines": POOL.splitlines()}), id="lines in YAML"),
-        pytest.param("".join(f'"zpool.txt","{number}","{line}"\n' for number, line in enumerate(POOL.splitlines())), id="a column"),
+        pytest.param(
+            "".join(f'"zpool.txt","{number}","{line}"\n' for number, line in enumerate(POOL.splitlines())),
+            id="a column",
+        ),
         pytest.param("".join(f"{line:120}│\n" for line in POOL.splitlines()), id="a pane"),
     ],
 )
@@ -105,7 +117,9 @@ def test_marks_around_a_dump_go(text):
 
 @pytest.mark.parametrize("form", ["> {line}", "{number:4}  {line}", "    {line}", "zpool.txt:{line}"])
 def test_lines_that_were_wrapped_after_they_were_marked_are_whole_again(form):
-    wrapped = "\n".join(part for line in mark_lines(form).splitlines() for part in textwrap.wrap(line, 50, expand_tabs=False) or [""])
+    wrapped = "\n".join(
+        part for line in mark_lines(form).splitlines() for part in textwrap.wrap(line, 50, expand_tabs=False) or [""]
+    )
     assert [line.split() for line in restored(wrapped.encode()).splitlines() if line] == [
         line.split() for line in POOL.splitlines() if line
     ]
@@ -120,7 +134,10 @@ def test_numbers_of_lines_hold_in_a_log_that_was_turned_round():
 
 def test_what_powershell_appended_to_a_plain_log_is_read():
     half = len("\n".join(LINES[:3])) + 1
-    for data in (LOG[:half].encode() + LOG[half:].encode("utf-16-le"), LOG[:half].encode("utf-16") + LOG[half:].encode()):
+    for data in (
+        LOG[:half].encode() + LOG[half:].encode("utf-16-le"),
+        LOG[:half].encode("utf-16") + LOG[half:].encode(),
+    ):
         assert restored(data) == LOG
 
 
@@ -148,7 +165,9 @@ def rows(order=1):
 
 @pytest.mark.parametrize("delimiter", [",", ";", "\t"])
 @pytest.mark.parametrize("order", [1, -1])
-@pytest.mark.parametrize("names", [("timestamp", "source", "message"), ("_time", "host", "_raw"), ("Date", "hostname", "Line")])
+@pytest.mark.parametrize(
+    "names", [("timestamp", "source", "message"), ("_time", "host", "_raw"), ("Date", "hostname", "Line")]
+)
 def test_tables_of_log_servers(delimiter, order, names):
     out = io.StringIO()
     table = csv.writer(out, delimiter=delimiter)
@@ -159,7 +178,9 @@ def test_tables_of_log_servers(delimiter, order, names):
 
 @pytest.mark.parametrize("day", ["2026-02-03", "03.02.2026"])
 def test_tables_with_day_and_time_apart(day):
-    text = "Date;Time;Host;Message\n" + "".join(f"{day};{row['time'][11:19]};{row['host']};{row['message']}\n" for row in rows())
+    text = "Date;Time;Host;Message\n" + "".join(
+        f"{day};{row['time'][11:19]};{row['host']};{row['message']}\n" for row in rows()
+    )
     assert messages(restored(text.encode(), "export.csv")) == messages(LOG)
 
 
@@ -168,7 +189,11 @@ def test_tables_with_day_and_time_apart(day):
     [
         lambda row: {"@timestamp": row["time"], "host": {"name": row["host"]}, "message": row["message"]},
         lambda row: {
-            "result": {"_time": row["time"], "host": row["host"], "_raw": f"Feb  3 {row['time'][11:19]} {row['host']} {row['message']}"}
+            "result": {
+                "_time": row["time"],
+                "host": row["host"],
+                "_raw": f"Feb  3 {row['time'][11:19]} {row['host']} {row['message']}",
+            }
         },
         lambda row: {"labels": {"hostname": row["host"]}, "timestamp": row["time"], "line": row["message"]},
     ],
@@ -183,18 +208,25 @@ def test_json_of_log_servers(shape, whole):
 def test_streams_of_loki_are_put_in_order():
     pairs = [[str(1_770_000_000_000_000_000 + number), row["message"]] for number, row in enumerate(rows())]
     text = json.dumps(
-        {"status": "success", "data": {"resultType": "streams", "result": [{"stream": {"host": "kestrel"}, "values": pairs[::-1]}]}}
+        {
+            "status": "success",
+            "data": {"resultType": "streams", "result": [{"stream": {"host": "kestrel"}, "values": pairs[::-1]}]},
+        }
     )
     assert messages(restored(text.encode())) == messages(LOG)
 
 
 def test_a_header_of_a_relay_gives_year_and_zone():
-    text = "".join(f"2026-02-03T03:11:20+00:00 collector Feb  3 04:11:20 kestrel app[{number}]: said so\n" for number in range(4))
+    text = "".join(
+        f"2026-02-03T03:11:20+00:00 collector Feb  3 04:11:20 kestrel app[{number}]: said so\n" for number in range(4)
+    )
     assert restored(text.encode()).splitlines()[1] == "2026-02-03T03:11:20+00:00 kestrel app[1]: said so"
 
 
 def test_counted_frames_are_lines():
-    frames = [f"<30>1 2026-02-03T04:11:0{number}Z kestrel app {number}1 - - Gr\u00f6\u00dfe {number}" for number in range(5)]
+    frames = [
+        f"<30>1 2026-02-03T04:11:0{number}Z kestrel app {number}1 - - Gr\u00f6\u00dfe {number}" for number in range(5)
+    ]
     text = "".join(f"{len(frame.encode())} {frame}" for frame in frames)
     assert restored(text.encode()).splitlines() == frames
 
@@ -230,14 +262,18 @@ def test_other_line_ends(end):
 @pytest.mark.parametrize("width", [72, 100])
 @pytest.mark.parametrize("at_words", [True, False])
 def test_wrapped_lines_are_joined(width, at_words):
-    parts = [textwrap.wrap(line, width) if at_words else [line[at : at + width] for at in range(0, len(line), width)] for line in LINES]
+    parts = [
+        textwrap.wrap(line, width) if at_words else [line[at : at + width] for at in range(0, len(line), width)]
+        for line in LINES
+    ]
     assert messages(restored("\n".join(itertools.chain(*parts)).encode())) == messages(LOG)
 
 
 @pytest.mark.parametrize("width", [60, 72, 100])
 def test_objects_wrapped_with_an_indent_are_joined(width):
     text = "\n".join(
-        textwrap.fill(json.dumps(row), width, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False) for row in rows()
+        textwrap.fill(json.dumps(row), width, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False)
+        for row in rows()
     )
     assert messages(restored(text.encode())) == messages(LOG)
 
@@ -308,9 +344,15 @@ def test_wrapped_lines_are_not_called_cut(width):
 
 
 def test_a_wrapped_log_whose_widest_lines_were_not_broken_is_whole_again():
-    said = ("Starting Proxmox VE replication runner...", "pvesr.service: Succeeded.", "Started Proxmox VE replication runner.")
+    said = (
+        "Starting Proxmox VE replication runner...",
+        "pvesr.service: Succeeded.",
+        "Started Proxmox VE replication runner.",
+    )
     log = "\n".join(
-        f"Feb  3 04:{minute:02}:0{second} kestrel systemd[1]: {text}" for minute in range(9) for second, text in enumerate(said)
+        f"Feb  3 04:{minute:02}:0{second} kestrel systemd[1]: {text}"
+        for minute in range(9)
+        for second, text in enumerate(said)
     )
     wrapped = "\n".join(part for line in log.splitlines() for part in textwrap.wrap(line, 74))
     assert wrapped != log
@@ -318,7 +360,12 @@ def test_a_wrapped_log_whose_widest_lines_were_not_broken_is_whole_again():
 
 
 def test_a_list_whose_rows_have_one_width_by_nature_is_not_called_cut():
-    days = ("Fri 2026-05-08 18:38:36 EDT", "Sun 2026-05-10 01:04:27 EDT", "Tue 2026-05-12 20:20:46 EDT", "Wed 2026-05-13 18:47:40 EST")
+    days = (
+        "Fri 2026-05-08 18:38:36 EDT",
+        "Sun 2026-05-10 01:04:27 EDT",
+        "Tue 2026-05-12 20:20:46 EDT",
+        "Wed 2026-05-13 18:47:40 EST",
+    )
     rows = [
         f" {place - 4} {place:x}{'0a1b2c3d' * 3}4e5f607 {first} {last}\n"
         for place, (first, last) in enumerate(itertools.pairwise(days * 2))
@@ -338,7 +385,10 @@ def test_lines_shortened_in_their_middle_are_told():
 OFFICE = {
     "report.docx/word/document.xml": lambda lines: (
         '<?xml version="1.0"?><w:document xmlns:w="w"><w:body>'
-        + "".join(f'<w:p w:rsidR="1"><w:pPr/><w:r><w:t xml:space="preserve">{html.escape(line)}</w:t></w:r></w:p>' for line in lines)
+        + "".join(
+            f'<w:p w:rsidR="1"><w:pPr/><w:r><w:t xml:space="preserve">{html.escape(line)}</w:t></w:r></w:p>'
+            for line in lines
+        )
         + "</w:body></w:document>"
     ),
     "report.odt/content.xml": lambda lines: (
@@ -349,7 +399,9 @@ OFFICE = {
     "page.html": lambda lines: (
         f"<!DOCTYPE html><html><style>p {{}}</style><body><pre>{html.escape(chr(10).join(lines))}</pre></body></html>"
     ),
-    "log.rtf": lambda lines: "{\\rtf1\\ansi{\\fonttbl{\\f0 Mono;}}\\f0 " + "\\par\n".join(line.replace("{", "\\{") for line in lines) + "}",
+    "log.rtf": lambda lines: (
+        "{\\rtf1\\ansi{\\fonttbl{\\f0 Mono;}}\\f0 " + "\\par\n".join(line.replace("{", "\\{") for line in lines) + "}"
+    ),
 }
 
 
@@ -394,7 +446,9 @@ def test_a_frame_without_anything_in_it_stays():
 
 def test_a_prompt_around_json_is_taken_away():
     text = json.dumps({"pools": {"tank": {"state": "DEGRADED"}}}, indent=2)
-    assert json.loads(restored(f"root@kestrel:~# zpool status -j\n{text}\nroot@kestrel:~#\n".encode())) == json.loads(text)
+    assert json.loads(restored(f"root@kestrel:~# zpool status -j\n{text}\nroot@kestrel:~#\n".encode())) == json.loads(
+        text
+    )
 
 
 def test_tabs_that_an_editor_put_into_json_are_blanks():
@@ -404,10 +458,16 @@ def test_tabs_that_an_editor_put_into_json_are_blanks():
 
 @pytest.mark.parametrize("width", [40, 80])
 def test_a_document_of_json_that_people_edited_is_json(width):
-    found = {"pools": {"tank": {"state": "DEGRADED", "status": "One or more devices are faulted in response to persistent errors."}}}
+    found = {
+        "pools": {
+            "tank": {"state": "DEGRADED", "status": "One or more devices are faulted in response to persistent errors."}
+        }
+    }
     written = json.dumps(found, indent=2).replace('."', '.",').replace("are faulted", "are\tfaulted")
     broken = "\n".join(
-        part for line in written.split("\n") for part in (textwrap.wrap(line, width, expand_tabs=False, replace_whitespace=False) or [""])
+        part
+        for line in written.split("\n")
+        for part in (textwrap.wrap(line, width, expand_tabs=False, replace_whitespace=False) or [""])
     )
     assert json.loads(restored(broken.encode())) == found
 
@@ -450,7 +510,9 @@ def test_a_frame_without_an_end_takes_no_time():
 
 
 def test_only_empty_lines_between_lines_go():
-    table = "".join(f"{name} ONLINE 0 0 {place}\n\n" for place, name in enumerate(["tank", "mirror-0", "sda", "sdb"] * 1500))
+    table = "".join(
+        f"{name} ONLINE 0 0 {place}\n\n" for place, name in enumerate(["tank", "mirror-0", "sda", "sdb"] * 1500)
+    )
     assert restored((table + "one\ntwo\nthree\n").encode()).splitlines()[-3:] == ["one", "two", "three"]
 
 

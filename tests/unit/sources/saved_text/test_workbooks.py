@@ -22,7 +22,9 @@ def test_days_since_1899_are_a_date():
 
 def test_a_part_of_a_day_is_a_time():
     sheet = b'<row r="1"><c r="A1" s="2"><v>0.75081018518518516</v></c><c r="B1"><v>0.75081</v></c></row>'
-    assert list(sheets_of_workbook({"xl/worksheets/sheet1.xml": sheet})) == [("xl/worksheets/sheet1.xml", b"18:01:10\t0.75081")]
+    assert list(sheets_of_workbook({"xl/worksheets/sheet1.xml": sheet})) == [
+        ("xl/worksheets/sheet1.xml", b"18:01:10\t0.75081")
+    ]
 
 
 def test_a_workbook_given_by_itself_is_read(tmp_path):

@@ -20,18 +20,33 @@ else:
 
 SIGNATURES = [
     Signature("lost", "lost", "s", r"\[QUORUM\] This node is within the non-primary component", programs=("corosync",)),
-    Signature("token", "token", "s", r"\[TOTEM *\] Token has not been received in (?P<ms>\d+) ms", programs=("corosync",)),
+    Signature(
+        "token", "token", "s", r"\[TOTEM *\] Token has not been received in (?P<ms>\d+) ms", programs=("corosync",)
+    ),
     Signature("crit", "crit", "s", r"\[dcdb\] crit: (?P<what>\w+)", programs=("pmxcfs",)),
-    Signature("slow", "slow", "s", r"^status update time \((?P<seconds>[\d.]+) seconds\)$", programs=("pvestatd",), storm=True),
+    Signature(
+        "slow", "slow", "s", r"^status update time \((?P<seconds>[\d.]+) seconds\)$", programs=("pvestatd",), storm=True
+    ),
     Signature("nic", "nic", "s", r"(?P<nic>\w+): [Ll]ink (?P<state>down|up)\b", programs=("kernel",)),
-    Signature("suppressed", "log_rate_limited", "s", r"Suppressed (?P<n>\d+) messages from (?P<unit>\S+)", programs=("systemd-journald",)),
+    Signature(
+        "suppressed",
+        "log_rate_limited",
+        "s",
+        r"Suppressed (?P<n>\d+) messages from (?P<unit>\S+)",
+        programs=("systemd-journald",),
+    ),
     Signature("started", "started", "s", r"^Started (?P<what>.+)\.", programs=("systemd",), pid="1"),
 ]
 INDEX = SignatureIndex(SIGNATURES)
 BOOT, NEXT_BOOT = "0123456789abcdef0123456789abcdef", "fedcba9876543210fedcba9876543210"
 START = 1_773_450_000_000_000
 REMOTE = next(
-    (path for path in ("/lib/systemd/systemd-journal-remote", "/usr/lib/systemd/systemd-journal-remote") if os.access(path, os.X_OK)), ""
+    (
+        path
+        for path in ("/lib/systemd/systemd-journal-remote", "/usr/lib/systemd/systemd-journal-remote")
+        if os.access(path, os.X_OK)
+    ),
+    "",
 )
 
 needs_remote = pytest.mark.skipif(
@@ -55,9 +70,15 @@ def entry(
     at = START + 1_000_000 * number if at is None else at
     mono = at - START + 5_000_000 if mono is None else mono
     fields = {
-        "__REALTIME_TIMESTAMP": str(at), "__MONOTONIC_TIMESTAMP": str(mono), "_BOOT_ID": boot, "_HOSTNAME": host, "PRIORITY": "6",
-        "_TRANSPORT": "kernel" if program == "kernel" else "syslog", "SYSLOG_IDENTIFIER": program, "MESSAGE": message,
-    }  # fmt: skip
+        "__REALTIME_TIMESTAMP": str(at),
+        "__MONOTONIC_TIMESTAMP": str(mono),
+        "_BOOT_ID": boot,
+        "_HOSTNAME": host,
+        "PRIORITY": "6",
+        "_TRANSPORT": "kernel" if program == "kernel" else "syslog",
+        "SYSLOG_IDENTIFIER": program,
+        "MESSAGE": message,
+    }
     if program != "kernel":
         fields |= {"_PID": pid, "_COMM": program[:15], "_SOURCE_REALTIME_TIMESTAMP": str(at - 150)}
     return fields | more
@@ -67,22 +88,39 @@ def story(count, seed=1, *, odd=0.05):
     """Entries of a node: mostly noise, some that signatures know, some long enough to be packed."""
     draw = random.Random(seed)
     known = [
-        ("corosync", "[QUORUM] This node is within the non-primary component and will NOT provide any services."), ("pvestatd", "status update time (12.5 seconds)"),
-        ("kernel", "eno1: Link down"), ("systemd-journald", "Suppressed 17 messages from corosync.service"), ("systemd", "Started cron.service."),
-        ("pmxcfs", "[dcdb] crit: " + " ".join(f"word{draw.random()}" for _ in range(60))), ("pmxcfs", "x " * 900 + "[dcdb] crit: deep"),
-        ("corosync", "[TOTEM ] Token\nwas received in 9 ms"), ("corosync", "first\n[TOTEM ] Token has not been received in 77 ms"), ("nobody", "Link down"),
+        ("corosync", "[QUORUM] This node is within the non-primary component and will NOT provide any services."),
+        ("pvestatd", "status update time (12.5 seconds)"),
+        ("kernel", "eno1: Link down"),
+        ("systemd-journald", "Suppressed 17 messages from corosync.service"),
+        ("systemd", "Started cron.service."),
+        ("pmxcfs", "[dcdb] crit: " + " ".join(f"word{draw.random()}" for _ in range(60))),
+        ("pmxcfs", "x " * 900 + "[dcdb] crit: deep"),
+        ("corosync", "[TOTEM ] Token\nwas received in 9 ms"),
+        ("corosync", "first\n[TOTEM ] Token has not been received in 77 ms"),
+        ("nobody", "Link down"),
         ("corosync", "[TOTEM ] Token has not been received in 3000 ms\x01\xff".encode("latin-1")),
-    ]  # fmt: skip
+    ]
     made, at, mono, boot = [], START, 5_000_000, BOOT
     for k in range(count):
         step = draw.randint(1_000, 3_000_000)
         at, mono = at + step, mono + step
         if k == count * 2 // 3:
             boot, mono = NEXT_BOOT, 1_000_000
-        program, message = draw.choice(known) if draw.random() < odd else ("pvedaemon", f"<root@pam> end task {draw.random()}")
+        program, message = (
+            draw.choice(known) if draw.random() < odd else ("pvedaemon", f"<root@pam> end task {draw.random()}")
+        )
         more = {"_SOURCE_MONOTONIC_TIMESTAMP": str(max(0, mono - 700_000))} if program == "kernel" else {}
         made.append(
-            entry(k, program, message, boot=boot, at=at, mono=mono, pid="1" if program == "systemd" else str(draw.randint(2, 999)), **more)
+            entry(
+                k,
+                program,
+                message,
+                boot=boot,
+                at=at,
+                mono=mono,
+                pid="1" if program == "systemd" else str(draw.randint(2, 999)),
+                **more,
+            )
         )
     return made
 
@@ -105,9 +143,19 @@ def real(tmp_path: Path, entries, *, compact=True, keyed=True):
     """The journals that systemd-journal-remote makes of these entries, oldest first."""
     if not REMOTE:
         pytest.fail("CI needs systemd-journal-remote: .ci/system-packages installs it")
-    environment = os.environ | {"SYSTEMD_JOURNAL_COMPACT": str(int(compact)), "SYSTEMD_JOURNAL_KEYED_HASH": str(int(keyed))}
+    environment = os.environ | {
+        "SYSTEMD_JOURNAL_COMPACT": str(int(compact)),
+        "SYSTEMD_JOURNAL_KEYED_HASH": str(int(keyed)),
+    }
     target = tmp_path / "made.journal"
-    subprocess.run([REMOTE, "-o", str(target), "-"], input=export(entries), env=environment, check=True, capture_output=True, timeout=60)
+    subprocess.run(
+        [REMOTE, "-o", str(target), "-"],
+        input=export(entries),
+        env=environment,
+        check=True,
+        capture_output=True,
+        timeout=60,
+    )
     return [path.read_bytes() for path in [*sorted(tmp_path.glob("made@*.journal")), target]]
 
 
@@ -142,7 +190,9 @@ def written(entries, *, compact=False, packing=0, state=2, from_size=400, compat
                 )
                 out += bytes(-len(out) % 8)
             items.append(places[raw])
-        packed = b"".join(struct.pack("<I", item) if compact else struct.pack("<QQ", item, 77) for item in sorted(items))
+        packed = b"".join(
+            struct.pack("<I", item) if compact else struct.pack("<QQ", item, 77) for item in sorted(items)
+        )
         offsets.append(len(out))
         at, mono = int(fields["__REALTIME_TIMESTAMP"]), int(fields["__MONOTONIC_TIMESTAMP"])
         out += (
@@ -154,7 +204,24 @@ def written(entries, *, compact=False, packing=0, state=2, from_size=400, compat
         out += bytes(-len(out) % 8)
     incompatible = 4 | _BITS[packing] | (16 if compact else 0)
     out[:head] = struct.pack(
-        "<8sIIB7x16s16s16s16sQQ40xQQQQQQQQ", b"LPKSHHRH", compatible, incompatible, state, b"f" * 16, b"m" * 16, b"b" * 16, b"s" * 16, head,
-        len(out) - head, len(places) + len(entries), len(entries), len(entries), seqnum, 0, 0, 0, 0,
-    ).ljust(head, b"\0")  # fmt: skip
+        "<8sIIB7x16s16s16s16sQQ40xQQQQQQQQ",
+        b"LPKSHHRH",
+        compatible,
+        incompatible,
+        state,
+        b"f" * 16,
+        b"m" * 16,
+        b"b" * 16,
+        b"s" * 16,
+        head,
+        len(out) - head,
+        len(places) + len(entries),
+        len(entries),
+        len(entries),
+        seqnum,
+        0,
+        0,
+        0,
+        0,
+    ).ljust(head, b"\0")
     return bytes(out)

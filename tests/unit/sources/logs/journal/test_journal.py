@@ -30,8 +30,10 @@ def told(scans):
     """What records say, without the times that a file is free to state in its own way."""
     return [
         (r.kind, dict(r.fields), r.host, r.program, r.pid, r.uptime_us, r.count)
-        for each in scans for r in each.records if r.kind != "boot_separator"
-    ]  # fmt: skip
+        for each in scans
+        for r in each.records
+        if r.kind != "boot_separator"
+    ]
 
 
 @needs_remote
@@ -47,7 +49,9 @@ def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, 
     assert {host for each in scans for host in each.hosts} == set(stream.hosts)
     assert scans[0].programs == stream.programs
     assert all(each.whole and not each.problems for each in scans)
-    assert [(r.boot, r.fields) for r in scans[-1].records if r.kind == "boot_separator"] == [(1, {"boot_id": NEXT_BOOT})]
+    assert [(r.boot, r.fields) for r in scans[-1].records if r.kind == "boot_separator"] == [
+        (1, {"boot_id": NEXT_BOOT})
+    ]
 
 
 @pytest.mark.parametrize("compact", [False, True])
@@ -67,16 +71,25 @@ def test_every_engine_finds_the_same():
 
 
 def test_a_line_has_the_senders_time():
-    made = scan(written([entry(0), entry(1, "corosync", "[QUORUM] This node is within the non-primary component"), entry(2)]))
+    made = scan(
+        written([entry(0), entry(1, "corosync", "[QUORUM] This node is within the non-primary component"), entry(2)])
+    )
     (record,) = made.records
     assert record.stamp.epoch_us == START + SECOND - 150
-    assert (record.line, record.text[slice(*record.match)]) == (2, "[QUORUM] This node is within the non-primary component")
+    assert (record.line, record.text[slice(*record.match)]) == (
+        2,
+        "[QUORUM] This node is within the non-primary component",
+    )
     assert record.text.startswith("2026-03-14T01:00:00.999850+0000 alpha corosync[1201]: ")
     assert [len(record.before), len(record.after)] == [1, 1]
 
 
 def test_a_message_is_known_where_its_program_was_left_out():
-    bare = {"__REALTIME_TIMESTAMP": str(START), "_BOOT_ID": BOOT, "MESSAGE": "[TOTEM ] Token has not been received in 77 ms"}
+    bare = {
+        "__REALTIME_TIMESTAMP": str(START),
+        "_BOOT_ID": BOOT,
+        "MESSAGE": "[TOTEM ] Token has not been received in 77 ms",
+    }
     assert [record.kind for record in scan_export([bare]).records] == ["token"]
 
 
@@ -87,10 +100,18 @@ def test_a_kernel_line_has_the_time_at_which_the_kernel_wrote_it():
 
 
 def test_coverage_ends_with_a_boot_and_with_a_hole():
-    entries = [entry(k) for k in (0, 60, 5000, 5060)] + [entry(k, boot=NEXT_BOOT, mono=k * SECOND) for k in (5070, 5080)]
+    entries = [entry(k) for k in (0, 60, 5000, 5060)] + [
+        entry(k, boot=NEXT_BOOT, mono=k * SECOND) for k in (5070, 5080)
+    ]
     made = scan(written(entries))
     spans = [
-        ((r.first.epoch_us - START + 150) // SECOND, (r.last.epoch_us - START + 150) // SECOND, r.first_line, r.last_line, r.boot)
+        (
+            (r.first.epoch_us - START + 150) // SECOND,
+            (r.last.epoch_us - START + 150) // SECOND,
+            r.first_line,
+            r.last_line,
+            r.boot,
+        )
         for r in made.runs
     ]
     assert spans == [(0, 60, 1, 2, 0), (5000, 5060, 3, 4, 0), (5070, 5080, 5, 6, 1)]
@@ -104,16 +125,24 @@ def test_machines_side_by_side_are_no_boots_of_each_other():
 
 
 def test_of_several_machines_in_one_journal_each_has_boots_of_its_own():
-    later = [entry(k, "kernel", "eno1: Link up", host="alpha" if k % 2 else "beta", boot="a" * 32 if k % 2 else NEXT_BOOT) for k in (4, 5)]
+    later = [
+        entry(k, "kernel", "eno1: Link up", host="alpha" if k % 2 else "beta", boot="a" * 32 if k % 2 else NEXT_BOOT)
+        for k in (4, 5)
+    ]
     entries = [entry(0), entry(1, host="beta"), entry(2), entry(3, host="beta", boot=BOOT), *later]
     assert [(r.kind, r.host, r.boot_id) for r in scan(written(entries)).records] == [
-        ("boot_separator", "beta", NEXT_BOOT), ("nic", "beta", NEXT_BOOT), ("boot_separator", "alpha", "a" * 32), ("nic", "alpha", "a" * 32),
-    ]  # fmt: skip
+        ("boot_separator", "beta", NEXT_BOOT),
+        ("nic", "beta", NEXT_BOOT),
+        ("boot_separator", "alpha", "a" * 32),
+        ("nic", "alpha", "a" * 32),
+    ]
 
 
 @pytest.mark.parametrize("seconds", [-40, 120])
 def test_a_step_of_the_clock_is_told_by_the_other_clock(seconds):
-    entries = [entry(k) for k in range(10)] + [entry(k, at=START + (k + seconds) * SECOND, mono=(k + 5) * SECOND) for k in range(10, 20)]
+    entries = [entry(k) for k in range(10)] + [
+        entry(k, at=START + (k + seconds) * SECOND, mono=(k + 5) * SECOND) for k in range(10, 20)
+    ]
     (record,) = scan(written(entries)).records
     assert (record.kind, record.line, record.fields) == ("journal_clock_step", 11, {"seconds": f"{seconds:.6f}"})
 
@@ -122,7 +151,9 @@ def test_a_step_of_the_clock_is_told_by_the_other_clock(seconds):
 @pytest.mark.parametrize("place", [0, 7, 19])
 def test_a_damaged_time_neither_steps_nor_stretches_coverage(word, place):
     data = bytearray(written([entry(k) for k in range(20)]))
-    at = [k for k in range(0, len(data), 8) if data[k : k + 16] == b"\3" + bytes(7) + data[k + 8 : k + 9] + bytes(7)][place] + 8 * word
+    at = [k for k in range(0, len(data), 8) if data[k : k + 16] == b"\3" + bytes(7) + data[k + 8 : k + 9] + bytes(7)][
+        place
+    ] + 8 * word
     data[at : at + 8] = (int.from_bytes(data[at : at + 8], "little") ^ (1 << 49)).to_bytes(8, "little")
     made = scan(bytes(data))
     assert not made.records
@@ -171,7 +202,11 @@ def test_a_journal_without_its_head_is_known_by_its_entries(compact, lost):
 def test_a_storm_is_counted_by_the_minute():
     entries = [entry(k, at=START + k * SECOND + 500, message=f"status update time ({k}.5 seconds)") for k in range(150)]
     made = scan(written(entries))
-    assert [(r.count, r.line, r.fields["seconds"]) for r in made.records] == [(60, 1, "0.5"), (60, 61, "60.5"), (30, 121, "120.5")]
+    assert [(r.count, r.line, r.fields["seconds"]) for r in made.records] == [
+        (60, 1, "0.5"),
+        (60, 61, "60.5"),
+        (30, 121, "120.5"),
+    ]
     assert told([made]) == told([scan_export(entries)])
     assert [r.text for r in made.records if "status update" not in r.text] == []
 
@@ -197,7 +232,12 @@ def test_a_users_journal_is_not_whole():
 
 @pytest.mark.parametrize(
     ("packing", "body"),
-    [(2, (1 << 40).to_bytes(8, "little") + b"x" * 60), (2, b"\1"), (4, b"\x28\xb5\x2f\xfd" + b"\xff" * 20), (1, b"\xfd7zXZ")],
+    [
+        (2, (1 << 40).to_bytes(8, "little") + b"x" * 60),
+        (2, b"\1"),
+        (4, b"\x28\xb5\x2f\xfd" + b"\xff" * 20),
+        (1, b"\xfd7zXZ"),
+    ],
 )
 def test_impossible_sizes_cost_their_field_only(packing, body, monkeypatch):
     monkeypatch.setitem(__import__("journal_files").PACK, packing, lambda _: body)
