@@ -1,0 +1,55 @@
+"""A function has a cyclomatic complexity of at most 15, as radon counts it.
+
+Ruff's C901 is no substitute, because it ignores `and`, `or` and conditional expressions. Functions that predate the
+limit are listed in `complex_functions.txt` with their complexity. That list may only shrink.
+"""
+
+import ast
+import functools
+from pathlib import Path
+
+from radon.visitors import ComplexityVisitor
+
+import pveforensics
+
+LIMIT = 15
+PACKAGE = Path(pveforensics.__file__).parent
+SOURCES = sorted(PACKAGE.rglob("*.py"))
+
+
+def functions_in(blocks, prefix):
+    for block in blocks:
+        name = f"{prefix}{block.name}"
+        yield name, block.complexity
+        yield from functions_in(block.closures, f"{name}.")
+
+
+@functools.cache
+def complexities():
+    measured = {}
+    for path in SOURCES:
+        module = f"{path.relative_to(PACKAGE).as_posix()}:"
+        visitor = ComplexityVisitor.from_code(path.read_text(encoding="utf-8"))
+        measured.update(functions_in(visitor.functions, module))
+        for class_ in visitor.classes:
+            measured.update(functions_in(class_.methods, f"{module}{class_.name}."))
+    return measured
+
+
+def exceptions():
+    lines = Path(__file__).with_name("complex_functions.txt").read_text(encoding="utf-8").splitlines()
+    return {name: int(allowed) for name, allowed in map(str.split, lines)}
+
+
+def test_no_function_is_more_complex_than_allowed():
+    allowed = exceptions()
+    assert {name: value for name, value in complexities().items() if value > allowed.get(name, LIMIT)} == {}
+
+
+def test_a_function_that_was_simplified_or_removed_leaves_the_list_of_exceptions():
+    assert [name for name in exceptions() if complexities().get(name, 0) <= LIMIT] == []
+
+
+def test_every_module_has_a_docstring():
+    texts = {path: path.read_text(encoding="utf-8") for path in SOURCES}
+    assert [path for path, text in texts.items() if text.strip() and not ast.get_docstring(ast.parse(text))] == []
