@@ -179,6 +179,7 @@ class Coverage(Struct, frozen=True):
     whole: bool = True
     log: str = ""
     is_cut: bool = False
+    last_line: Evidence | None = None
 
 
 class Snapshot(Struct, frozen=True):
@@ -280,6 +281,7 @@ class NodeInfo(Struct, frozen=True):
     clock_offsets: tuple[ClockOffset, ...] = ()
     boots: tuple[Boot, ...] = ()
     coverage: tuple[tuple[Instant, Instant], ...] = ()
+    last_line: Evidence | None = None
 
 
 class Group(Struct, frozen=True):
@@ -365,6 +367,8 @@ class Change(Struct, frozen=True):
     what: str
     kind: str = "package"
     evidence: tuple[Evidence, ...] = ()
+    topic: str = ""
+    guest: str = ""
 
 
 class GoodBackup(Struct, frozen=True):
@@ -433,6 +437,8 @@ class Remedy(Struct, frozen=True):
     `node` is where to type it, `expect` what the output means. `pve` are the major versions that know the command (empty: all). `acts`
     is what a step does besides its command, `forbids` what no other step may do, both as the beginning of a command. `haste` is one of
     HASTES, or empty for what is usual for its class. `while_down` if it is for nothing once the finding's guests run again.
+    `follows_check` marks a step that depends on the result of a `look`, and `reaches` names a node that the command
+    connects to.
     """
 
     text: str
@@ -446,6 +452,8 @@ class Remedy(Struct, frozen=True):
     forbids: tuple[str, ...] = ()
     haste: str = ""
     while_down: bool = False
+    follows_check: bool = False
+    reaches: str = ""
 
 
 class AdvisedStep(Struct, frozen=True):
@@ -454,6 +462,7 @@ class AdvisedStep(Struct, frozen=True):
     remedy: Remedy
     haste: str
     findings: tuple[str, ...]
+    immediate: bool = False
 
 
 class Measure(Struct, frozen=True):
@@ -466,8 +475,30 @@ class Measure(Struct, frozen=True):
     start: Instant | None = None
 
 
+class Course(enum.StrEnum):
+    """How a kind of finding develops over time."""
+
+    EVENT = "event"  # It happens at one time, like a reset or a failed task.
+    OUTAGE = "outage"  # It lasts, and the logs show its end: by a message, or because repeated messages stop.
+    FAULT = "fault"  # It lasts until it is repaired, so silence proves nothing. A failing disk is one.
+
+
+class Ending(enum.StrEnum):
+    """What the end time of a finding stands for."""
+
+    OPEN = "open"  # The logs show no end.
+    RECOVERY = "recovery"  # A line shows the recovery.
+    SILENCE = "silence"  # It is the last message, and the log continues without another.
+    INTERRUPTED = "interrupted"  # The node or daemon that reported it stopped.
+    LAST_MESSAGE = "last_message"  # It is the last message, and nothing is known about the time after it.
+
+
 class Headline(Struct, frozen=True):
-    """Parts of a first sentence: who, what (`many`: to several), why, the log's own words, the known fault; `weight` moves it up in its class."""
+    """The parts from which sentences about a finding are built; `docs/rules-format.md` describes each.
+
+    `about` says what the subject is: `nodes`, `guests` or a `thing`. `reason_elsewhere` is `reason` with the names of
+    the nodes, for a sentence about other nodes.
+    """
 
     subject: str = ""
     says: str = ""
@@ -476,6 +507,23 @@ class Headline(Struct, frozen=True):
     weight: int = 0
     detail: str = ""
     known: str = ""
+    since: str = ""
+    since_many: str = ""
+    now: str = ""
+    now_many: str = ""
+    recovered: str = ""
+    nodes_after: str = ""
+    because: str = ""
+    consequence: str = ""
+    reason_elsewhere: str = ""
+    about: str = "nodes"
+
+
+class GuestEffect(Struct, frozen=True):
+    """What a finding does to the guests that it names: `down`, `hung`, `unreachable`, `data_lost` or `unknown`."""
+
+    effect: str = "unknown"
+    text: str = ""
 
 
 class Finding(Struct, frozen=True, dict=True):
@@ -503,6 +551,12 @@ class Finding(Struct, frozen=True, dict=True):
     references: tuple[str, ...] = ()
     headline: Headline = Headline()
     devices: tuple[str, ...] = ()
+    course: Course = Course.EVENT
+    ending: Ending = Ending.LAST_MESSAGE
+    intermittent: bool = False
+    severity_reason: str = ""
+    impact: GuestEffect = GuestEffect()
+    proof: tuple[Evidence, ...] = ()
 
     @functools.cached_property
     def id(self) -> str:
@@ -580,6 +634,8 @@ class Check(Struct, frozen=True):
     outcome: Outcome
     reason: str
     node: str = ""
+    name: str = ""
+    class_: str = ""
 
 
 class Benign(Struct, frozen=True):
@@ -600,6 +656,183 @@ class Verdicts(Struct, frozen=True):
     benign: tuple[Benign, ...] = ()
     unexplained: tuple[Event, ...] = ()
     notes: tuple[str, ...] = ()
+
+
+class Status(enum.StrEnum):
+    """Where an incident stands at the end of the logs."""
+
+    ONGOING = "ongoing"
+    RECOVERED = "recovered"
+    UNKNOWN = "unknown"
+    NO_FAILURE = "no_failure"
+
+
+class NodeState(enum.StrEnum):
+    """The state of a node at the end of the logs. `SHUT_DOWN` is planned, and `DOWN` is not."""
+
+    ONLINE = "online"
+    NO_QUORUM = "no_quorum"
+    CLUSTER_STOPPED = "cluster_stopped"
+    SHUT_DOWN = "shut_down"
+    DOWN = "down"
+    UNKNOWN = "unknown"
+
+
+class GuestState(enum.StrEnum):
+    """The state of a guest at the end of the logs. `STOPPED` is planned, and `DOWN` is not."""
+
+    RUNNING = "running"
+    STOPPED = "stopped"
+    DOWN = "down"
+    HUNG = "hung"
+    UNKNOWN = "unknown"
+
+
+class NodeAtEnd(Struct, frozen=True):
+    """One node at the end of the logs. `absent` means that it left the cluster and its peers never saw it again."""
+
+    name: str
+    state: NodeState = NodeState.UNKNOWN
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+    absent: bool = False
+
+    @property
+    def is_unavailable(self) -> bool:
+        """Whether no command can be expected to run on the node."""
+        return self.absent or self.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+
+
+class GuestAtEnd(Struct, frozen=True):
+    """One guest at the end of the logs."""
+
+    guest: str
+    state: GuestState = GuestState.UNKNOWN
+    node: str = ""
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class AtEnd(Struct, frozen=True):
+    """The cluster at the end of the logs. `ongoing` holds the ids of the failures that persist.
+
+    `statement` and `detail` are the status line of the report.
+    """
+
+    at: Instant | None = None
+    ongoing: tuple[str, ...] = ()
+    nodes: tuple[NodeAtEnd, ...] = ()
+    guests: tuple[GuestAtEnd, ...] = ()
+    statement: str = ""
+    detail: str = ""
+
+
+class ImpactRow(Struct, frozen=True):
+    """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration."""
+
+    guest: str
+    incident: str
+    name: str = ""
+    effect: str = "unknown"
+    text: str = ""
+    start: Instant | None = None
+    end: Instant | None = None
+    ongoing: bool = False
+    duration_s: float | None = None
+    bound: str = "exact"
+    data_age_s: float | None = None
+    last_backup: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class StoryRow(Struct, frozen=True):
+    """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows."""
+
+    at: Instant | None
+    incident: str
+    finding: str
+    text: str
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    basis: str = "logged"
+    why: str = ""
+    evidence: tuple[Evidence, ...] = ()
+    key: bool = True
+
+
+class Phrase(Struct, frozen=True):
+    """A part of the headline. `strong` parts carry its core, and `quiet` parts repeat a time in UTC."""
+
+    text: str
+    strong: bool = False
+    quiet: bool = False
+
+
+class KeyFact(Struct, frozen=True):
+    """One answer on the first screen, with the findings and lines that it rests on.
+
+    `topic` is `root_cause`, `recurrence`, `changes`, `confidence` or `missing_evidence`.
+    """
+
+    topic: str
+    answer: str
+    detail: str = ""
+    findings: tuple[str, ...] = ()
+    evidence: tuple[Evidence, ...] = ()
+
+
+class FindingRole(Struct, frozen=True):
+    """The part that equal findings play in an incident.
+
+    `role` is `root_cause`, `failure`, `consequence`, `related`, `risk`, `planned` or `evidence_gap`.
+    """
+
+    role: str
+    findings: tuple[str, ...]
+
+
+class IncidentSummary(Struct, frozen=True):
+    """One incident with a failure. `head` is the finding that its title describes; equal incidents share a `kind`."""
+
+    incident: str
+    title: str
+    head: str
+    kind: str = ""
+    kind_title: str = ""
+    severity: Criticality = Criticality.INFO
+    status: Status = Status.UNKNOWN
+    start: Instant | None = None
+    end: Instant | None = None
+    nodes: tuple[str, ...] = ()
+    roles: tuple[FindingRole, ...] = ()
+    impact: str = ""
+
+
+class WallClock(Struct, frozen=True):
+    """The time zone in which the report shows times, and whether the zone or the year had to be assumed."""
+
+    zone: str = "UTC"
+    assumed: bool = False
+    year_assumed: bool = False
+
+
+class Summary(Struct, frozen=True):
+    """What the first screen says. `at` is the time whose date heads the report."""
+
+    headline: str = ""
+    headline_parts: tuple[Phrase, ...] = ()
+    severity: Criticality = Criticality.INFO
+    severity_reason: str = ""
+    status: Status = Status.UNKNOWN
+    incident: str | None = None
+    findings: tuple[str, ...] = ()
+    root_cause: str | None = None
+    at: Instant | None = None
+    clock: WallClock = WallClock()
+    node_count: int = 0
+    impact: str = ""
+    facts: tuple[KeyFact, ...] = ()
+    incidents: tuple[IncidentSummary, ...] = ()
 
 
 class Options(Struct, frozen=True):
@@ -628,6 +861,10 @@ class Case(Verdicts, frozen=True, kw_only=True):
     not_read: tuple[NotRead, ...] = ()
     events: tuple[Event, ...] = ()
     incidents: tuple[Incident, ...] = ()
+    summary: Summary = Summary()
+    at_end: AtEnd = AtEnd()
+    impact: tuple[ImpactRow, ...] = ()
+    story: tuple[StoryRow, ...] = ()
 
     @property
     def complete(self) -> bool:

@@ -15,6 +15,9 @@ from msgspec import Struct
 
 SECOND = 1_000_000
 """Microseconds in a second; every duration and moment inside the program is an integer of microseconds."""
+MINUTE = 60 * SECOND
+HOUR = 60 * MINUTE
+DAY = 24 * HOUR
 
 _EPOCH = dt.datetime(1970, 1, 1, tzinfo=dt.UTC)
 

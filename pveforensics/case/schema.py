@@ -9,7 +9,7 @@ from typing import Annotated, Any
 
 import msgspec
 
-from pveforensics.model import BundleInfo, Group, Headline, Link, NotRead
+from pveforensics.model import BundleInfo, FindingRole, Group, GuestEffect, Headline, Link, NotRead, Phrase, WallClock
 
 SCHEMA = "pveforensics.case/1"
 Time = (
@@ -166,6 +166,8 @@ class Change(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     what: str = ""
     kind: str = ""
     evidence: list[str] = []
+    topic: str = ""
+    guest: str = ""
 
 
 class Reason(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -208,6 +210,7 @@ class AdvisedStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     haste: str
     findings: list[str] = []
     remedy: Remedy
+    immediate: bool = False
 
 
 class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -241,6 +244,12 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     stopwatch: list[Measure] = []
     docs: str = ""
     references: list[str] = []
+    course: str = ""
+    ending: str = ""
+    intermittent: bool = False
+    severity_reason: str = ""
+    impact: GuestEffect = GuestEffect()
+    proof: list[str] = []
 
     @property
     def claim(self) -> str:
@@ -294,6 +303,8 @@ class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     outcome: str = ""
     reason: str = ""
     node: str = ""
+    name: str = ""
+    class_: str = msgspec.field(name="class", default="")
 
 
 class Benign(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -330,10 +341,108 @@ class Evidence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     after: tuple[str, ...] = ()
 
 
+class NodeAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    name: str
+    state: str = "unknown"
+    since: Time = None
+    absent: bool = False
+    evidence: list[str] = []
+
+
+class GuestAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    guest: str
+    state: str = "unknown"
+    node: str = ""
+    since: Time = None
+    evidence: list[str] = []
+
+
+class AtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    ongoing: list[str] = []
+    statement: str = ""
+    detail: str = ""
+    nodes: list[NodeAtEnd] = []
+    guests: list[GuestAtEnd] = []
+
+
+class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    guest: str
+    name: str = ""
+    incident: str = ""
+    effect: str = "unknown"
+    text: str = ""
+    start: Time = None
+    end: Time = None
+    ongoing: bool = False
+    duration_s: float | None = None
+    bound: str = "exact"
+    data_age_s: float | None = None
+    last_backup: Time = None
+    evidence: list[str] = []
+
+
+class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    incident: str = ""
+    finding: str = ""
+    nodes: list[str] = []
+    guests: list[str] = []
+    text: str = ""
+    basis: str = "logged"
+    why: str = ""
+    key: bool = True
+    evidence: list[str] = []
+
+
+class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    topic: str
+    answer: str = ""
+    detail: str = ""
+    findings: list[str] = []
+    evidence: list[str] = []
+
+
+class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    incident: str
+    title: str = ""
+    head: str = ""
+    kind: str = ""
+    kind_title: str = ""
+    severity: str = "info"
+    status: str = "unknown"
+    start: Time = None
+    end: Time = None
+    nodes: list[str] = []
+    roles: list[FindingRole] = []
+    impact: str = ""
+
+
+class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    headline: str = ""
+    headline_parts: list[Phrase] = []
+    severity: str = "info"
+    severity_reason: str = ""
+    status: str = "unknown"
+    incident: str | None = None
+    findings: list[str] = []
+    root_cause: str | None = None
+    at: Time = None
+    clock: WallClock = WallClock()
+    node_count: int = 0
+    impact: str = ""
+    facts: list[KeyFact] = []
+    incidents: list[IncidentSummary] = []
+
+
 class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     schema: str
     generator: Generator = Generator()
     complete: bool = True
+    summary: Summary = Summary()
+    at_end: AtEnd = AtEnd()
+    impact: list[ImpactRow] = []
+    story: list[StoryRow] = []
     bundles: list[BundleInfo] = []
     cluster: Cluster = Cluster()
     nodes: list[Node] = []

@@ -7,11 +7,12 @@ from msgspec.structs import replace
 
 from pveforensics.findings.causes import causes_and_ruled_out, first_evidence, weigh_hypotheses
 from pveforensics.findings.context import CLEAR, CannotTell, DoesNotHold, Holds, Result, RuleContext, moment_of
+from pveforensics.findings.course import choose_proof, find_ending, is_intermittent
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.rule_run import RuleRun
-from pveforensics.model import Cause, Finding, RuledOut
+from pveforensics.model import Cause, Criticality, Finding, RuledOut
 from pveforensics.rulepack.clauses import Rule, RuleStep, ThresholdClause, VerdictClause
 
 CAUSES_TOLD = 8  # causes of one finding that are listed at most
@@ -65,39 +66,61 @@ def _draft(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]], run: RuleRun,
     name, bound = rule.find[0].name, context.bound
     primary = bound[name]
     causes, ruled_out = _causes(rule, primary, run, context)
-    confidence, surer = _confidence(rule, primary, run, context)
-    graver = next((each for each in rule.criticality_when if isinstance(evaluate(each.clause, context), Holds)), None)
-    rated = [f"Rated {graver.criticality}: {context.sentence_words().fill(graver.because)}."] if graver else []
+    confidence, confidence_remarks = _confidence(rule, primary, run, context)
+    criticality, severity_reason = _severity(rule, context)
     known_fault = find_known_fault(rule, primary, context) if rule.known_faults else None
     lines = [line for step in rule.find for line in first_evidence(found.get(step.name, ()))]
-    subjects = [match.subject for match in bound.values()]
-    devices = {each.partition("@")[0] for each in subjects if each.startswith(("disk:", "filesystem:", "device:"))}
-    if "config:rules" in subjects:  # one file has all HA rules
-        devices.add(f"rule:{primary.fields.get('what', '')}")
+    if known_fault:
+        lines += known_fault.evidence
+    matches = [match for step in (name, *rule.nodes) for match in found.get(step, ())]
+    start = moment_of(rule.start, bound) if rule.start and rule.start.name in bound else primary.start
+    end, ending = find_ending(rule, context)
     finding = Finding(
         rule=rule.id,
         class_=rule.class_,
-        criticality=(graver and graver.criticality) or rule.criticality,
+        criticality=criticality,
+        severity_reason=severity_reason,
         confidence=confidence,
         title="",
         summary="",
-        nodes=tuple(
-            dict.fromkeys(match.node for step in (name, *rule.nodes) for match in found.get(step, ()) if match.node)
-        ),
-        guests=tuple(map(str.lower, _subjects("guest", rule.guests, context))),  # a log may call it VM or CT
+        nodes=tuple(dict.fromkeys(match.node for match in matches if match.node)),
+        guests=tuple(map(str.lower, _subjects("guest", rule.guests, context))),  # A log may write VM or CT.
         storages=_subjects("storage", rule.storages, context),
         jobs=_subjects("job", rule.jobs, context),
-        devices=tuple(sorted(devices)),
-        start=moment_of(rule.start, bound) if rule.start and rule.start.name in bound else primary.start,
-        end=moment_of(rule.end, bound) if rule.end and rule.end.name in bound else primary.end,
-        evidence=tuple(dict.fromkeys((*lines, *(known_fault.evidence if known_fault else ())))),
+        devices=_devices(primary, bound),
+        start=start,
+        end=end,
+        ending=ending,
+        intermittent=is_intermittent(rule, primary),
+        evidence=tuple(dict.fromkeys(lines)),
+        proof=choose_proof(rule, found),
         causes=causes,
         ruled_out=ruled_out,
     )
-    # lines of a few seconds are one report; those that were counted over a longer time came again and again
-    lasted = primary.end.seconds_since(primary.start) if primary.start and primary.end else 0
-    times = primary.count if lasted > 5 and not isinstance(rule.find[0].clause, ThresholdClause) else 1
-    return FindingDraft(finding, bound, (*rated, *surer), known_fault, times)
+    return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
+
+
+def _severity(rule: Rule, context: RuleContext) -> tuple[Criticality, str]:
+    """Return the severity, with the reason of the `criticality_when` entry that set it, if one did."""
+    for each in rule.criticality_when:
+        if each.criticality and isinstance(evaluate(each.clause, context), Holds):
+            return each.criticality, context.sentence_words().fill(each.because)
+    return rule.criticality, ""
+
+
+def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, ...]:
+    subjects = [match.subject for match in bound.values()]
+    devices = {each.partition("@")[0] for each in subjects if each.startswith(("disk:", "filesystem:", "device:"))}
+    if "config:rules" in subjects:  # One file holds all HA rules.
+        devices.add(f"rule:{primary.fields.get('what', '')}")
+    return tuple(sorted(devices))
+
+
+def _count_occurrences(rule: Rule, primary: FactMatch) -> int:
+    """Count lines within a few seconds as one report, and lines over a longer time as repetitions."""
+    if isinstance(rule.find[0].clause, ThresholdClause) or primary.start is None or primary.end is None:
+        return 1
+    return primary.count if primary.end.seconds_since(primary.start) > 5 else 1
 
 
 def _subjects(kind: str, templates: Sequence[str], context: RuleContext) -> tuple[str, ...]:
@@ -124,7 +147,7 @@ def _confidence(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleConte
         if isinstance(evaluate(each.clause, context), Holds):
             confidence += each.weight
             remarks.append(
-                f"{'Surer' if each.weight > 0 else 'Less sure'}: {context.sentence_words().fill(each.because)}."
+                f"{'Raises confidence' if each.weight > 0 else 'Lowers confidence'}: {context.sentence_words().fill(each.because)}."
             )
     top = 1.0 if rule.confidence == 1.0 else 0.99  # only what is so by definition is certain
     return round(min(max(confidence, 0.01), top), 2), tuple(remarks)

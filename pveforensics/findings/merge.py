@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import asdict, replace
@@ -9,11 +10,13 @@ from msgspec.structs import asdict, replace
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.known_faults import tell_known_fault
+from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
 from pveforensics.model import Finding, join_names
 from pveforensics.rulepack.clauses import MergeRule, Rule, StateClause
 from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import sort_names
 
 EVIDENCE_LINES = 40  # lines that one finding cites at most
 GUESTS_TOLD = 7  # names of guests in a sentence; the finding holds them all
@@ -86,15 +89,20 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     findings = [draft.finding for draft in group]
     best = max(findings, key=lambda finding: finding.confidence)
     primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
+    worst = max(findings, key=lambda finding: finding.criticality.rank)
+    last = next(finding for finding in reversed(findings) if finding.end == end)
     return FindingDraft(
         replace(
             findings[0],
-            nodes=tuple(dict.fromkeys(node for finding in findings for node in finding.nodes)),
-            guests=tuple(dict.fromkeys(guest for finding in findings for guest in finding.guests)),
-            jobs=tuple(dict.fromkeys(job for finding in findings for job in finding.jobs)),
+            ending=last.ending,
+            intermittent=_is_intermittent(findings),
+            severity_reason=worst.severity_reason,
+            nodes=_union(finding.nodes for finding in findings),
+            guests=_union(finding.guests for finding in findings),
+            jobs=_union(finding.jobs for finding in findings),
             end=end,
             confidence=best.confidence,
-            criticality=max((finding.criticality for finding in findings), key=lambda word: word.rank),
+            criticality=worst.criticality,
             evidence=tuple(dict.fromkeys(line for finding in findings[:EVIDENCE_LINES] for line in finding.evidence)),
             causes=best.causes,
             ruled_out=best.ruled_out,
@@ -106,22 +114,25 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     )
 
 
+def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(name for group in groups for name in group))
+
+
+def _is_intermittent(findings: list[Finding]) -> bool:
+    """Return whether merged occurrences leave a gap between them, so that their span is not one outage."""
+    has_gap = any(one.end and other.start and other.start > one.end for one, other in pairwise(findings))
+    return has_gap or any(finding.intermittent for finding in findings)
+
+
 def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
-    """The finding with its sentences."""
+    """Return the finding with its sentences."""
     finding, primary = draft.finding, draft.bound[rule.find[0].name]
-    # A log that nothing names is of a node that no sentence can name.
-    nodes = "" if finding.nodes == (UNKNOWN_NODE,) else join_names(finding.nodes, most=None)
-    values = {
-        "node": nodes,
-        "nodes": nodes,
-        "times": str(draft.times),
-        "guests": join_names(finding.guests, GUESTS_TOLD),
-    }
-    if len(finding.guests) == 1 and (guest := _GUEST.fullmatch(finding.guests[0])):
-        values.update(tool="qm" if guest["kind"] == "vm" else "pct", vmid=guest["vmid"])
+    values = _placeholder_values(draft)
     wording = SentenceWords(draft.bound, values, dated=dated, phrases=rule.phrases)
+    with_names = SentenceWords(draft.bound, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
     headline = {name: wording.fill(text) for name, text in asdict(rule.headline).items() if isinstance(text, str)}
-    # The trouble was a state, and the logs show its end.
+    headline["reason_elsewhere"] = with_names.fill(rule.headline.reason)
+    # The problem was a state, and the logs show its end.
     over = isinstance(rule.find[0].clause, StateClause) and finding.end is not None and finding.end != finding.start
     written = replace(
         finding,
@@ -133,7 +144,21 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         ),
         why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),
         headline=replace(rule.headline, **headline),
+        severity_reason=finding.severity_reason or wording.fill(rule.severity_reason),
+        impact=replace(rule.impact, text=wording.fill(rule.impact.text)),
         docs=f"docs/rules/{rule.id}.md",
         references=rule.references,
     )
+    written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)
     return tell_known_fault(written, draft.known_fault) if draft.known_fault else written
+
+
+def _placeholder_values(draft: FindingDraft) -> dict[str, str]:
+    finding = draft.finding
+    # No sentence can name the node of a log that does not identify it.
+    nodes = "" if finding.nodes == (UNKNOWN_NODE,) else join_names(sort_names(finding.nodes), most=None)
+    guests = join_names(sort_names(finding.guests), GUESTS_TOLD)
+    values = {"node": nodes, "nodes": nodes, "times": str(draft.times), "guests": guests}
+    if len(finding.guests) == 1 and (guest := _GUEST.fullmatch(finding.guests[0])):
+        values.update(tool="qm" if guest["kind"] == "vm" else "pct", vmid=guest["vmid"])
+    return values

@@ -43,6 +43,8 @@ def _write(template: RemedyTemplate, wording: SentenceWords) -> Remedy:
         forbids=tuple(filter(None, (fill_command(each, wording) for each in template.forbids))),
         haste=template.haste,
         while_down=template.while_down,
+        follows_check=template.follows_check,
+        reaches=wording.value(template.reaches) or "",
     )
 
 

@@ -8,6 +8,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import PLACEHOLDER
 from pveforensics.timebase import Instant, duration_words
+from pveforensics.wording import name_guests
 
 LONGEST_QUOTE = 160  # characters; the finding cites the whole line
 UNKNOWN_TIME = "an unknown time"
@@ -57,7 +58,7 @@ class SentenceWords:
 
     def fill(self, template: str) -> str:
         """The sentence. A part in `[[ ]]` is left out if a placeholder in it is unknown."""
-        text = template and self._rendered(template)[0]
+        text = template and name_guests(self._rendered(template)[0])
         return f"T{text[1:]}" if text.startswith(THIS_NODE) else text
 
     def value(self, template: str) -> str | None:

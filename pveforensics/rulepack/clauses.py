@@ -7,9 +7,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct, field
 
-from pveforensics.model import NO_FIELDS, Criticality, Headline, Remedy
+from pveforensics.model import NO_FIELDS, Course, Criticality, GuestEffect, Headline, Remedy
 
-WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool"})
+WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere"})
 """Placeholders that are there in every sentence; `vmid` and `tool` are the number of its one guest and the command for it, `qm` or `pct`."""
 
 PLACEHOLDER = re.compile(
@@ -314,6 +314,13 @@ class Rule(Struct, frozen=True):
     causes: str | tuple[Hypothesis, ...] = ""
     remedies: tuple[RemedyTemplate, ...] = ()
     headline: Headline = Headline()
+    course: Course | None = None
+    intermittent: Where | None = None
+    severity_reason: str = ""
+    impact: GuestEffect = GuestEffect()
+    proof: tuple[str, ...] = ()
+    check: str = ""
+    component: str = ""
     why: str = ""
     not_to_confuse: tuple[str, ...] = ()
     references: tuple[str, ...] = ()

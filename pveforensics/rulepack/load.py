@@ -6,7 +6,7 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from pveforensics.model import Criticality, Headline
+from pveforensics.model import Course, Criticality, GuestEffect, Headline
 from pveforensics.rulepack import fields, yamlfile
 from pveforensics.rulepack.clause_reader import (
     parse_clause,
@@ -29,12 +29,13 @@ from pveforensics.rulepack.clauses import (
     Rule,
     RuleStep,
     VerdictClause,
+    Where,
     placeholders,
 )
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature
-from pveforensics.rulepack.vocabulary import HASTES, vocabulary
+from pveforensics.rulepack.vocabulary import COMPONENTS, HASTES, vocabulary
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
 
@@ -168,15 +169,38 @@ _REMEDY: Table = {
     "pve": fields.parse_text,
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
     "haste": fields.parse_one_of(HASTES),
+    "follows_check": fields.parse_flag,
+    "reaches": fields.parse_sentence,
     "allow": fields.parse_named_texts,
     "where": parse_field_tests,
 }
 
 
 _HEADLINE: Table = {
-    **dict.fromkeys(("subject", "says", "many", "reason", "detail"), fields.parse_sentence),
+    **dict.fromkeys(("subject", "says", "many", "since", "since_many", "now", "now_many"), fields.parse_sentence),
+    **dict.fromkeys(("recovered", "because", "consequence", "reason", "detail"), fields.parse_sentence),
+    "nodes_after": fields.parse_text,
     "weight": fields.parse_count,
 }
+_SUBJECTS = {"": "nodes", "{node}": "nodes", "{nodes}": "nodes", "{guests}": "guests"}
+
+
+def _headline(value: Any, origin: YamlPlace) -> Headline:
+    values = fields.parse_mapping(_HEADLINE, value, origin)
+    return Headline(about=_SUBJECTS.get(values.get("subject", ""), "thing"), **values)
+
+
+_IMPACT: Table = {
+    "effect": fields.parse_one_of(("down", "hung", "unreachable", "data_lost", "unknown")),
+    "text": Required(fields.parse_sentence),
+}
+
+
+def _intermittent(value: Any, origin: YamlPlace) -> Where | None:
+    """Return the conditions under which a finding is intermittent: none for always, and None for never."""
+    if isinstance(value, bool):
+        return () if value else None
+    return parse_field_tests(value, origin)
 
 
 _MERGE: Table = {
@@ -299,7 +323,14 @@ _RULE: Table = {
     **dict.fromkeys(("start", "end"), parse_edge),
     "causes": lambda value, origin: (fields.parse_identifier if isinstance(value, str) else _hypotheses)(value, origin),
     **{word: _remedies(word) for word in _REMEDY_STEPS},
-    "headline": lambda value, origin: Headline(**fields.parse_mapping(_HEADLINE, value, origin)),
+    "headline": _headline,
+    "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
+    "intermittent": _intermittent,
+    "severity_reason": fields.parse_sentence,
+    "impact": lambda value, origin: GuestEffect(**fields.parse_mapping(_IMPACT, value, origin)),
+    "proof": fields.parse_one_or_more(fields.parse_text),
+    "check": fields.parse_text,
+    "component": fields.parse_one_of(COMPONENTS),
     "phrases": _phrases,
     **dict.fromkeys(("not_to_confuse", "references"), fields.parse_list(fields.parse_text)),
     "always_tells": fields.parse_text,
@@ -315,9 +346,10 @@ def parse_rule(data: Any, origin: YamlPlace) -> Rule:
     if isinstance(values["find"][0].clause, VerdictClause) == ("confidence" in values):
         problem = "a verdict brings its own" if "confidence" in values else "is missing"
         raise replace(origin, line=data.lines.get("confidence", data.line), key="confidence").error(problem)
-    for name in values.get("nodes", ()):
-        if name not in names:
-            raise replace(origin, line=data.lines["nodes"], key="nodes").error(f"'{name}' is no step of this rule")
+    for key in ("nodes", "proof"):
+        for name in values.get(key, ()):
+            if name not in names:
+                raise replace(origin, line=data.lines[key], key=key).error(f"'{name}' is no step of this rule")
     remedies = tuple(remedy for word in _REMEDY_STEPS for remedy in values.pop(word, ()))
     return Rule(class_=values.pop("class"), remedies=remedies, path=origin.path, line=origin.line, **values)
 

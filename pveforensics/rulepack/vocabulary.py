@@ -12,6 +12,25 @@ HASTES = ("overwritten", "off", "doubtful", "unprotected", "again", "cause")
 """Why a step is urgent, the most urgent first: data will be lost soon, a guest is off, data may be old, protection is missing, it would
 happen again, and last what shows the cause."""
 
+COMPONENTS = (
+    "cluster",
+    "ha",
+    "qdevice",
+    "replication",
+    "ceph",
+    "zfs",
+    "lvm",
+    "nas",
+    "san",
+    "raid",
+    "drbd",
+    "pbs",
+    "bond",
+    "ups",
+    "bmc",
+)
+"""The optional parts of an installation. A check that names one applies only where the bundle shows that part."""
+
 
 class KnownState(Struct, frozen=True):
     """A state that a tracker makes, with its fields, whether a log of any node shows it, and the files that do."""

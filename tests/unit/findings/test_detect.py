@@ -107,7 +107,8 @@ find:
     assert (plain.criticality, plain.confidence, plain.why) == (Criticality.HIGH, 0.8, "It matters.")
     (graver,) = verdicts(rule(text), facts(ENDED, event("guest_down", second=1050), event("a", second=1050))).findings
     assert (graver.criticality, graver.confidence) == (Criticality.CATASTROPHIC, 0.99)
-    assert graver.why == "It matters.\nRated catastrophic: a guest was down.\nSurer: twice said."
+    assert graver.why == "It matters.\nRaises confidence: twice said."
+    assert graver.severity_reason == "a guest was down"
 
 
 def losses(*spans):
@@ -246,7 +247,7 @@ find:
 def test_guests_and_storages_are_named(rule, verdicts):
     text = "find:\n  - {as: x, state: guest.down}\n"
     (finding,) = verdicts(rule(text, title="{guests}"), facts(span("guest:vm:100", "down", 5, 9))).findings
-    assert (finding.guests, finding.title, finding.nodes) == (("vm:100",), "vm:100", ())
+    assert (finding.guests, finding.title, finding.nodes) == (("vm:100",), "VM 100", ())
     (finding,) = verdicts(
         rule("find:\n  - {as: x, state: storage.offline}\n"), facts(span("storage:nas@alpha", "offline", 5, 9))
     ).findings

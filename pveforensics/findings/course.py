@@ -1,0 +1,60 @@
+"""What a rule's matches show about a finding: how it ended, whether it came and went, and which lines prove it."""
+
+from collections.abc import Mapping
+
+from pveforensics.findings.causes import first_evidence
+from pveforensics.findings.conditions import Passes, check_fields
+from pveforensics.findings.context import RuleContext, moment_of
+from pveforensics.findings.index import FactMatch
+from pveforensics.model import Course, Ending, Evidence
+from pveforensics.rulepack.clauses import Rule, SnapshotClause
+from pveforensics.timebase import Instant
+
+PROOF_LINES = 3
+
+_INTERRUPTIONS = frozenset({"boot_end", "end_of_boot", "stopped", "kill", "again"})
+"""The values of a state's `closed_by` field that mean that the observer stopped, not that the problem did."""
+
+
+def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Ending]:
+    """Return the end of a finding and what that time stands for."""
+    first_step = rule.find[0]
+    match = context.bound[first_step.name]
+    end = match.end
+    is_ended_by_later_step = False
+    if rule.end and rule.end.name in context.bound:
+        match = context.bound[rule.end.name]
+        end = moment_of(rule.end, context.bound)
+        is_ended_by_later_step = rule.end.name != first_step.name
+    elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
+        return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
+    if end is None:
+        return None, Ending.OPEN
+    if match.subject:
+        return end, ending_of_state(match.fields.get("closed_by", ""), has_length=match.start != match.end)
+    return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
+
+
+def ending_of_state(closed_by: str, *, has_length: bool) -> Ending:
+    """Return what the end of a tracked state stands for."""
+    if closed_by == "quiet":
+        return Ending.SILENCE
+    if closed_by in _INTERRUPTIONS:
+        return Ending.INTERRUPTED
+    if closed_by == "last_message" or not (closed_by or has_length):
+        return Ending.LAST_MESSAGE
+    return Ending.RECOVERY
+
+
+def is_intermittent(rule: Rule, primary: FactMatch) -> bool:
+    """Return whether the finding's span holds several occurrences instead of one continuous outage."""
+    return rule.intermittent is not None and check_fields(rule.intermittent, primary.fields) is Passes.YES
+
+
+def choose_proof(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]]) -> tuple[Evidence, ...]:
+    """Return the lines to quote first: one of each step that the rule names as `proof`, then their other lines."""
+    steps = [name for name in rule.proof if found.get(name)] or [rule.find[0].name]
+    lines_by_step = [first_evidence(found.get(name, ())) for name in steps]
+    leading = [line for lines in lines_by_step for line in lines[:1]]
+    following = [line for lines in lines_by_step for line in lines[1:]]
+    return tuple(dict.fromkeys(leading + following))[:PROOF_LINES]

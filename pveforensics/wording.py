@@ -1,0 +1,85 @@
+"""How names, counts and times are written, in one way for the rules, the account and every output."""
+
+import datetime
+import re
+from collections.abc import Iterable
+
+from pveforensics.model import WallClock, join_names
+from pveforensics.timebase import Instant, load_zone
+
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+
+# Code and quotations come first, so that a guest id inside them is matched as a part of them and stays as it is.
+_GUEST_ID = re.compile(r"`[^`]*`|“[^”]*”|(?<![\w/'\"-])(vm|ct)[: ](\d+)\b")
+
+
+def name_guests(text: str) -> str:
+    """Write guest ids as the Proxmox VE GUI does, `VM 105` for `vm:105`, except in code and quotations."""
+    return _GUEST_ID.sub(lambda found: f"{found[1].upper()} {found[2]}" if found[1] else found[0], text)
+
+
+def guest_label(guest: str, name: str = "") -> str:
+    """Return `VM 105`, or `VM 105 (web)` if the name is known."""
+    label = name_guests(guest)
+    return f"{label} ({name})" if name else label
+
+
+def sort_names(names: Iterable[str]) -> list[str]:
+    """Return each name once, with numbers in numeric order: pve2 comes before pve10."""
+
+    def key(name: str) -> str:
+        return re.sub(r"\d+", lambda number: number[0].zfill(12), name)
+
+    return sorted(set(names), key=lambda name: (key(name), name))
+
+
+def list_nodes(names: Iterable[str], cluster_size: int = 0) -> str:
+    """Return `alpha`, `alpha and beta`, `all 3 nodes` or `12 nodes`."""
+    nodes = sort_names(names)
+    if len(nodes) == cluster_size > 2:
+        return f"all {cluster_size} nodes"
+    if len(nodes) > 4:
+        return f"{len(nodes)} nodes"
+    return join_names(nodes, None)
+
+
+def list_guests(guests: Iterable[str], most: int = 3) -> str:
+    """Return `VM 105`, `CT 200 and VM 105` or `12 guests`."""
+    labels = [guest_label(guest) for guest in sort_names(guests)]
+    return join_names(labels, None) if len(labels) <= most else count_words(len(labels), "guest")
+
+
+def count_words(count: int, singular: str) -> str:
+    """Return `1 node`, `2 nodes` or `12,345 lines`."""
+    return f"{count:,} {singular}{'' if count == 1 else 's'}"
+
+
+def start_with_nodes(text: str) -> str:
+    """Capitalize `all 3 nodes` at the start of a sentence. The name of a node keeps its case."""
+    return re.sub(r"^all(?= \d+ nodes\b)", "All", text)
+
+
+def local_time(moment: Instant, clock: WallClock = WallClock()) -> datetime.datetime:
+    """Return the time that the wall clock shows at a moment."""
+    utc = moment.as_datetime()
+    try:
+        return utc.astimezone(load_zone(clock.zone) or utc.tzinfo)
+    except OverflowError:
+        return utc
+
+
+def time_words(moment: Instant, clock: WallClock = WallClock(), *, seconds: bool = False) -> str:
+    """Return `02:16` or `02:16:05`."""
+    return local_time(moment, clock).strftime("%H:%M:%S" if seconds else "%H:%M")
+
+
+def date_words(moment: Instant, clock: WallClock = WallClock(), *, year: bool = False) -> str:
+    """Return `14 Mar` or `14 Mar 2026`."""
+    local = local_time(moment, clock)
+    date = f"{local.day} {_MONTHS[local.month - 1]}"
+    return f"{date} {local.year}" if year else date
+
+
+def is_same_day(one: Instant, other: Instant, clock: WallClock) -> bool:
+    """Return whether two moments fall on the same calendar day of the wall clock."""
+    return local_time(one, clock).date() == local_time(other, clock).date()
