@@ -8,7 +8,9 @@ from msgspec.structs import asdict, replace
 from pveforensics.model import (
     Boot,
     Case,
+    Coverage,
     Event,
+    Evidence,
     Finding,
     History,
     Incident,
@@ -110,6 +112,7 @@ def _is_about_end(finding: Finding, boot: Boot) -> bool:
 def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) -> NodeInfo:
     clock = timeline.clocks.get(name, NodeClock())
     ids = [nodeid for nodeid, known in naming.ids.items() if known == name]
+    spans = [span for span in timeline.coverage if span.node == name]
     return NodeInfo(
         name=name,
         nodeid=min(ids) if ids else None,
@@ -121,5 +124,12 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         clock_error_s=clock.error_s,
         clock_offsets=clock.offsets,
         boots=tuple(boot for boot in history.boots if boot.node == name),
-        coverage=merge_spans((span.start, span.end) for span in timeline.coverage if span.node == name),
+        coverage=merge_spans((span.start, span.end) for span in spans),
+        last_line=_latest_line(spans),
     )
+
+
+def _latest_line(spans: Iterable[Coverage]) -> Evidence | None:
+    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
+    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
+    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None

@@ -55,13 +55,18 @@ class MatchedLine(Struct, frozen=True):
 
 
 class CoveredStretch(Struct, frozen=True):
-    """A stretch of lines whose stamps ascend without a hole: the unit of coverage. `boot` counts boot separators before it."""
+    """A stretch of lines whose stamps ascend without a hole: the unit of coverage.
+
+    `boot` counts the boot separators before it. `newest_line` and `newest_text` are the line with the stamp `last`.
+    """
 
     first: WrittenStamp
     last: WrittenStamp
     first_line: int
     last_line: int
     boot: int = 0
+    newest_line: int = 0
+    newest_text: str = ""
 
 
 class TimeHint(Struct, frozen=True):

@@ -17,6 +17,7 @@ from pveforensics.clocks.dating.file_stamps import (
     stamps_of_scan,
 )
 from pveforensics.clocks.dating.kernel_starts import kernel_starts_by_log, recorded_starts
+from pveforensics.clocks.dating.last_lines import last_lines_in_window, quote_last_line
 from pveforensics.clocks.dating.merge_copies import merge_copies
 from pveforensics.clocks.dating.rotated_logs import (
     RotatedPlace,
@@ -76,6 +77,7 @@ def date_stamps(
         drafts = [
             draft for draft in drafts if is_in_window(draft.at.us if draft.at else draft.key, since, until, draft.last)
         ]
+        coverage = last_lines_in_window(coverage, drafts, until)
     clusters = [cluster for document in documents for cluster in document.clusters]
     timeline = Timeline(
         events=tuple(draft.event() for draft in drafts),
@@ -116,9 +118,9 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, at: Rotated
         ]
         if len(edges) == 2 and (len(several) < 2 or node in several):
             first, last, joint = min(*edges, *joint), max(edges), []
-            yield Coverage(
-                node, first, last, scan.path, scan.programs, scan.whole and len(several) < 2, at.log, scan.is_cut
-            )
+            whole = scan.whole and len(several) < 2
+            last_line = quote_last_line(scan, run, node, clock)
+            yield Coverage(node, first, last, scan.path, scan.programs, whole, at.log, scan.is_cut, last_line)
 
 
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:

@@ -12,6 +12,7 @@ HOLE_US = 65 * 60 * SECOND
 
 MOST_RUNS = 20_000
 _MOST_HOSTS = 1_000
+_LONGEST_QUOTE = 1_000  # The number of characters that are kept of the newest line of a run.
 _DAY_US = 86_400 * SECOND
 MONTH_BEGINS = (0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335)
 
@@ -51,15 +52,18 @@ class CoverageBuilder:
         self._newest: WrittenStamp | None = None
         self._at = ("", 0)
         self._newest_at = ("", 0)
+        self._newest_line = (0, "")
         self._lines = (0, 0)
 
-    def add(self, stamp: WrittenStamp, line: int, *, steps: bool = True) -> bool:
+    def add(self, stamp: WrittenStamp, line: int, text: str, *, steps: bool = True) -> bool:
         """Note the stamp of one line; says whether it begins a run.
 
         `steps` is False where the clock of its host goes on: in a log of several hosts their clocks differ, line by line.
         """
         if stamp is self.latest and self._first is not None:
             self._lines = (self._lines[0], line)
+            if stamp is self._newest:
+                self._newest_line = (line, text)
             return False
         begins = self._first is None or (steps and self._is_far(stamp))
         if begins:
@@ -67,19 +71,20 @@ class CoverageBuilder:
             self._first = self._newest = stamp
             self._newest_at = comparable_time(stamp)
             self._lines = (line, line)
-        self.extend(stamp, line)
+        self.extend(stamp, line, text)
         return begins
 
     def _is_far(self, stamp: WrittenStamp) -> bool:
         delta = time_between(self._at, comparable_time(stamp))
         return delta is None or delta < -BACK_US or delta > HOLE_US
 
-    def extend(self, stamp: WrittenStamp, line: int) -> None:
+    def extend(self, stamp: WrittenStamp, line: int, text: str) -> None:
         """Note the last of some lines that follow the one before without a hole or a step back."""
         at = comparable_time(stamp)
         ahead = time_between(self._newest_at, at)
         if ahead is not None and ahead >= 0:
             self._newest, self._newest_at = stamp, at
+            self._newest_line = (line, text)
         self.latest, self._at = stamp, at
         self._lines = (self._lines[0], line)
 
@@ -87,7 +92,9 @@ class CoverageBuilder:
         """End the open run."""
         if self._first is not None and self._newest is not None:
             if len(self.runs) < MOST_RUNS:
-                self.runs.append(CoveredStretch(self._first, self._newest, *self._lines, self.boot))
+                line, text = self._newest_line
+                run = CoveredStretch(self._first, self._newest, *self._lines, self.boot, line, text[:_LONGEST_QUOTE])
+                self.runs.append(run)
             else:
                 self.full = True
         self._first = self._newest = None
@@ -104,7 +111,7 @@ class HostRuns:
     def __init__(self) -> None:
         self._builders: dict[str, CoverageBuilder] = {}
 
-    def add(self, host: str, stamp: WrittenStamp, line: int, *, goes_on: bool = False) -> bool:
+    def add(self, host: str, stamp: WrittenStamp, line: int, text: str, *, goes_on: bool = False) -> bool:
         """Note the stamp of a line; says whether it begins a run of the host, as far as is known.
 
         `goes_on` says that the host's lines since the one before follow each other without a hole.
@@ -116,8 +123,8 @@ class HostRuns:
                 return True
             builder = self._builders[name] = CoverageBuilder()
         if not goes_on:
-            return builder.add(stamp, line)
-        builder.extend(stamp, line)
+            return builder.add(stamp, line, text)
+        builder.extend(stamp, line, text)
         return False
 
     def begin_boot(self, host: str) -> None:

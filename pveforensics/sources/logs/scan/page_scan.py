@@ -128,13 +128,13 @@ class _PageScan:
             lines = of_host[slice(*np.searchsorted(of_host, stretch))]
             steps[lines] = False
             for line, host, stamp, goes_on in self._ends_of_runs(page, lines):
-                steps[line] = self._scan.host_runs.add(host, stamp, first + line, goes_on=goes_on)
+                steps[line] = self._scan.host_runs.add(host, stamp, first + line, page.line(line), goes_on=goes_on)
                 if not goes_on:
                     shifts[lines[np.searchsorted(lines, line) :]] = page.shift(line, stamp)
         lines = np.flatnonzero(page.stamped[slice(*stretch)]) + stretch[0]
         unnamed = lines[(shifts < 0).take(lines)]
         for line, _, stamp, goes_on in self._ends_of_runs(page, lines, steps):
-            self._scan.note_stamp(first + line, stamp, steps=not goes_on and steps.item(line))
+            self._scan.note_stamp(first + line, page.line(line), stamp, steps=not goes_on and steps.item(line))
             if len(unnamed) and not goes_on:
                 shifts[unnamed[np.searchsorted(unnamed, line) :]] = page.shift(line, stamp)
         return shifts

@@ -160,9 +160,9 @@ class TextScan:
         self._waiting.clear()
         self.collector.forget_neighbours()
 
-    def note_stamp(self, number: int, stamp: WrittenStamp, *, steps: bool) -> None:
+    def note_stamp(self, number: int, text: str, stamp: WrittenStamp, *, steps: bool) -> None:
         """Note the stamp of a line out of a page; `steps` says that the clock may have stepped before it, or that there may be a hole."""
-        self.coverage.add(stamp, number, steps=steps)
+        self.coverage.add(stamp, number, text, steps=steps)
         self._close_nul_runs(stamp)
 
     def count_lines(self, shape: LineFormat, line: ParsedLine, lines: int) -> None:
@@ -187,7 +187,7 @@ class TextScan:
             line = read[1]
             if found and self.counts_lines and not self.index.boot_anchors.isdisjoint(found):
                 self.host_runs.begin_boot(line.host)
-            self._count(number, *read)
+            self._count(number, text, *read)
             if "message repeated" in line.message and (again := _LAST_REPEATED.match(line.message)):
                 if self._previous is not None:
                     self._previous.repeat(int(again["times"]), number, line.stamp)
@@ -212,7 +212,7 @@ class TextScan:
         read = self.reader.read(text[start:])
         return (read[0], replace(read[1], message_offset=read[1].message_offset + start)) if read is not None else None
 
-    def _count(self, number: int, shape: LineFormat, line: ParsedLine) -> None:
+    def _count(self, number: int, text: str, shape: LineFormat, line: ParsedLine) -> None:
         """Count what a line with a head tells: form, time, host, program."""
         if not self.counts_lines:
             self._note_names(line, line.host not in self.hosts)
@@ -220,7 +220,8 @@ class TextScan:
         self.formats[shape.name] += 1
         self.recognized += 1
         if line.stamp is not None:
-            self.coverage.add(line.stamp, number, steps=self.host_runs.add(line.host, line.stamp, number))
+            steps = self.host_runs.add(line.host, line.stamp, number, text)
+            self.coverage.add(line.stamp, number, text, steps=steps)
             self._close_nul_runs(line.stamp)
         self._note_names(line, 1)
 
