@@ -471,7 +471,6 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such serial device'
 - id: cluster-node-add
   kind: change.node_added
-  timeline: true
   says: Somebody added a node to the cluster.
   program: [pvedaemon]
   match: 'adding node (?P<node>\S+) to cluster'

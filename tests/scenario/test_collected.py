@@ -74,11 +74,11 @@ def test_output_of_getpvelogs_is_read_without_a_flag(tmp_path, pack):
 def test_what_was_changed_shortly_before_stands_in_the_report_with_how_long_before(tmp_path, pack):
     case = analyze([packed(tmp_path, getpvelogs())], pack)
     changes = {change.what: change.at.iso() for change in case.history.changes}
-    assert changes["corosync 3.1.7-pve2 -> 3.1.7-pve3"] == "2026-03-14T01:33:00.000Z"
+    assert changes["corosync was upgraded from 3.1.7-pve2 to 3.1.7-pve3"] == "2026-03-14T01:33:00.000Z"
     told = case_document(case)
-    assert "corosync 3.1.7-pve2 -> 3.1.7-pve3" in [change["what"] for change in told["changes"]]
+    assert "corosync was upgraded from 3.1.7-pve2 to 3.1.7-pve3" in [change["what"] for change in told["changes"]]
     page = html.unescape(re.sub(r"<[^>]+>", "", report_html(told)))
-    assert re.search(r"What changed before\?\s*Corosync 3\.1\.7-pve2 -> 3\.1\.7-pve3, on 14 March at \d\d:\d\d", page)
+    assert re.search(r"[Cc]orosync was upgraded from 3\.1\.7-pve2 to 3\.1\.7-pve3\b.{0,40}14 Mar", page)
 
 
 @pytest.mark.parametrize("release", ["5", "6", "7", "8", "9"])
@@ -130,7 +130,7 @@ def test_config_db_with_its_newest_transaction_is_read_from_the_archive(tmp_path
     inside = {source.path.rpartition("config.db")[2]: source.kind for source in case.sources}
     assert (inside["/storage.cfg"], inside["/ha/resources.cfg"]) == ("section config", "section config")
     changed = {change.what: change.at.iso() for change in case.history.changes}
-    assert changed["/etc/pve/ha/resources.cfg last changed"] == "2026-03-14T01:00:00.000Z"
+    assert changed["/etc/pve/ha/resources.cfg was modified"] == "2026-03-14T01:00:00.000Z"
     assert any("`brand-new`" in note for note in case.notes)
     assert case.complete
 

@@ -1,7 +1,9 @@
-"""What was changed on the nodes, and when: packages, kernels, corosync.conf, files of /etc/pve, and what people did."""
+"""What was changed on the nodes, and when: packages, kernels, corosync.conf, files of /etc/pve, and what people did.
+
+The text of a change is a past-tense clause that can stand as a sentence. Its `topic` says how much it matters.
+"""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.history.copies_of_etc_pve import written_files
@@ -10,77 +12,132 @@ from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.guest_changes import name_guest
-from pveforensics.history.trackers.tasks import CHANGES, tasks_of_node
-from pveforensics.model import Change, Interval
-from pveforensics.timebase import DAY
+from pveforensics.history.trackers.tasks import CHANGES, NodeTask, tasks_of_node
+from pveforensics.model import Change, Event, Interval, Snapshot
+from pveforensics.rulepack.package_versions import compare, is_version
+from pveforensics.timebase import DAY, SECOND, parse_local
+from pveforensics.wording import count_words, guest_label
 
 MOST = 2_000
 
 KERNEL = re.compile(r"(?:pve|proxmox)-kernel-(?P<version>\d\S*?)-pve(?:-signed)?$")
 """A kernel by its package's name, before and since PVE 8."""
 
-_LOGGED = {
-    "pmxcfs_corosync_conf_written": "config",
-    "corosync_config_reload": "config",
-    "kernel_firmware": "kernel",
-    "auth.success": "login",
-    "ssh_password_login": "login",
-    "change.node_removed": "config",
-    "change.network_command": "config",
+_CLUSTER_PACKAGE = re.compile(
+    r"corosync|lib(?:knet|nozzle|qb|cpg|cmap|cfg|corosync|votequorum)|(?:lib)?pve-cluster|pve-ha-manager"
+)
+_CLUSTER_FILE = re.compile(r"corosync\.conf$|(?:^|/)(?:ha|sdn)/|\.fw$")
+_CLUSTER_SERVICES = frozenset({"corosync", "pve-cluster", "pve-ha-crm", "pve-ha-lrm", "networking"})
+_TOPICS_OF_TASKS = {
+    "clustercreate": "cluster",
+    "clusterjoin": "cluster",
+    "qmrollback": "rollback",
+    "vzrollback": "rollback",
 }
-"""Lines of a log that tell of a change, and its kind."""
+_CLUSTER_EVENTS = (
+    "pmxcfs_corosync_conf_written",
+    "corosync_config_reload",
+    "change.node_added",
+    "change.node_removed",
+    "change.network_command",
+)
+
+_PAUSE_BETWEEN_RUNS_US = 600 * SECOND
+"""dpkg.log does not say where a run ends, so a pause of this length separates two runs."""
+
+PackageRow = Mapping[str, str]
 
 
 def changes(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Change, ...]:
     """All of them by time, the newest ones if there are too many; those that cannot be dated last."""
     every = [*_packages(view), *_kernels(intervals), *_files(view)]
-    every += [change for node in view.nodes for read in (_tasks, _logged) for change in read(view, node)]
+    for node in view.nodes:
+        for read in (_tasks, _cluster_changes, _firmware, _logins):
+            every.extend(read(view, node))
     every.sort(key=lambda each: (each.at is None, each.at.us if each.at is not None else 0, each.node, each.what))
     undated = [each for each in every if each.at is None]
     return (*every[: len(every) - len(undated)][-MOST:], *undated)[:MOST]
 
 
 def _packages(view: TimelineIndex) -> Iterator[Change]:
+    """Yield the package changes from apt's history, or from dpkg.log for a node without one."""
     for node in dict.fromkeys(dump.node for dump in view.dumps("apt_history", "dpkg_log")):
         seen: set[tuple[str, str, str]] = set()
         for dump in view.snapshots_of(node, "apt_history") or view.snapshots_of(node, "dpkg_log"):
-            runs: dict[tuple[str, str], list[Mapping[str, str]]] = defaultdict(list)
-            for row in dump.rows:
-                key = (row["start"], row["package"], row["new"])
-                if key not in seen:
-                    seen.add(key)
-                    runs[
-                        row["start"] if dump.kind == "apt_history" else row["start"][:10], row.get("command", "")
-                    ].append(row)
-            for (_, command), rows in runs.items():
-                for row, what, kind in _run(rows, command, has_ends=dump.kind == "apt_history"):
-                    yield Change(row_time(view, node, row["start"]), node, what, kind, lines_of_rows(dump, row))
+            for rows in _split_into_runs(dump, seen):
+                for row, what, topic in _describe_run(rows, has_ends=dump.kind == "apt_history"):
+                    at = row_time(view, node, row["start"])
+                    kind = "kernel" if topic == "kernel" else "package"
+                    yield Change(at, node, what, kind, lines_of_rows(dump, row), topic)
 
 
-def _run(
-    rows: Sequence[Mapping[str, str]], command: str, *, has_ends: bool
-) -> Iterator[tuple[Mapping[str, str], str, str]]:
-    """One run of apt (or one day of dpkg): a line for each package that matters, one for all the others."""
-    others: list[Mapping[str, str]] = []
+def _split_into_runs(dump: Snapshot, seen: set[tuple[str, str, str]]) -> list[list[PackageRow]]:
+    """Group the rows by the run of apt or dpkg, without the rows that another copy of the log has shown."""
+    runs: list[list[PackageRow]] = []
+    for row in dump.rows:
+        key = (row["start"], row["package"], row["new"])
+        if key in seen:
+            continue
+        seen.add(key)
+        if runs and _is_same_run(dump.kind, runs[-1][-1], row):
+            runs[-1].append(row)
+        else:
+            runs.append([row])
+    return runs
+
+
+def _is_same_run(kind: str, previous: PackageRow, row: PackageRow) -> bool:
+    if kind == "apt_history":
+        return previous["start"] == row["start"] and previous.get("command") == row.get("command")
+    pause_us = (parse_local(row["start"]) or 0) - (parse_local(previous["start"]) or 0)
+    return abs(pause_us) < _PAUSE_BETWEEN_RUNS_US
+
+
+def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tuple[PackageRow, str, str]]:
+    """Yield the row, text and topic of each package that matters, and of all other packages together."""
+    # apt lists the packages before it touches them, so a run without an end or with an error proves only the attempt.
+    is_cut = has_ends and not rows[0].get("end")
+    is_done = not is_cut and not rows[0].get("error")
+    others: list[PackageRow] = []
     for row in rows:
-        kernel, old, new = KERNEL.fullmatch(row["package"]), row.get("old", ""), row.get("new", "")
+        kernel = KERNEL.fullmatch(row["package"])
         if kernel is not None and row["action"] in ("install", "upgrade"):
-            yield row, f"kernel {kernel['version']}-pve installed (in use from the next boot on)", "kernel"
+            yield row, f"kernel {kernel['version']}-pve {_was(is_done)} installed", "kernel"
         elif meaning_of("package", row["package"]):
-            done = f"{old} -> {new}" if old and new else f"{new or old} {'installed' if new else 'removed'}"
-            yield row, f"{row['package']} {done}", "package"
+            topic = "cluster" if _CLUSTER_PACKAGE.match(row["package"]) else ""
+            yield row, _describe_package(row, _was(is_done)), topic
         else:
             others.append(row)
     if others:
-        by = f" by `{command[:100]}`" if command else ""
-        example = f"{others[0]['package']}{', ...' if len(others) > 1 else ''}"
-        yield (
-            others[0],
-            f"{len(others)} {'more ' if len(others) < len(rows) else ''}packages changed{by} ({example})",
-            "package",
-        )
-    if has_ends and not rows[0].get("end"):
-        yield rows[0], "a package run has no end: the node went down in the middle of it, or it still ran", "package"
+        yield others[0], _describe_others(others, is_rest=len(others) < len(rows), is_done=is_done), "bulk"
+    if is_cut:
+        yield rows[0], "an apt run started, and its end is not logged", ""
+
+
+def _was(is_done: bool, count: int = 1) -> str:
+    verb = "was" if count == 1 else "were"
+    return verb if is_done else f"{verb} being"
+
+
+def _describe_package(row: PackageRow, was: str) -> str:
+    package, old, new = row["package"], row.get("old", ""), row.get("new", "")
+    if not new or row["action"] in ("remove", "purge"):
+        return f"{package} {was} removed"
+    if old == new or row["action"] == "reinstall":
+        return f"{package} {new} {was} reinstalled"
+    if not old or row["action"] == "install":
+        return f"{package} {new} {was} installed"
+    # dpkg.log calls a downgrade an upgrade too.
+    is_downgrade = row["action"] == "downgrade" or (is_version(old) and is_version(new) and compare(new, old) < 0)
+    return f"{package} {was} {'downgraded' if is_downgrade else 'upgraded'} from {old} to {new}"
+
+
+def _describe_others(rows: Sequence[PackageRow], *, is_rest: bool, is_done: bool) -> str:
+    packages = count_words(len(rows), "other package" if is_rest else "package")
+    example = f"{'including ' if len(rows) > 1 else ''}{rows[0]['package']}"
+    command = rows[0].get("command", "")
+    by = f" by `{command[:100]}`" if command else ""
+    return f"{packages} ({example}) {_was(is_done, len(rows))} changed{by}"
 
 
 def _kernels(intervals: Sequence[Interval]) -> Iterator[Change]:
@@ -94,7 +151,8 @@ def _kernels(intervals: Sequence[Interval]) -> Iterator[Change]:
     for start, life in sorted(lives, key=lambda each: each[0].us):
         kernel, before = life.fields["kernel"], last.get(life.node)
         if before is not None and before != kernel:
-            yield Change(start, life.node, f"booted kernel {kernel} (before: {before})", "kernel", life.evidence[:1])
+            what = f"the running kernel changed from {before} to {kernel}"
+            yield Change(start, life.node, what, "kernel", life.evidence[:1], "kernel")
         last[life.node] = kernel
 
 
@@ -106,45 +164,75 @@ def _files(view: TimelineIndex) -> Iterator[Change]:
         if meaning_of("file", row["path"]) and key not in seen:
             seen.add(key)
             writer = view.resolve(row["writer"]) if row["writer"] != "0" else dump.node
-            yield Change(at, writer, f"/etc/pve/{row['path']} last changed", "config", dump.evidence[:1])
+            topic = "cluster" if _CLUSTER_FILE.search(row["path"]) else ""
+            yield Change(at, writer, f"/etc/pve/{row['path']} was modified", "config", dump.evidence[:1], topic)
 
 
 def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
-    """Each finished task that changed something for good."""
+    """Each task that succeeded and changed a guest, a storage, a service or the cluster."""
     for task in tasks_of_node(view, node):
-        kind, about = task.type, task.tid
-        guest = (
-            name_guest(view, about, kind).replace(":", " ")
-            if about.isdigit() and not kind.startswith("ceph")
-            else about
-        )
-        what = " ".join(CHANGES.get(kind, "").format(guest or ("a service" if kind.startswith("srv") else "")).split())
-        what = "network settings applied" if what and about == "networking" else what
-        if what and task.status.startswith(("OK", "WARNINGS")):
-            yield Change(task.start, node, what, "task", task.evidence[:1])
+        if task.type not in CHANGES or not task.status.startswith(("OK", "WARNINGS")):
+            continue
+        is_about_guest = task.tid.isdigit() and not task.type.startswith(("ceph", "srv", "zfs", "lvm", "dir"))
+        guest = name_guest(view, task.tid, task.type) if is_about_guest else ""
+        what = _describe_task(task, guest)
+        yield Change(task.start, node, what, "task", task.evidence[:1], _topic_of_task(task), guest)
 
 
-def _logged(view: TimelineIndex, node: str) -> Iterator[Change]:
-    """New versions of corosync.conf and of the firmware, and each day's first login as root."""
-    firmware, days = "", set()
-    for at, event in view.dated_events(node, *_LOGGED):
-        what, fields = "", event.fields
-        match event.kind:
-            case "pmxcfs_corosync_conf_written":
-                what = f"corosync.conf version {fields.get('version', '?')} written"
-            case "corosync_config_reload":
-                what = f"corosync.conf reloaded (asked for by {view.resolve(fields.get('node', ''))})"
-            case "change.network_command":
-                what = f"`{fields['command'][:100]}` typed by {fields['user']}"
-            case "change.node_removed":
-                what = f"node {fields['node']} removed from the cluster"
-            case "kernel_firmware":
-                before, firmware = firmware, fields.get("version", "")
-                what = f"firmware (BIOS) {firmware} (before: {before})" if before and before != firmware else ""
-            case _ if (
-                fields.get("user") in ("root", "root@pam") and at.us // DAY not in days
-            ):  # no other node uses a password
-                days.add(at.us // DAY)
-                what = "root logged in"
-        if what:
-            yield Change(at, node, what, _LOGGED[event.kind], event.evidence[:1])
+def _describe_task(task: NodeTask, guest: str) -> str:
+    if task.type == "srvreload" and task.tid == "networking":
+        return "the network configuration was applied"
+    text: str = CHANGES[task.type]
+    if task.tid:
+        return text.format(guest_label(guest) or task.tid)
+    is_about_guest = text.startswith("{}") or " of {}" in text
+    return text.format("a guest") if is_about_guest else re.sub(r"^(.*) \{\}", r"a \1", text)
+
+
+def _topic_of_task(task: NodeTask) -> str:
+    if not task.type.startswith("srv"):
+        return _TOPICS_OF_TASKS.get(task.type, "")
+    if task.tid in _CLUSTER_SERVICES:
+        return "cluster"
+    return "" if task.type == "srvstop" else "routine"
+
+
+def _cluster_changes(view: TimelineIndex, node: str) -> Iterator[Change]:
+    """New versions of corosync.conf, nodes that were added or removed, and network or cluster commands."""
+    for at, event in view.dated_events(node, *_CLUSTER_EVENTS):
+        yield Change(at, node, _describe_cluster_change(event), "config", event.evidence[:1], "cluster")
+
+
+def _describe_cluster_change(event: Event) -> str:
+    fields = event.fields
+    match event.kind:
+        case "pmxcfs_corosync_conf_written":
+            return f"corosync.conf was updated to version {fields['version']}"
+        case "corosync_config_reload":
+            return "corosync reloaded its configuration"
+        case "change.network_command":
+            return f"user {fields['user']} ran `{fields['command'][:100]}`"
+        case "change.node_added":
+            return f"node {fields['node']} was added to the cluster"
+        case _:
+            return f"node {fields['node']} was removed from the cluster"
+
+
+def _firmware(view: TimelineIndex, node: str) -> Iterator[Change]:
+    """Boots with another BIOS version than the boot before."""
+    before = ""
+    for at, event in view.dated_events(node, "kernel_firmware"):
+        version = event.fields.get("version", "")
+        if before and version and before != version:
+            what = f"the BIOS version changed from {before} to {version}"
+            yield Change(at, node, what, "kernel", event.evidence[:1])
+        before = version or before
+
+
+def _logins(view: TimelineIndex, node: str) -> Iterator[Change]:
+    """Each day's first login as root with a password. Nodes log in to each other with keys."""
+    days: set[int] = set()
+    for at, event in view.dated_events(node, "auth.success", "ssh_password_login"):
+        if event.fields.get("user") in ("root", "root@pam") and at.us // DAY not in days:
+            days.add(at.us // DAY)
+            yield Change(at, node, "user root logged in", "login", event.evidence[:1], "login")

@@ -121,16 +121,16 @@ def test_changes_in_order_with_what_matters_by_name():
     }
     found = [(each.at.iso()[:16], each.kind, each.what) for each in case(files, rules=False).history.changes]
     assert found == [
-        ("2026-03-13T22:01", "package", "2 more packages changed by `apt-get dist-upgrade` (tzdata, ...)"),
-        ("2026-03-13T22:01", "package", "corosync 3.1.7-pve3 -> 3.1.9-pve1"),
-        ("2026-03-13T22:01", "kernel", "kernel 6.8.12-4-pve installed (in use from the next boot on)"),
-        ("2026-03-14T00:30", "config", "corosync.conf version 8 written"),
+        ("2026-03-13T22:01", "package", "2 other packages (including tzdata) were changed by `apt-get dist-upgrade`"),
+        ("2026-03-13T22:01", "package", "corosync was upgraded from 3.1.7-pve3 to 3.1.9-pve1"),
+        ("2026-03-13T22:01", "kernel", "kernel 6.8.12-4-pve was installed"),
+        ("2026-03-14T00:30", "config", "corosync.conf was updated to version 8"),
         (
             "2026-03-14T01:00",
             "package",
-            "a package run has no end: the node went down in the middle of it, or it still ran",
+            "an apt run started, and its end is not logged",
         ),
-        ("2026-03-14T01:00", "package", "qemu-server 8.2.1 -> 8.2.4"),
+        ("2026-03-14T01:00", "package", "qemu-server was being upgraded from 8.2.1 to 8.2.4"),
     ]
 
 
