@@ -1,0 +1,227 @@
+"""The order of the recommended actions, and the choice of the immediate ones.
+
+Nothing here reads a sentence. Texts are only compared for equality, so steps from older JSON reports work as well.
+"""
+
+import enum
+import math
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.findings.same_steps import merge_equal_steps
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState
+from pveforensics.rulepack.vocabulary import HASTES
+
+MOST_IMMEDIATE = 3
+
+_STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
+_NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
+_URGENCY = {haste: position for position, haste in enumerate(HASTES)}
+_AFTER_ROOT_CAUSE = len(HASTES)  # The urgency of a step for a consequence that has ended.
+
+
+class _Scope(enum.IntEnum):
+    """What a step belongs to, in the order of the complete list."""
+
+    LEADING = 0
+    ONGOING = 1
+    OTHER = 2
+
+
+class _StepRank(NamedTuple):
+    """The sort key of a step. Smaller values come first."""
+
+    scope: _Scope
+    age: float
+    urgency: int
+    is_project: bool
+    is_side_issue: bool
+    minus_severity: int
+    minus_start: float
+    finding: str
+    kind: int
+
+
+def order_actions(
+    steps: Sequence[AdvisedStep], findings: Sequence[Finding], leading: Collection[str], at_end: AtEnd
+) -> tuple[AdvisedStep, ...]:
+    """Return all steps without duplicates, the immediate ones first.
+
+    `leading` holds the ids of the findings of the incident that leads the report. At most three actions and one
+    caution are immediate. The other steps follow for the leading incident, for ongoing failures, and then newest first.
+    """
+    ranking = _StepRanking(steps, findings, leading, at_end)
+    ordered = sorted(map(ranking.put_main_finding_first, steps), key=ranking.rank)
+    node_names = {node.name for node in at_end.nodes}
+    merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
+    candidates = sorted(filter(ranking.may_be_immediate, merged), key=ranking.urgency)
+    actions = _choose_actions([step for step in candidates if not _is_caution(step)], ranking.rules)
+    caution = _choose_caution([step for step in candidates if _is_caution(step)], ranking)
+    immediate = [*actions, *caution]
+    return (
+        *(replace(step, immediate=True) for step in immediate),
+        *(replace(step, immediate=False) for step in merged if step not in immediate),
+    )
+
+
+class _StepRanking:
+    """Ranks steps by what their findings mean at the end of the logs."""
+
+    def __init__(
+        self, steps: Sequence[AdvisedStep], findings: Sequence[Finding], leading: Collection[str], at_end: AtEnd
+    ) -> None:
+        self._findings = {finding.id: finding for finding in findings}
+        self.rules = {finding.id: finding.rule for finding in findings}
+        self._ongoing = frozenset(at_end.ongoing)
+        self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
+        incident = [finding for finding in findings if finding.id in leading]
+        # Next to a failure, a merely informational finding asks for no immediate action.
+        serious = [finding for finding in incident if finding.criticality is not Criticality.INFO]
+        self._leading = {finding.id for finding in serious or incident}
+        self._incident = {finding.id for finding in incident}
+        self._first_failures = _first_failures(serious or incident)
+        self._urgency_of_checks = self._rate_checks(steps)
+
+    def _rate_checks(self, steps: Sequence[AdvisedStep]) -> dict[str, int]:
+        """Return for each finding the urgency of its most urgent step that depends on a check."""
+        urgencies: dict[str, int] = {}
+        for step in steps:
+            for name in step.findings if step.remedy.follows_check else ():
+                urgencies[name] = min(urgencies.get(name, _AFTER_ROOT_CAUSE), self._own_urgency(step.haste, name))
+        return urgencies
+
+    def put_main_finding_first(self, step: AdvisedStep) -> AdvisedStep:
+        """Return the step with its findings in order of importance. The first one decides the step's rank."""
+        names = sorted(step.findings, key=lambda name: (name not in self._leading, self._rank_for(step, name)))
+        return replace(step, findings=tuple(names))
+
+    def rank(self, step: AdvisedStep) -> _StepRank:
+        """Return the position of a step in the complete list."""
+        return self._rank_for(step, _main_finding(step))
+
+    def scope(self, step: AdvisedStep) -> int:
+        """Return whether the step is for the leading incident, an ongoing failure or something else."""
+        return self._scope_of(_main_finding(step))
+
+    def urgency(self, step: AdvisedStep) -> int:
+        """Return the position of a step in the order of immediate actions."""
+        return self._urgency_for(step, _main_finding(step))
+
+    def may_be_immediate(self, step: AdvisedStep) -> bool:
+        """Return whether a step is for the leading incident, or is urgent and for a problem that has not ended."""
+        name = _main_finding(step)
+        if name in self._leading:
+            return True
+        if name in self._ongoing:
+            return self.urgency(step) <= _URGENCY["unprotected"] or not self._leading
+        finding = self._findings.get(name)
+        if finding is None or finding.end is not None:
+            return False
+        matters = finding.criticality.rank >= Criticality.MEDIUM.rank or finding.class_ == "planned_shutdown"
+        least_urgent = "doubtful" if self._leading else "unprotected"
+        return matters and self.urgency(step) <= _URGENCY[least_urgent]
+
+    def is_about_data_loss(self, step: AdvisedStep) -> bool:
+        """Return whether a finding of the step has another step that prevents a loss of data."""
+        findings = (self._findings[name] for name in step.findings if name in self._findings)
+        return step.haste == "overwritten" or any(
+            remedy.haste == "overwritten" for finding in findings for remedy in finding.remedies
+        )
+
+    def _scope_of(self, name: str) -> _Scope:
+        if name in self._incident:
+            return _Scope.LEADING
+        return _Scope.ONGOING if name in self._ongoing else _Scope.OTHER
+
+    def _rank_for(self, step: AdvisedStep, name: str) -> _StepRank:
+        finding = self._findings.get(name)
+        scope = self._scope_of(name)
+        minus_start = -_start_us(finding) if finding else math.inf
+        return _StepRank(
+            scope=scope,
+            age=minus_start if scope is _Scope.OTHER else 0,
+            urgency=self._urgency_for(step, name),
+            is_project=step.remedy.step == "later",
+            is_side_issue=name not in self._first_failures,
+            minus_severity=-finding.criticality.rank if finding else 0,
+            minus_start=minus_start,
+            finding=name,
+            kind=_STEP_ORDER.get(step.remedy.step, 0),
+        )
+
+    def _urgency_for(self, step: AdvisedStep, name: str) -> int:
+        """A check is as urgent as the steps that depend on its result."""
+        urgency = self._own_urgency(step.haste, name)
+        if step.remedy.step == "look":
+            return min(urgency, self._urgency_of_checks.get(name, urgency))
+        return urgency
+
+    def _own_urgency(self, haste: str, name: str) -> int:
+        """A problem that has ended blocks nothing any more, but the data that it affected may still be at risk."""
+        urgency = _URGENCY.get(haste, _URGENCY["cause"])
+        finding = self._findings.get(name)
+        if finding is None or haste in ("overwritten", "doubtful") or not self._has_ended(finding, haste):
+            return urgency
+        return max(urgency, _URGENCY["again"]) if name in self._first_failures else _AFTER_ROOT_CAUSE
+
+    def _has_ended(self, finding: Finding, haste: str) -> bool:
+        if finding.id in self._ongoing:
+            return False
+        if finding.course is Course.EVENT:
+            return haste == "off" and bool(finding.guests) and self._running.issuperset(finding.guests)
+        if finding.end is None:
+            return False
+        if finding.course is Course.FAULT:
+            return finding.ending is Ending.RECOVERY
+        # The last message of a root cause proves no end. A consequence waits for the root cause in any case.
+        return finding.ending is not Ending.LAST_MESSAGE or finding.id not in self._first_failures
+
+
+def _main_finding(step: AdvisedStep) -> str:
+    return step.findings[0] if step.findings else ""
+
+
+def _start_us(finding: Finding) -> float:
+    moment = finding.start or finding.end
+    return moment.us if moment else -math.inf
+
+
+def _first_failures(incident: Sequence[Finding]) -> set[str]:
+    """Return the ids of the root cause's findings: those of the rule that found the incident's earliest failure."""
+    failures = [finding for finding in incident if finding.class_ not in _NOT_FAILURES] or incident
+    dated = [finding for finding in failures if finding.start] or failures
+    first = min(dated, key=_start_us, default=None)
+    return {finding.id for finding in failures if first and finding.rule == first.rule}
+
+
+def _is_caution(step: AdvisedStep) -> bool:
+    return step.remedy.step == "hold" and not step.remedy.command
+
+
+def _choose_actions(candidates: Sequence[AdvisedStep], rules: dict[str, str]) -> list[AdvisedStep]:
+    """Return the most urgent actions, with at most one check for each rule and one long-term project."""
+    chosen: list[AdvisedStep] = []
+    for step in candidates:
+        if len(chosen) < MOST_IMMEDIATE and _adds_something(step, chosen, rules):
+            chosen.append(step)
+    return chosen
+
+
+def _adds_something(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: dict[str, str]) -> bool:
+    checked = {name for each in chosen if each.remedy.step == "look" for name in each.findings}
+    if step.remedy.follows_check and checked.isdisjoint(step.findings):
+        return False
+    if step.remedy.step == "look":
+        return rules.get(_main_finding(step)) not in {rules.get(name) for name in checked}
+    if step.remedy.step == "later":
+        return all(each.remedy.step != "later" for each in chosen)
+    return True
+
+
+def _choose_caution(candidates: Sequence[AdvisedStep], ranking: _StepRanking) -> list[AdvisedStep]:
+    """Return the one caution, if there is any. A caution that protects data outranks all others."""
+    about_data = [step for step in candidates if ranking.is_about_data_loss(step)]
+    about_failure = [step for step in candidates if ranking.scope(step) != _Scope.OTHER]
+    return (about_data or about_failure)[:1]

@@ -1,0 +1,159 @@
+"""Merges the steps that are one action, although several findings or nodes ask for them."""
+
+import re
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.model import AdvisedStep, Finding, join_names
+from pveforensics.wording import sort_names
+
+ANY_NODE = "any node"
+
+_TIME_IN_COMMAND = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
+
+
+def merge_equal_steps(
+    steps: Sequence[AdvisedStep],
+    findings: Sequence[Finding],
+    node_names: Collection[str],
+    scope: Callable[[AdvisedStep], int],
+) -> list[AdvisedStep]:
+    """Return each action once, at the position of its first step. Only steps of one `scope` are merged across nodes."""
+    by_id = {finding.id: finding for finding in findings}
+    known = {*node_names, *(node for finding in findings for node in finding.nodes)}
+    merged = _merge_by(steps, _action_on_node)
+    merged = _merge_by(merged, _check_at_any_time)
+    merged = _absorb_vague_steps(merged, by_id, scope)
+    merged = _merge_across_nodes(merged, by_id, known, scope)
+    return _merge_by(_absorb_any_node(merged), _action_on_node)
+
+
+def split_nodes(where: str, known: Collection[str]) -> list[str]:
+    """Return the nodes in `alpha` or `alpha, beta and gamma`, and nothing for a location such as `any node`."""
+    names = re.split(", | and ", where)
+    return names if all(name in known for name in names) else []
+
+
+def _action_on_node(step: AdvisedStep) -> Hashable:
+    return step.remedy.node, step.remedy.command or step.remedy.text
+
+
+def _check_at_any_time(step: AdvisedStep) -> Hashable:
+    """Reading the journal before each of ten crashes is one action, with the time of the most important crash."""
+    remedy = step.remedy
+    return remedy.node, remedy.text, _TIME_IN_COMMAND.sub("", remedy.command)
+
+
+def _group_by(steps: Iterable[AdvisedStep], key: Callable[[AdvisedStep], Hashable]) -> list[list[AdvisedStep]]:
+    groups: dict[Hashable, list[AdvisedStep]] = {}
+    for step in steps:
+        groups.setdefault(key(step), []).append(step)
+    return list(groups.values())
+
+
+def _merge_by(steps: Iterable[AdvisedStep], key: Callable[[AdvisedStep], Hashable]) -> list[AdvisedStep]:
+    return [_join_findings(group[0], group) for group in _group_by(steps, key)]
+
+
+def _join_findings(step: AdvisedStep, group: Iterable[AdvisedStep]) -> AdvisedStep:
+    return replace(step, findings=tuple(dict.fromkeys(name for each in group for name in each.findings)))
+
+
+def _main_finding(step: AdvisedStep, by_id: Mapping[str, Finding]) -> Finding | None:
+    return by_id.get(step.findings[0]) if step.findings else None
+
+
+def _absorb_vague_steps(
+    steps: Sequence[AdvisedStep], by_id: Mapping[str, Finding], scope: Callable[[AdvisedStep], int]
+) -> list[AdvisedStep]:
+    """Drop a step in words if another finding of its rule and node gives the same remedy more precisely.
+
+    One OOM kill may name its guest while the next does not. Starting the guest is still one action.
+    """
+    origins = {id(step): (scope(step), _origin(step, by_id) or id(step)) for step in steps}
+    targets: dict[int, int] = {}
+    for group in _group_by(steps, lambda step: origins[id(step)]):
+        for step in group:
+            precise = next((other for other in group if _is_more_precise(other, step, by_id)), step)
+            targets[id(step)] = id(precise)
+    groups = _group_by(steps, lambda step: targets[id(step)])
+    return [_join_findings(max(group, key=lambda step: targets[id(step)] == id(step)), group) for group in groups]
+
+
+def _origin(step: AdvisedStep, by_id: Mapping[str, Finding]) -> Hashable:
+    """Return the rule, the nodes and the position of the remedy in its rule, or None if that is unknown."""
+    finding = _main_finding(step, by_id)
+    if finding is None:
+        return None
+    texts = [remedy.text for remedy in finding.remedies if remedy.step == step.remedy.step]
+    if step.remedy.text not in texts:
+        return None
+    return finding.rule, finding.nodes, step.remedy.step, texts.index(step.remedy.text), len(texts)
+
+
+def _is_more_precise(one: AdvisedStep, other: AdvisedStep, by_id: Mapping[str, Finding]) -> bool:
+    if one is other or other.remedy.command:
+        return False
+    named, other_named = (_subjects(by_id[step.findings[0]]) for step in (one, other))
+    if named != other_named:
+        return not other_named
+    return bool(one.remedy.command) and (bool(named) or one.remedy.text == other.remedy.text)
+
+
+def _subjects(finding: Finding) -> set[str]:
+    return {*finding.guests, *finding.storages, *finding.jobs, *finding.devices}
+
+
+def _merge_across_nodes(
+    steps: Sequence[AdvisedStep], by_id: Mapping[str, Finding], known: set[str], scope: Callable[[AdvisedStep], int]
+) -> list[AdvisedStep]:
+    def nodes_of(step: AdvisedStep) -> list[str]:
+        finding = _main_finding(step, by_id)
+        if step.remedy.node or finding is None:
+            return split_nodes(step.remedy.node, known)
+        return [node for node in finding.nodes if _name_pattern([node]).search(step.remedy.text)]
+
+    def key(step: AdvisedStep) -> Hashable:
+        remedy, nodes = step.remedy, nodes_of(step)
+        if not nodes:
+            return id(step)
+        is_plain_check = remedy.step == "look" and remedy.command
+        text = "" if is_plain_check else _name_pattern(nodes).sub("\0", remedy.text)
+        return scope(step), remedy.step, bool(remedy.node), remedy.command, text
+
+    return [_on_all_nodes(group, [nodes_of(step) for step in group]) for group in _group_by(steps, key)]
+
+
+def _name_pattern(nodes: Iterable[str]) -> re.Pattern[str]:
+    return re.compile(rf"(?<![\w-])(?:{'|'.join(map(re.escape, nodes))})(?![\w-])")
+
+
+def _on_all_nodes(group: Sequence[AdvisedStep], nodes: Sequence[Sequence[str]]) -> AdvisedStep:
+    """Return the first step with the nodes of all. If its text names a node, it also names the other nodes."""
+    step = _join_findings(group[0], group)
+    every = sort_names(node for names in nodes for node in names)
+    others = [node for node in every if node not in nodes[0]]
+    if not others:
+        return step
+    remedy = step.remedy
+    if _name_pattern(nodes[0]).search(remedy.text):
+        remedy = replace(remedy, text=f"{remedy.text} (likewise for {join_names(others, None)})")
+    if remedy.node:
+        remedy = replace(remedy, node=join_names(every, None))
+    return replace(step, remedy=remedy)
+
+
+def _absorb_any_node(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    """Merge a command for any node with the first step that runs the same command on a particular node."""
+    first_node: dict[str, str] = {}
+    for step in steps:
+        if step.remedy.command and step.remedy.node not in ("", ANY_NODE):
+            first_node.setdefault(step.remedy.command, step.remedy.node)
+
+    def key(step: AdvisedStep) -> Hashable:
+        if step.remedy.node == ANY_NODE and step.remedy.command in first_node:
+            return first_node[step.remedy.command], step.remedy.command
+        return _action_on_node(step)
+
+    return _merge_by(steps, key)

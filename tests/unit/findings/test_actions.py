@@ -1,0 +1,109 @@
+"""The recommended actions: each one once, the immediate ones first."""
+
+from facts import at
+
+from pveforensics.findings.actions import order_actions
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Remedy
+
+
+def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
+    keys = {"class_": "network_failure", "criticality": Criticality.HIGH, "end": at(end) if end else None, **more}
+    return Finding(
+        rule, confidence=0.9, title="", summary="", nodes=(node,), start=at(start), remedies=remedies, **keys
+    )
+
+
+def order(*findings, leading=None, ongoing=()):
+    steps = [AdvisedStep(remedy, remedy.haste or "cause", (each.id,)) for each in findings for remedy in each.remedies]
+    ids = [each.id for each in (findings if leading is None else leading)]
+    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)))
+
+
+def texts(steps, *, immediate=None):
+    return [step.remedy.text for step in steps if immediate in (None, step.immediate)]
+
+
+def test_three_actions_and_one_caution_come_first_in_order_of_haste():
+    hastes = ("cause", "again", "unprotected", "doubtful", "off", "overwritten")
+    steps = order(
+        finding("a", *(Remedy(each, haste=each) for each in hastes), Remedy("no", "hold"), Remedy("n", "hold"))
+    )
+    assert texts(steps[:4]) == texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "no"]
+    assert texts(steps[4:]) == ["unprotected", "again", "n", "cause"]
+
+
+def test_other_steps_follow_by_incident_and_an_ended_incident_is_never_immediate():
+    old, older = (finding(f"r{start}", Remedy(f"at {start}", haste="off"), start=start) for start in (2, 1))
+    lasting = finding("lasting", Remedy("lasting"), end=None)
+    lead = finding("lead", Remedy("lead"), start=3)
+    steps = order(older, old, lasting, lead, leading=[lead], ongoing=[lasting])
+    assert texts(steps) == ["lead", "lasting", "at 2", "at 1"]
+    assert texts(steps, immediate=True) == ["lead"]
+    assert texts(order(old, leading=[]), immediate=True) == []
+
+
+def test_a_recovered_consequence_follows_the_root_cause():
+    switch = finding("switch", Remedy("switch"))
+    share = finding("share", Remedy("share", haste="off"), start=1, course=Course.OUTAGE, ending=Ending.RECOVERY)
+    assert texts(order(switch, share)) == ["switch", "share"]
+    assert texts(order(switch, share, ongoing=[share])) == ["share", "switch"]
+
+
+def test_a_step_that_follows_a_check_is_immediate_only_after_it():
+    dependent = Remedy("fix", haste="off", follows_check=True)
+    assert texts(order(finding("a", dependent, Remedy("check", "look"))), immediate=True) == ["check", "fix"]
+    assert texts(order(finding("a", dependent)), immediate=True) == []
+
+
+def test_the_caution_that_protects_data_wins():
+    links = finding("links", Remedy("links", "hold", haste="again"))
+    split = finding("split", Remedy("split", "hold"), Remedy("save", haste="overwritten"), start=1)
+    assert texts(order(links, split), immediate=True) == ["save", "split"]
+
+
+def test_one_step_on_several_nodes_lists_them_unless_the_command_differs():
+    def on(node, command):
+        return finding("a", Remedy(f"Check {node}", "look", command, node=node), node=node)
+
+    (step,) = order(on("pve10", "uptime"), on("pve2", "uptime"))
+    assert (step.remedy.node, len(step.findings)) == ("pve2 and pve10", 2)
+    assert all(node in step.remedy.text for node in ("pve2", "pve10"))
+    assert len(order(on("alpha", "ping beta"), on("beta", "ping alpha"))) == 2
+
+
+def test_a_change_for_an_ended_incident_does_not_join_an_immediate_one():
+    old, new = (finding("a", Remedy("Restart", command="reboot", node=node), node=node) for node in ("alpha", "beta"))
+    steps = order(old, new, leading=[new])
+    assert [(step.remedy.node, step.immediate) for step in steps] == [("beta", True), ("alpha", False)]
+
+
+def test_a_command_for_any_node_is_not_repeated():
+    steps = order(*(finding(on, Remedy(on, "look", "pvecm status", node=on)) for on in ("any node", "alpha")))
+    assert len(steps) == 1
+
+
+def test_starting_a_killed_guest_is_one_action():
+    def killed(start, vmid=""):
+        remedy = Remedy(f"Start {vmid}", command=vmid and f"qm start {vmid}")
+        return finding("oom", remedy, start=start, guests=(f"vm:{vmid}",) if vmid else ())
+
+    assert [step.remedy.command for step in order(killed(0, "150"), killed(1))] == ["qm start 150"]
+    assert len(order(killed(0, "150"), killed(1, "151"))) == 2
+
+
+def test_a_check_at_several_times_has_the_time_of_the_leading_incident():
+    def crash(minute):
+        look = Remedy("Read the journal", "look", f"journalctl --until '2026-03-14 02:{minute} UTC'", node="alpha")
+        return finding("crash", look, start=minute)
+
+    crashes = [crash(10), crash(40), crash(25)]
+    (step,) = order(*crashes, leading=crashes[2:])
+    assert "02:25" in step.remedy.command
+    assert step.findings[0] == crashes[2].id
+    (step,) = order(*crashes, leading=[])
+    assert "02:40" in step.remedy.command
+
+
+def test_steps_with_unknown_findings_or_haste_are_kept():
+    steps = [AdvisedStep(Remedy("one"), "", ()), AdvisedStep(Remedy("two", "look"), "soon", ("f-0",))]
+    assert sorted(texts(order_actions(steps, [], ["f-0"], AtEnd()))) == ["one", "two"]
