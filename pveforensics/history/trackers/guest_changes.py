@@ -64,11 +64,18 @@ _UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{2,8})\.scope|pve-container@(?P<ct>[1-9]\d
 
 
 class GuestWord(Struct, frozen=True):
-    """One thing said of a guest.
+    """One change that a log line shows for a guest on `node`.
 
-    `what` is `state` (of the service, from `was` to `to`), `recovered`, `placed`, `started` (`to` is `boot` if it starts with its node), `failed` (HA could not start it), `stopped` (on order), `order` (a stop,
-    a move or a backup was ordered: `to` tells which), `moved`, `ended` (its process ended, whoever asked) or `unit_ended` (systemd's word
-    for the same). `node` is where.
+    `what` is one of:
+
+    - `state`: its HA service went from `was` to `to`.
+    - `recovered`, `placed`: HA took it from a fenced node, or began to manage it.
+    - `started`: `to` is `boot` if it started with its node.
+    - `failed`: HA could not start it.
+    - `order`: `to` says whether a `stop`, a `move` or a `backup` was requested.
+    - `stopped`, `moved`, `move_aborted`: the outcome of such a request.
+    - `ended`, `unit_ended`: its process ended for any reason, according to qmeventd or systemd.
+    - `killed`: `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
     """
 
     at: Instant
@@ -144,24 +151,32 @@ def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestWor
 
 def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord | None:
     kind, number = event.fields.get("type", ""), event.fields.get("tid", "")
-    to = what = ""
     if event.kind == "task.start":
-        to = "stop" if kind in STOPS else "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
+        to = _order_of_task(kind)
         what = "order" if to else ""
-    elif event.fields.get("status", "").startswith(("OK", "WARNINGS")):
-        what = (
-            "started"
-            if kind in STARTING_TASKS
-            else "moved"
-            if kind in MOVING_TASKS
-            else "stopped"
-            if kind in STOPPING_TASKS
-            else ""
-        )
+    else:
+        what = _outcome_of_task(kind, event.fields.get("status", ""))
         to = "boot" if what == "started" and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
     return GuestWord(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
+
+
+def _order_of_task(kind: str) -> str:
+    if kind in STOPS:
+        return "stop"
+    return "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
+
+
+def _outcome_of_task(kind: str, status: str) -> str:
+    if not status.startswith(("OK", "WARNINGS")):
+        # After "migration problems" the guest may be on either node.
+        return "move_aborted" if kind in MOVING_TASKS and status.startswith("migration aborted") else ""
+    if kind in STARTING_TASKS:
+        return "started"
+    if kind in MOVING_TASKS:
+        return "moved"
+    return "stopped" if kind in STOPPING_TASKS else ""
 
 
 SLACK_S = 30.0

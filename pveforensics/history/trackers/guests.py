@@ -1,4 +1,4 @@
-"""Guests that were down: from their node's end, HA's word, an ordered stop or the end of their process, to started again."""
+"""The times during which guests were down, from their own end or that of their node to the line that shows a start."""
 
 from __future__ import annotations
 
@@ -11,85 +11,160 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
+from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.model import Evidence, Interval, Snapshot, join_names
+from pveforensics.history.trackers.running_guests import running_at_end
+from pveforensics.model import Boot, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant
 
+_START_FOLLOWS_US = 15 * 60 * SECOND
+"""An LRM logs the start of a guest within this time after the CRM handed the guest to it."""
+_SAME_END_US = 30 * SECOND
+"""The kernel, systemd and qmeventd all report the end of one process within this time."""
+_MOST_LINES = 4
+_UNPLANNED_STATES = ("error", "killed", "crashed")
 
-class _GuestState(Struct):
-    """What holds for one guest while the words are read. `down` says that it is, `since` from when (None: before the log)."""
+
+class _TrackedGuest(Struct):
+    """What holds for one guest while its changes are read.
+
+    `since` is when it went down (None if before the log), and `start_basis` what shows that. `handed` is the CRM's
+    order to start it, `bookkeeping` the HA state that followed the failure without showing a start, and `last_start`
+    what ended its latest downtime. `source` is the node that it is being migrated from.
+    """
 
     name: str
     deaths: Sequence[NodeDeath]
     home: str = ""
+    source: str = ""
+    migrating_since_us: int = 0
     up: bool = False
     down: bool = False
     since: Instant | None = None
+    start_basis: str = ""
     state: str = ""
     planned: str = ""
     before: str = ""
     after: str = ""
-    handed: Instant | None = None
+    bookkeeping: str = ""
+    handed: GuestWord | None = None
+    last_start: GuestWord | None = None
     orders: dict[str, Instant] = field(default_factory=dict)
     evidence: list[Evidence] = field(default_factory=list)
     found: list[Interval] = field(default_factory=list)
 
-    def goes_down(self, at: Instant | None, state: str, planned: str, evidence: tuple[Evidence, ...]) -> None:
-        """It is down from here on."""
-        self.down, self.up, self.since, self.state, self.planned = True, False, at, state, planned
-        self.before, self.after, self.handed, self.evidence = self.home, "", None, list(evidence[:1])
+    def goes_down(self, word: GuestWord, state: str, planned: str) -> None:
+        """Begin a downtime at a line about the guest."""
+        self.down, self.up, self.state, self.planned = True, False, state, planned
+        self.since, self.evidence = word.at, list(word.evidence[:1])
+        self.start_basis = "ha_state" if word.what in ("state", "recovered") else "logged"
+        self.before, self.after, self.source, self.bookkeeping = self.home, "", "", ""
+        self.handed = self.last_start = None
 
-    def comes_up(self, at: Instant | None, closed_by: str, evidence: tuple[Evidence, ...] = ()) -> None:
-        """It runs again, or nobody knows when it did (None)."""
+    def was_down_before(self, word: GuestWord, state: str) -> None:
+        """Begin a downtime whose start is not in the logs."""
+        self.goes_down(word, state, "no")
+        self.since = None
+
+    def goes_down_with_node(self, death: NodeDeath) -> None:
+        """Begin a downtime at the last sign of life of the guest's node."""
+        self.home = death.node
+        self.goes_down(GuestWord(death.at, self.name, "ended", death.node, evidence=death.evidence), "node", "no")
+        self.start_basis = "node_end"
+
+    def comes_up(self, start: GuestWord) -> None:
+        """End the downtime at a line that shows a start."""
         if self.down:
-            self.evidence.extend(evidence[:1])
-            nodes = {"node_before": self.before, "node_after": self.after if at is not None else ""}
-            fields = {**nodes, "state": self.state, "closed_by": closed_by, "planned": self.planned}
-            end = at if at is None or self.since is None or at.us >= self.since.us else self.since
-            self.found.append(
-                Interval(f"guest:{self.name}", "down", self.since, end, fields, tuple(dict.fromkeys(self.evidence))[:4])
-            )
+            self.after = start.node or self.after
+            self.last_start = replace(start, node=self.after)
+            self._close(start)
+        self.up = True
+
+    def end_is_unknown(self) -> None:
+        """Record the downtime without an end."""
+        if self.down:
+            self._close(None)
+
+    def _close(self, start: GuestWord | None) -> None:
+        fields = {
+            "node_before": self.before,
+            "node_after": "",
+            "state": self.state,
+            "closed_by": self.bookkeeping,
+            "planned": self.planned,
+            "start_basis": self.start_basis,
+            "end_basis": "",
+        }
+        end, lines = None, tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
+        if start is not None:
+            basis = "start_logged" if start.what == "started" else "handed_to_lrm"
+            fields |= {"node_after": self.after, "closed_by": "started", "end_basis": basis}
+            end = self.since if self.since is not None and start.at.us < self.since.us else start.at
+            earlier = [line for line in lines if line not in start.evidence]
+            lines = (*earlier[: _MOST_LINES - 1], *start.evidence[:1])
+        self.found.append(Interval(f"guest:{self.name}", "down", self.since, end, fields, lines))
         self.down, self.handed = False, None
 
     def starts_unseen(self) -> None:
-        """The manager says `started` as it hands the service to an LRM; where no line shows the start itself, that moment is the end."""
+        """End the downtime where the CRM handed the guest to an LRM, since no line shows the start itself."""
         if self.handed is not None:
-            self.up = True
-            self.comes_up(self.handed, "started")
+            self.comes_up(self.handed)
 
     def ordered(self, at: Instant) -> str:
-        """The order from which an end of the guest at that moment follows: stop, move, backup, or empty."""
+        """Return the order that explains an end of the guest at that time: stop, move, backup, or empty."""
         return next((to for to, when in self.orders.items() if 0 <= at.us - when.us <= ORDER_HOLDS_US[to]), "")
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """`guest:<vm|ct>:<id>` down, and `node:<n>` bearing guests that cannot run before it is back."""
+    """Return `guest:<vm|ct>:<id>` down and running, and `node:<n>` bearing and fallen_in_turn."""
     deaths, configured = find_node_deaths(view), configured_guests(view)
     ends = [death for death in deaths if death.sure]
-    changes = [word for word in guest_changes(view) if word.what != "unit_ended"]
-    guests = {name: _GuestState(name, deaths) for name in (*(word.guest for word in changes), *configured)}
+    changes = sorted((*guest_kills(view), *guest_changes(view)), key=lambda word: word.at.us)
+    guests = {name: _TrackedGuest(name, deaths) for name in (*(word.guest for word in changes), *configured)}
+    _read_in_order(guests, changes, ends)
+    for name, guest in guests.items():
+        guest.starts_unseen()
+        if name in configured:
+            _left_behind(guest, configured[name])
+        guest.end_is_unknown()
+    found = tuple(_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
+    starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
+    return (
+        *found,
+        *running_at_end(view, starts, changes),
+        *_waiting_guests(guests, configured, ends),
+        *_fallen_in_turn(view, found, ends),
+    )
+
+
+def _read_in_order(
+    guests: Mapping[str, _TrackedGuest], changes: Sequence[GuestWord], ends: Sequence[NodeDeath]
+) -> None:
+    """Apply the changes of the guests and the ends of their nodes by time."""
     marks: list[GuestWord | NodeDeath] = sorted((*changes, *ends), key=lambda mark: mark.at.us)
     for mark in marks:
         if isinstance(mark, NodeDeath):
             for guest in guests.values():
                 if guest.up and guest.home == mark.node and not guest.down:
-                    guest.goes_down(mark.at, "node", "no", mark.evidence)
-        else:
-            guest = guests[mark.guest]
-            if mark.what == "failed" and guest.handed is not None:  # what was off on purpose ought to run by then
-                guest.handed, guest.state, guest.planned = None, "error", "no"
-            if guest.handed is not None and (mark.what != "started" or mark.at.us - guest.handed.us > 15 * 60 * SECOND):
-                guest.starts_unseen()
-            _take_word(guest, mark)
-    for name, guest in guests.items():
+                    guest.goes_down_with_node(mark)
+        elif mark.what != "unit_ended":
+            _settle_handover(guests[mark.guest], mark)
+            _take_word(guests[mark.guest], mark)
+
+
+def _settle_handover(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Decide by the next line about a guest whether the CRM's order to start it counts as its start."""
+    if guest.handed is None:
+        return
+    is_soon = word.at.us - guest.handed.at.us <= _START_FOLLOWS_US
+    if word.what == "failed":  # A guest that was stopped on purpose ought to be running by now.
+        guest.handed, guest.state, guest.planned = None, "error", "no"
+    elif word.what == "state" and word.to == "error" and is_soon:
+        guest.handed, guest.planned = None, "no"
+    elif word.what != "started" or not is_soon:
         guest.starts_unseen()
-        if name in configured:
-            _left_behind(guest, configured[name])
-        guest.comes_up(None, "")
-    found = tuple(_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
-    return (*found, *_waiting_guests(guests, configured, ends), *_fallen_in_turn(view, found, ends))
 
 
 def _fallen_in_turn(view: TimelineIndex, downs: Sequence[Interval], deaths: Sequence[NodeDeath]) -> Iterator[Interval]:
@@ -126,7 +201,7 @@ def _planned_with_node(view: TimelineIndex, down: Interval) -> Interval:
     """HA fences a node that is off, also one that was shut down on purpose: then its guests were off on purpose too, unless HA failed to start them elsewhere."""
     if (
         down.fields["planned"] != "no"
-        or down.fields["state"] == "error"
+        or down.fields["state"] in _UNPLANNED_STATES
         or not is_off_on_purpose(view, down.fields["node_before"], down.start)
     ):
         return down
@@ -140,7 +215,7 @@ def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:
 
 
 def _waiting_guests(
-    guests: Mapping[str, _GuestState], configured: Mapping[str, Snapshot], deaths: Sequence[NodeDeath]
+    guests: Mapping[str, _TrackedGuest], configured: Mapping[str, Snapshot], deaths: Sequence[NodeDeath]
 ) -> Iterator[Interval]:
     """Guests on a node that never came back, of which nothing tells whether they ran: nobody starts them elsewhere."""
     for death in {death.node: death for death in deaths if death.back is None}.values():
@@ -166,7 +241,7 @@ def _waiting_guests(
             )
 
 
-def _left_behind(guest: _GuestState, configuration: Snapshot) -> None:
+def _left_behind(guest: _TrackedGuest, configuration: Snapshot) -> None:
     """A guest that still belongs to a node that went down and never came back is down since then."""
     node = configuration.fields.get("node", "")
     if guest.down:
@@ -180,11 +255,10 @@ def _left_behind(guest: _GuestState, configuration: Snapshot) -> None:
         (each for each in reversed(guest.deaths) if each.node == node and each.sure and each.back is None), None
     )
     if death is not None and starts_with_node and not guest.found and guest.home in ("", death.node):
-        guest.home = death.node
-        guest.goes_down(death.at, "node", "no", death.evidence)
+        guest.goes_down_with_node(death)
 
 
-def _was_off_with_node(guest: _GuestState, started: GuestWord) -> None:
+def _was_off_with_node(guest: _TrackedGuest, started: GuestWord) -> None:
     """A guest of which nothing was said before starts with its node: it had been off as long as the node."""
     ends = (
         death
@@ -199,80 +273,138 @@ def _was_off_with_node(guest: _GuestState, started: GuestWord) -> None:
         and started.at.us - last.back.us <= 1800 * SECOND
         and guest.home in ("", last.node)
     ):
-        guest.home = last.node
-        guest.goes_down(last.at, "node", "no", last.evidence)
+        guest.goes_down_with_node(last)
 
 
-def _start_at_node_end(guest: _GuestState) -> None:
+def _start_at_node_end(guest: _TrackedGuest) -> None:
     """HA says `fence` a minute after the node was lost, a new master much later: the guest was down from the node's last sign of life."""
     since = guest.since
-    if since is not None:
-        gone = next(
-            (death for death in reversed(guest.deaths) if death.node == guest.before and death.holds(since)), None
-        )
-        guest.since = gone.at if gone is not None else since
+    if since is None or guest.start_basis != "ha_state":
+        return
+    gone = next((death for death in reversed(guest.deaths) if death.node == guest.before and death.holds(since)), None)
+    if gone is not None:
+        guest.since, guest.start_basis = gone.at, "node_end"
+        guest.evidence[:0] = gone.evidence[:1]
 
 
-def _take_word(guest: _GuestState, word: GuestWord) -> None:
-    """Let one thing that was said of the guest count."""
+def _take_word(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply one change to the state of its guest."""
     match word.what:
         case "state":
             _take_state(guest, word)
         case "recovered":
             if not guest.down:
-                guest.goes_down(None, "recovery", "no", word.evidence)
+                guest.was_down_before(word, "recovery")
             guest.before, guest.after = word.was or guest.before, word.to
             guest.evidence.extend(word.evidence)
             _start_at_node_end(guest)
         case "placed":
             guest.home = word.node
         case "started":
-            if word.to == "boot" and not guest.down:
-                _was_off_with_node(guest, word)
-            guest.after = word.node
-            guest.comes_up(word.at, "started", word.evidence)
-            guest.home, guest.up = word.node, True
-            guest.orders.clear()
-        case "stopped" if not guest.down:
-            guest.home = word.node
-            guest.goes_down(word.at, "stopped", "yes", word.evidence)
-        case "stopped" if guest.state == "ended":  # of one that failed, or is down already, it tells nothing new
-            guest.state, guest.planned = "stopped", "yes"
-        case "ended":
-            # a shutdown from inside and a crash look alike
-            order = guest.ordered(word.at)
-            if not guest.down and order != "move" and guest.home in ("", word.node):
-                guest.home = word.node
-                guest.goes_down(word.at, "ended", "yes" if order else "", word.evidence)
+            _take_start(guest, word)
+        case "stopped" | "ended":
+            _take_end(guest, word)
+        case "killed":
+            _take_kill(guest, word)
         case "order":
             guest.orders[word.to] = word.at
         case "moved":
             if guest.home == word.node:
                 guest.home, guest.up = "", False
+            guest.source = ""
+            guest.orders.pop("move", None)
+        case "move_aborted":
+            guest.home = word.node
             guest.orders.pop("move", None)
 
 
-def _take_state(guest: _GuestState, word: GuestWord) -> None:
-    """What HA's manager says of the service."""
-    if word.was in DOWN and not guest.down:
-        guest.goes_down(None, word.was, "no", word.evidence)
-    if word.to in DOWN:
-        if not guest.down:
-            guest.home = guest.home or word.node
-            guest.goes_down(word.at, word.to, "no", word.evidence)
-            if word.to == "fence":
-                _start_at_node_end(guest)
-        guest.state = word.to
-        guest.evidence.extend(word.evidence)
+def _take_start(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply a start, which during a live migration is that of the second process on the target node."""
+    is_migrating = guest.ordered(word.at) == "move" and not guest.down
+    if is_migrating and guest.home != word.node:
+        guest.source, guest.migrating_since_us = guest.home, word.at.us
+    if word.to == "boot" and not guest.down:
+        _was_off_with_node(guest, word)
+    guest.comes_up(word)
+    guest.home = word.node
+    guest.orders.clear()
+
+
+def _is_on_migration_target(guest: _TrackedGuest, word: GuestWord) -> bool:
+    """Return whether the word is about the second process of a live migration that has not succeeded."""
+    return guest.source not in ("", word.node) and word.at.us - guest.migrating_since_us <= ORDER_HOLDS_US["move"]
+
+
+def _take_end(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply an ordered stop or the end of the guest's process."""
+    if _is_on_migration_target(guest, word):
+        guest.home = guest.source  # The migration was canceled, and the guest keeps running where it was.
         return
+    if word.what == "stopped":
+        if not guest.down:
+            guest.home = word.node
+            guest.goes_down(word, "stopped", "yes")
+        elif guest.state == "ended":
+            guest.state, guest.planned = "stopped", "yes"
+        return
+    if word.node == guest.source:
+        guest.source = ""  # The source process ends when the migration has succeeded.
+    order = guest.ordered(word.at)
+    if order == "move" or guest.home not in ("", word.node):
+        return
+    if guest.bookkeeping:
+        guest.end_is_unknown()  # It had a process, so it was started at a time that is not in the logs.
+    if not guest.down:
+        # Without an order, a shutdown from inside the guest and a crash look alike.
+        guest.home = word.node
+        guest.goes_down(word, "ended", "yes" if order else "")
+
+
+def _take_kill(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply an OOM kill or a crash of QEMU, which is unplanned whatever was ordered before."""
+    if _is_on_migration_target(guest, word):
+        guest.home = guest.source
+        return
+    is_same_end = guest.down and guest.since is not None and word.at.us - guest.since.us <= _SAME_END_US
+    if not is_same_end:
+        guest.end_is_unknown()
+        guest.home = word.node
+        guest.goes_down(word, word.to, "no")
+    elif guest.state == "ended":
+        guest.state, guest.planned = word.to, "no"
+        guest.evidence[:0] = word.evidence
+
+
+def _take_state(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply a state change that the CRM logged for the guest's HA service."""
+    if word.was in DOWN and not guest.down:
+        guest.was_down_before(word, word.was)
+    if word.to in DOWN:
+        _take_down_state(guest, word)
+        return
+    if word.was in ("migrate", "relocate"):
+        guest.source = ""
     if word.to in ENDED and guest.down and guest.state in (*DOWN, "node"):
         guest.after = word.node or guest.after
         guest.evidence.extend(word.evidence)
-        if word.to == "started":
-            guest.handed = word.at
-        else:
-            guest.comes_up(word.at, word.to)
+        if word.to != "started":
+            guest.bookkeeping = word.to
+        elif word.was != "freeze":  # The end of a freeze only restores the state before it.
+            guest.handed = word
     guest.home = word.node or guest.home
+
+
+def _take_down_state(guest: _TrackedGuest, word: GuestWord) -> None:
+    """Apply a change to one of the HA states in which a guest does not run."""
+    if guest.bookkeeping and word.to == "fence":
+        guest.end_is_unknown()  # This is a new failure, and the guest may have run since the previous one.
+    if not guest.down:
+        guest.home = guest.home or word.node
+        guest.goes_down(word, word.to, "no")
+        if word.to == "fence":
+            _start_at_node_end(guest)
+    guest.state = word.to
+    guest.evidence.extend(word.evidence)
 
 
 _BEFORE_RING_US = 60 * SECOND
@@ -298,12 +430,24 @@ class NodeDeath(Struct, frozen=True):
 def find_node_deaths(view: TimelineIndex) -> list[NodeDeath]:
     """When nodes went down without a shutdown: by their own logs, or, where those are missing, by the last that their peers heard."""
     own = [
-        NodeDeath(boot.end, boot.node, boot.next_start, boot.evidence[-1:])
+        NodeDeath(boot.end, boot.node, boot.next_start, _line_of_end(view, boot, boot.end))
         for boot in view.boots
         if boot.manner == "unclean" and boot.end is not None
     ]
     deaths = filter(None, (_as_peers_tell(view, gone, own) for gone in unreachable_nodes(view)))
     return sorted((*own, *deaths), key=lambda death: (death.at.us, death.node))
+
+
+def _line_of_end(view: TimelineIndex, boot: Boot, end: Instant) -> tuple[Evidence, ...]:
+    """Return the line that best shows an unclean end: the node's own, a peer's report of its loss, or its next boot."""
+    own = [line for line in boot.evidence if line.at is not None and abs(line.at.us - end.us) <= 15 * SECOND]
+    own = [line for line in own if line.at not in (boot.start, boot.next_start)]
+    if own:
+        return (own[-1],)
+    for gone in unreachable_nodes(view):
+        if gone.node == boot.node and gone.start is not None and 0 <= gone.start.us - end.us <= _BEFORE_RING_US:
+            return gone.evidence[:1]
+    return boot.evidence[-1:]
 
 
 def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) -> NodeDeath | None:

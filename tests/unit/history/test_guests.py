@@ -1,5 +1,6 @@
 """Guests that were down: from when, to when, where they came back, and whether somebody had ordered it."""
 
+import pytest
 from factory import HOUR
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -18,8 +19,8 @@ def at(seconds):
     return Instant(HOUR + round(seconds * SECOND))
 
 
-def down(*events, deaths=(), stops=(), snapshots=()):
-    """Rows of (seconds, node, kind, fields) as the spans in which guests were down."""
+def tracked(state, *events, deaths=(), stops=(), snapshots=()):
+    """Return the intervals of one state for rows of (seconds, node, kind, fields)."""
     made = [
         Event(
             kind,
@@ -33,14 +34,28 @@ def down(*events, deaths=(), stops=(), snapshots=()):
         for place, (when, node, kind, fields) in enumerate(sorted(events, key=lambda row: row[0]))
     ]
     ends = [*((*end, "unclean") for end in deaths), *((*end, "clean") for end in stops)]
-    boots = [Boot(node, None, at(when), manner, next_start=at(when + 60)) for when, node, manner in ends]
+    boots = [
+        Boot(
+            node,
+            None,
+            at(when),
+            manner,
+            next_start=at(when + 60),
+            evidence=(Evidence(f"{node}/syslog", 999, node, "last line"),),
+        )
+        for when, node, manner in ends
+    ]
     view = index_timeline(
         Timeline(tuple(made), snapshots=tuple(snapshots)), NodeNames(NODES, frozenset(NODES), {}, {}, {}), None, boots
     )
+    return [interval for interval in guests.track(view) if interval.state == state]
+
+
+def down(*events, **more):
     short = lambda moment: None if moment is None else (moment.us - HOUR) / SECOND  # noqa: E731
     return [
         (i.subject, short(i.start), short(i.end), i.fields["planned"], i.fields["node_after"])
-        for i in guests.track(view)
+        for i in tracked("down", *events, **more)
     ]
 
 
@@ -156,6 +171,119 @@ def test_a_guest_has_the_name_of_its_configuration():
     assert [i.fields["name"] for i in history.intervals if i.state == "down"] == ["mail"]
 
 
+def ha_state(when, was, to, node=""):
+    fields = {"sid": "vm:105", "from": was, "to": to, "params": f"node = {node}" if node else ""}
+    return when, "beta", "crm_service_state_changed", fields
+
+
+def finished(when, node, kind, status="OK"):
+    return when, node, "task.end", task(kind, "105", status=status)
+
+
+STARTED = finished(10, "alpha", "qmstart")
+ALPHA_DIES = [(100, "alpha")]
+RECOVERED = (
+    STARTED,
+    ha_state(170, "started", "fence"),
+    ha_state(230, "fence", "recovery"),
+    (230, "beta", "ha_service_recovered", {"sid": "vm:105", "from": "alpha", "to": "beta"}),
+    ha_state(231, "recovery", "started", "beta"),
+)
+RESTARTED = (*RECOVERED, finished(245, "beta", "qmstart"))
+MIGRATION = (400, "beta", "task.start", task("qmigrate", "105"))
+INCOMING = finished(402, "alpha", "qmstart")
+
+
+def cleanup(when, node):
+    return when, node, "guest.cleanup", {"what": "Starting", "vmid": "105"}
+
+
+@pytest.mark.parametrize("state", ["freeze", "request_stop", "stopped", "ignored"])
+def test_ha_bookkeeping_does_not_end_a_downtime(state):
+    events = (STARTED, ha_state(300, "started", state))
+    (found,) = tracked("down", *events, deaths=ALPHA_DIES)
+    assert (found.end, found.fields["closed_by"], found.fields["end_basis"]) == (None, state, "")
+    assert not tracked("running", *events, deaths=ALPHA_DIES)
+
+
+def test_only_a_logged_start_ends_a_downtime_after_a_freeze():
+    events = (STARTED, ha_state(300, "started", "freeze"), ha_state(320, "freeze", "started"))
+    assert down(*events, deaths=ALPHA_DIES) == [("guest:vm:105", 100, None, "no", "")]
+    started = finished(330, "alpha", "qmstart")
+    assert down(*events, started, deaths=ALPHA_DIES) == [("guest:vm:105", 100, 330, "no", "alpha")]
+
+
+@pytest.mark.parametrize(
+    ("events", "deaths", "bases", "first", "last"),
+    [
+        (RESTARTED, ALPHA_DIES, ("node_end", "start_logged"), "last line", "task.end"),
+        (RECOVERED, ALPHA_DIES, ("node_end", "handed_to_lrm"), "last line", "crm_service_state_changed"),
+        (RESTARTED, (), ("ha_state", "start_logged"), "crm_service_state_changed", "task.end"),
+        ((cleanup(5, "alpha"), STARTED), (), ("logged", "start_logged"), "guest.cleanup", "task.end"),
+    ],
+)
+def test_the_evidence_shows_both_ends_of_a_downtime(events, deaths, bases, first, last):
+    (found,) = tracked("down", *events, deaths=deaths)
+    assert (found.fields["start_basis"], found.fields["end_basis"]) == bases
+    assert (found.evidence[0].text, found.evidence[-1].text) == (first, last)
+
+
+@pytest.mark.parametrize(
+    ("kind", "fields"),
+    [
+        ("service.oom_killed", {"unit": "105.scope"}),
+        ("host.oom_detail", {"memcg": "/qemu.slice/105.scope", "task": "kvm"}),
+        ("oom_kill", {"comm": "kvm", "pid": "4711"}),
+        ("process.segfault", {"process": "kvm", "pid": "4711"}),
+        ("process.trap", {"process": "CPU 0/KVM", "pid": "4720"}),
+    ],
+)
+def test_a_killed_or_crashed_vm_is_down_unplanned_even_during_a_backup(kind, fields):
+    assert down(
+        (10, "alpha", "task.vm_started", {"vmid": "105", "pid": "4711"}),
+        (20, "alpha", "backup.guest_start", {"vmid": "105"}),
+        (50, "alpha", kind, fields),
+        cleanup(52, "alpha"),
+        finished(70, "alpha", "qmstop"),
+    ) == [("guest:vm:105", 50, None, "no", "")]
+
+
+def test_the_kill_of_a_helper_process_does_not_end_a_vm():
+    helper = (50, "alpha", "host.oom_detail", {"memcg": "/qemu.slice/105.scope", "task": "swtpm"})
+    assert not down(STARTED, helper, (50, "alpha", "service.oom_killed", {"unit": "105.scope"}))
+
+
+@pytest.mark.parametrize(
+    ("later", "expected"),
+    [
+        ((), [("beta", 245)]),
+        ((MIGRATION, INCOMING, cleanup(420, "beta"), finished(421, "beta", "qmigrate")), [("alpha", 402)]),
+        ((MIGRATION, INCOMING), [("", 245)]),
+        ((MIGRATION, cleanup(420, "beta"), finished(421, "beta", "qmigrate")), [("", 245)]),
+        (
+            (
+                MIGRATION,
+                INCOMING,
+                finished(410, "alpha", "qmstop"),
+                finished(411, "beta", "qmigrate", "migration aborted"),
+            ),
+            [("beta", 245)],
+        ),
+        ((ha_state(400, "started", "migrate", "beta"), ha_state(430, "migrate", "started", "alpha")), [("alpha", 430)]),
+        ((ha_state(400, "started", "migrate", "beta"), ha_state(430, "migrate", "started", "beta")), [("beta", 245)]),
+        ((ha_state(400, "started", "request_stop"),), []),
+        ((finished(400, "beta", "qmshutdown"),), []),
+    ],
+)
+def test_a_recovered_guest_is_running_where_it_was_last_seen(later, expected):
+    running = tracked("running", *RESTARTED, *later, deaths=ALPHA_DIES)
+    assert [(each.fields["node"], each.start) for each in running] == [(node, at(when)) for node, when in expected]
+
+
+def test_a_guest_is_not_running_after_its_node_was_shut_down():
+    assert not tracked("running", *RESTARTED, deaths=ALPHA_DIES, stops=[(500, "beta")])
+
+
 FIELDS = st.fixed_dictionaries(
     {},
     optional={
@@ -194,5 +322,8 @@ KINDS = [
 def test_no_guest_comes_back_before_it_goes_down_and_none_is_down_twice_at_once(events, deaths):
     spans = down(*events, deaths=deaths)
     assert all(start is None or end is None or start <= end for _, start, end, _, _ in spans)
-    for guest in {span[0] for span in spans}:
-        assert sum(1 for span in spans if span[0] == guest and span[2] is None) <= 1
+    downs = tracked("down", *events, deaths=deaths)
+    assert all((each.end is not None) == (each.fields["closed_by"] == "started") for each in downs)
+    still_down = [each.subject for each in downs if not each.fields["closed_by"]]
+    running = [each.subject for each in tracked("running", *events, deaths=deaths)]
+    assert len({*still_down, *running}) == len(still_down) + len(running)

@@ -181,6 +181,8 @@ def test_a_guest_is_down_from_fence_to_started():
                 "state": "recovery",
                 "closed_by": "started",
                 "planned": "no",
+                "start_basis": "ha_state",
+                "end_basis": "handed_to_lrm",
             },
         )
     ]

@@ -1,0 +1,117 @@
+"""Where a guest that was down and was started again is running at the end of the logs."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest_changes import GuestWord
+from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.model import Interval
+from pveforensics.timebase import SECOND, Instant
+
+_MOVING_STATES = ("migrate", "relocate")
+_STOPPING_STATES = ("request_stop", "stopped")
+_WRITES_UNTIL_RESET_US = 180 * SECOND
+"""A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
+
+
+class _Whereabouts(Struct):
+    """What the lines read so far show of a guest.
+
+    `arrival` is the last line that shows it starting or arriving on a node. `migration` is `pending` while a migration
+    has no outcome, and `done` after one to an unknown node. `incoming` is the start of its process on the target.
+    """
+
+    arrival: GuestWord
+    is_running: bool = True
+    migration: str = ""
+    incoming: GuestWord | None = None
+
+    def arrives(self, word: GuestWord) -> None:
+        """Record that the guest is on the node of that line."""
+        self.arrival, self.migration, self.incoming = word, "", None
+
+    def take(self, word: GuestWord) -> None:
+        """Apply the next change."""
+        is_here = word.node == self.arrival.node
+        if word.what == "started":
+            self._take_start(word)
+        elif word.what == "state":
+            self._take_state(word)
+        elif word.what == "order" and word.to == "move":
+            self.migration = "pending"
+        elif word.what == "moved" and is_here:
+            self.migration = "done"
+            if self.incoming is not None:
+                self.arrives(self.incoming)
+        elif word.what == "move_aborted" and is_here:
+            self.arrives(self.arrival)
+        elif self._is_end(word):
+            self.is_running = False
+
+    def _take_start(self, word: GuestWord) -> None:
+        if self.migration == "pending" and self.is_running and word.node != self.arrival.node:
+            self.incoming = word
+        else:
+            self.arrives(word)
+            self.is_running = True
+
+    def _take_state(self, word: GuestWord) -> None:
+        if word.to in _MOVING_STATES:
+            self.migration = "pending"
+        elif word.to in _STOPPING_STATES:
+            self.is_running = False
+        elif word.to == "started" and word.node and word.was != "freeze":
+            self.arrives(self.arrival if word.node == self.arrival.node else word)
+
+    def _is_end(self, word: GuestWord) -> bool:
+        """Return whether the guest ended or was asked to; a migration ends one of its two processes by design."""
+        if word.what == "failed":
+            return True
+        if word.node != self.arrival.node:
+            return False
+        if word.what in ("ended", "unit_ended"):
+            return not self.migration
+        return word.what == "order" and word.to == "stop"
+
+
+def running_at_end(
+    view: TimelineIndex, starts: Iterable[GuestWord], changes: Sequence[GuestWord]
+) -> Iterator[Interval]:
+    """Yield an open `guest:<sid>` running for each guest that is still running after the start that ended its downtime."""
+    changes_by_guest = group_by_key((word.guest, word) for word in changes)
+    for start in starts:
+        whereabouts = _Whereabouts(start)
+        for word in _changes_after(start, changes_by_guest[start.guest]):
+            whereabouts.take(word)
+        arrival = whereabouts.arrival
+        has_left_node = whereabouts.migration == "done"
+        if whereabouts.is_running and (has_left_node or not _has_node_ended(view, arrival.node, arrival.at)):
+            fields = {"node": "" if whereabouts.migration else arrival.node, "basis": _basis(arrival)}
+            yield Interval(f"guest:{start.guest}", "running", arrival.at, None, fields, arrival.evidence)
+
+
+def _changes_after(start: GuestWord, changes: Sequence[GuestWord]) -> Sequence[GuestWord]:
+    """Return the changes that follow a start, including those with the same timestamp."""
+    identities = [(word.at, word.what, word.evidence) for word in changes]
+    return changes[identities.index((start.at, start.what, start.evidence)) + 1 :]
+
+
+def _basis(arrival: GuestWord) -> str:
+    if arrival.what == "started":
+        return "start_logged"
+    return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
+
+
+def _has_node_ended(view: TimelineIndex, node: str, since: Instant) -> bool:
+    """Return whether the node went down after that time, or left the cluster while no log shows that it stayed up."""
+    if view.starts_of_boots(node).after(since.us) is not None:
+        return True
+    if view.ends_of_boots(node, "clean", "unclean").after(since.us - 1) is not None:
+        return True
+    departures = (gone.start for gone in unreachable_nodes(view) if gone.node == node and gone.start is not None)
+    last_sign = view.last_sign(node)
+    silent_from_us = last_sign.us - _WRITES_UNTIL_RESET_US if last_sign is not None else 0
+    return any(departure.us > since.us and departure.us >= silent_from_us for departure in departures)
