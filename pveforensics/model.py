@@ -391,6 +391,7 @@ class History(Struct, frozen=True):
     placement: tuple[Placement, ...] = ()
     changes: tuple[Change, ...] = ()
     backups: tuple[GoodBackup, ...] = ()
+    guest_names: Mapping[str, str] = NO_FIELDS
 
 
 class Facts(Struct, frozen=True):

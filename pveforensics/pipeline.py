@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from pveforensics.account.at_end import add_state_at_end
+from pveforensics.account.summary import add_account
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.case.compile import compile_case
@@ -58,8 +60,7 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
     history = reconstruct(timeline, names)
     facts = facts_of(names, timeline, history)
     verdicts = apply_rules(pack.rules, pack.questions, facts, pack.benign)
-    findings, steps = give_advice(add_stopwatch(verdicts.findings, facts), history)
-    verdicts = replace(verdicts, findings=findings, steps=steps)
+    verdicts = replace(verdicts, findings=add_stopwatch(verdicts.findings, facts))
     alarms = date_alarming_lines(sources.logs, names, dated, options)
     lines = sum(log.lines for log in sources.logs)
     cut = {log.path for log in sources.logs if log.is_cut}
@@ -68,7 +69,10 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
     )
     verdicts = replace(verdicts, unexplained=unexplained)
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
-    return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
+    case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
+    case = add_state_at_end(case)
+    findings, steps = give_advice(case.findings, history)
+    return add_account(replace(case, findings=findings, steps=steps))
 
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:

@@ -102,6 +102,22 @@ def make_document(case: model.Case) -> schema.Document:
     return replace(document, evidence={key: cited.lines[key] for key in sorted(cited.lines)})
 
 
+def replace_account(document: schema.Document, case: model.Case) -> schema.Document:
+    """Return a report with the account and the actions of the case that was restored from it."""
+    cited = CitedLines(document.evidence)
+    parts = {
+        name: _for_document(getattr(case, name), cited) for name in ("summary", "at_end", "impact", "story", "steps")
+    }
+    upgraded = {finding.id: finding for finding in case.findings}
+    findings = [_with_derived_keys(each, upgraded[each.id], cited) for each in document.findings]
+    return replace(document, findings=findings, evidence=cited.lines, **parts)
+
+
+def _with_derived_keys(stored: schema.Finding, finding: model.Finding, cited: "CitedLines") -> schema.Finding:
+    names = ("end", "headline", "course", "ending", "proof")
+    return replace(stored, **{name: _for_document(getattr(finding, name), cited) for name in names})
+
+
 def drop_events(case: model.Case) -> model.Case:
     """The case without what takes most of its memory, once the document is made."""
     return replace(case, events=(), history=model.History(case.history.cluster))
@@ -190,9 +206,11 @@ _LineIdentity = tuple[str, int, str]
 class CitedLines:
     """The evidence met so far, by id, as the document tells it."""
 
-    def __init__(self) -> None:
-        self.lines: dict[str, schema.Evidence] = {}
-        self._ids: dict[_LineIdentity, str] = {}
+    def __init__(self, known: Mapping[str, schema.Evidence] | None = None) -> None:
+        self.lines = dict(known or {})
+        self._ids: dict[_LineIdentity, str] = {
+            (each.path, each.line, each.text): key for key, each in self.lines.items()
+        }
 
     def has_line(self, evidence: Iterable[model.Evidence]) -> bool:
         """True if one of the lines was met."""

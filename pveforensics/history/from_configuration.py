@@ -69,7 +69,10 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     rows = tuple(Placement(each.guest.sid, each.node, c.verdict, c.row, c.why, c.age_s, c.evidence) for each, c in top)
     changed: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
-    return replace(history, intervals=(*intervals, *more), placement=rows, changes=changed, backups=backups)
+    names = {guest.sid: guest.name for guest in known.guests.values() if guest.name}
+    return replace(
+        history, intervals=(*intervals, *more), placement=rows, changes=changed, backups=backups, guest_names=names
+    )
 
 
 def _intervals_of_places(places: Iterable[GuestPlacement]) -> Iterator[Interval]:

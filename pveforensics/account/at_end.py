@@ -1,0 +1,67 @@
+"""The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
+
+from collections.abc import Iterator, Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.failures import NODE_ENDING_CLASSES, POSSIBLE, is_failure
+from pveforensics.account.guests_at_end import find_guests_at_end
+from pveforensics.account.nodes_at_end import find_nodes_at_end
+from pveforensics.model import AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
+
+
+def add_state_at_end(case: Case) -> Case:
+    """Return the case with `at_end`.
+
+    An event that left a node or guest down is not over, so that finding loses its end and counts as ongoing.
+    """
+    index = CaseIndex(case)
+    nodes = find_nodes_at_end(index)
+    by_name = {node.name: node for node in nodes}
+    ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
+    at_end = AtEnd(index.end, tuple(each.id for each in ongoing), nodes, find_guests_at_end(index, nodes, ongoing))
+    unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
+    findings = tuple(replace(each, end=None) if each.id in unresolved else each for each in case.findings)
+    ongoing_ids = unresolved.union(at_end.ongoing)
+    at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
+    return replace(case, findings=findings, at_end=at_end)
+
+
+def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:
+    """Return whether a failure has no end although the evidence would show one."""
+    is_open = finding.end is None and finding.course is not Course.EVENT
+    if not is_open or not is_failure(finding) or finding.confidence < POSSIBLE:
+        return False
+    if finding.course is Course.FAULT or not index.is_from_logs(finding):
+        return True
+    if finding.start is None:
+        return False
+    observers = {line.node for line in finding.evidence} & nodes.keys()
+    return any(_is_still_observing(index, nodes[name]) for name in observers)
+
+
+def _is_still_observing(index: CaseIndex, node: NodeAtEnd) -> bool:
+    is_running = node.state in (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+    return is_running and index.has_current_log(node.name)
+
+
+def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> Iterator[Finding]:
+    """Yield the last failure that took down each node and guest that is still down."""
+    failures = [each for each in index.case.findings if is_failure(each) and each.start is not None]
+    for node in at_end.nodes:
+        if node.state is NodeState.DOWN or node.absent:
+            yield from _last_end_of_node(index, node, failures)
+    for guest in at_end.guests:
+        if guest.state is GuestState.DOWN:
+            naming = [each for each in failures if guest.guest in each.guests and each.impact.effect == "down"]
+            yield from naming[-1:]
+
+
+def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:
+    """Return the failure after which a node did not come back, if there is one."""
+    returns = [boot.start for boot in index.nodes[node.name].boots]
+    returns += [loss.end for loss in index.intervals(f"node:{node.name}", "unreachable")]
+    last_return = max(filter(None, returns), default=None)
+    ends = [each for each in failures if each.class_ in NODE_ENDING_CLASSES and node.name in each.nodes]
+    return [each for each in ends if last_return is None or (each.start and each.start.us > last_return.us)][-1:]

@@ -1,0 +1,90 @@
+"""Lookups in a case that all parts of the account share."""
+
+from collections.abc import Iterable, Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Case, Event, Evidence, Finding, Interval
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+UNKNOWN_NODE = "unknown"
+"""The node of a log that does not identify its host."""
+
+CURRENT_US = 15 * MINUTE
+"""A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
+
+_SAME_TIME_US = 3 * SECOND // 2
+
+FINAL_EVENTS = ("kernel_panic", "softdog_reboot", "sysrq_reboot")
+"""Events with which a node ends. An expired watchdog is not one: the reset follows up to ten seconds later, unlogged."""
+
+
+class CaseIndex:
+    """A case with its findings by id, its intervals and events by kind, and the span of its logs."""
+
+    def __init__(self, case: Case) -> None:
+        self.case = case
+        self.findings = {finding.id: finding for finding in case.findings}
+        self.nodes = {node.name: node for node in case.nodes}
+        self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
+        self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+        self.end = max(self.log_ends.values(), default=None)
+        self._intervals = group_by_key(((each.subject, each.state), each) for each in case.history.intervals)
+        self._events = group_by_key(((event.node, event.kind), event) for event in case.events)
+        self._logs = {source.path for source in case.sources if source.format}
+
+    def intervals(self, subject: str, state: str) -> Sequence[Interval]:
+        """Return the intervals in which a subject, such as `node:pve1`, was in a state."""
+        return self._intervals.get((subject, state), ())
+
+    def events(self, node: str, *kinds: str) -> list[Event]:
+        """Return a node's events of the given kinds."""
+        return [event for kind in kinds for event in self._events.get((node, kind), ())]
+
+    def has_current_log(self, node: str) -> bool:
+        """Return whether the node's log reaches the end of the logs."""
+        return self.end is not None and node in self.log_ends and self.end.us - self.log_ends[node].us < CURRENT_US
+
+    def is_from_logs(self, finding: Finding) -> bool:
+        """Return whether a finding cites a log, and not only command output or configuration."""
+        return any(line.path in self._logs for line in finding.evidence)
+
+    def time_of(self, line: Evidence) -> Instant | None:
+        """Return the time of a line on the common clock. The line itself has its node's time."""
+        node = self.nodes.get(line.node)
+        if line.at is None or node is None:
+            return line.at
+        offsets = [each.seconds for each in node.clock_offsets if each.start is None or each.start.us <= line.at.us]
+        return line.at.plus(-(offsets[-1] if offsets else node.clock_offset_s))
+
+    def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
+        """Return those lines that were written at a moment, in their given order."""
+        dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
+        return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+
+    def last_line(self, name: str) -> tuple[Evidence, ...]:
+        """Return the node's last log line, or its last known message where a JSON report lacks that line."""
+        if line := self.nodes[name].last_line:
+            return (line,)
+        own = (event for event in self.case.events if event.node == name and event.at and event.evidence)
+        last = max(own, key=lambda event: event.at.us if event.at else 0, default=None)
+        return last.evidence[:1] if last else ()
+
+    def is_end_unseen(self, finding: Finding) -> bool:
+        """Return whether a finding spans the gap between two boots, and no line shows when the node went down."""
+        start, end = finding.start, finding.end
+        if finding.class_ not in ("fencing", "unclean_boot", "evidence_gap") or start is None or end is None:
+            return False
+        boots = (boot for name in finding.nodes if name in self.nodes for boot in self.nodes[name].boots)
+        boot = next((each for each in boots if each.manner != "clean" and each.next_start == end), None)
+        if boot is None:
+            return False
+        final_times = [event.at.us for event in self.events(boot.node, *FINAL_EVENTS) if event.at]
+        return not any(start.us - 10 * SECOND <= at < end.us for at in final_times)
+
+    def count_nodes(self) -> int:
+        """Return the size of the cluster. Without its configuration, that includes members that no log names."""
+        history = self.case.history
+        if history.cluster.expected_votes is not None:
+            return len(self.nodes)
+        sizes = [len({name for group in part.groups for name in group.nodes}) for part in history.partitions]
+        return max([len(self.nodes), *sizes])

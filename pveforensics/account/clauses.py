@@ -1,0 +1,66 @@
+"""Clauses about a group of equal findings: who or what, and the verb phrase in the tense that is needed."""
+
+import re
+from collections.abc import Sequence
+from typing import Literal
+
+from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.model import Finding
+from pveforensics.wording import list_guests, list_nodes, name_guests, start_with_nodes
+
+Tense = Literal["past", "perfect", "present", "recovered"]
+
+_COMMON_START = re.compile(r"(?:the|an?|its|one|another|all|no|some|several|both|two|power|too|large|it|this) ")
+
+
+def nodes_of(group: Sequence[Finding]) -> list[str]:
+    """Return the named nodes of all findings in a group."""
+    return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))
+
+
+def write_clause(group: Sequence[Finding], tense: Tense, cluster_size: int) -> str:
+    """Return a clause such as `alpha and beta lost quorum`; empty if the rule has no phrase in that tense."""
+    headline = group[0].headline
+    singular, plural = {
+        "past": (headline.says, headline.many),
+        "perfect": (headline.since, headline.since_many),
+        "present": (headline.now, headline.now_many),
+        "recovered": (headline.recovered, ""),
+    }[tense]
+    if not singular:
+        return ""
+    subject, count = _subject(group, cluster_size)
+    clause = f"{subject} {plural if plural and count > 1 else singular}"
+    if headline.nodes_after and (nodes := nodes_of(group)):
+        clause += f" {headline.nodes_after} {list_nodes(nodes, cluster_size)}"
+    return start_with_nodes(name_guests(clause))
+
+
+def describe(group: Sequence[Finding], cluster_size: int) -> str:
+    """Return what happened as a past-tense clause, or the title where the rule has no headline."""
+    return write_clause(group, "past", cluster_size) or title_of(group[0])
+
+
+def title_of(finding: Finding) -> str:
+    """Return the title as a part of a sentence."""
+    return name_guests(finding.title.rstrip(". "))
+
+
+def as_sentence(clause: str) -> str:
+    """Return a clause as a sentence. Only common words are capitalized, because names such as osd.2 keep their case."""
+    clause = name_guests(clause.strip())
+    if _COMMON_START.match(clause):
+        clause = clause[0].upper() + clause[1:]
+    return clause if clause.endswith((".", ".”", "…”")) else f"{clause}."
+
+
+def _subject(group: Sequence[Finding], cluster_size: int) -> tuple[str, int]:
+    """Return the subject and how many things it names."""
+    headline = group[0].headline
+    guests = {guest for finding in group for guest in finding.guests}
+    if headline.about == "guests" and guests:
+        return list_guests(guests), len(guests)
+    if headline.about != "nodes":
+        return headline.subject, 1
+    nodes = nodes_of(group)
+    return list_nodes(nodes, cluster_size) or "The node", len(nodes)

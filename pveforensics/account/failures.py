@@ -1,0 +1,41 @@
+"""Which findings are failures, and when each one happened."""
+
+from pveforensics.model import Course, Criticality, Finding
+from pveforensics.timebase import Instant
+
+CONFIRMED, LIKELY, POSSIBLE = 0.95, 0.75, 0.4
+
+NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
+
+_HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
+
+
+def is_problem(finding: Finding) -> bool:
+    """Return whether a finding can lead an incident: it is a failure, or a guest that HA could not recover."""
+    return finding.class_ not in _HARMLESS_CLASSES and finding.criticality is not Criticality.INFO
+
+
+def is_risk(finding: Finding) -> bool:
+    """Return whether a finding describes a configuration that would cause or prolong an outage."""
+    if finding.class_ == "ha_replication_mismatch":
+        return finding.start is None and finding.end is None and finding.course is not Course.EVENT
+    return finding.class_ == "misconfiguration"
+
+
+def is_failure(finding: Finding) -> bool:
+    """Return whether something went wrong. Planned work, missing evidence, a risk and a near miss do not count."""
+    return is_problem(finding) and not is_risk(finding)
+
+
+def failure_time(finding: Finding) -> Instant | None:
+    """Return when the failure showed. A task runs normally from its start until it fails at its end."""
+    if finding.class_ == "task_failure" and not finding.intermittent:
+        return finding.end or finding.start
+    return finding.start
+
+
+def confidence_word(confidence: float) -> str:
+    """Return `confirmed`, `likely` or `possible`."""
+    if confidence >= CONFIRMED:
+        return "confirmed"
+    return "likely" if confidence >= LIKELY else "possible"

@@ -1,0 +1,69 @@
+"""The state at the end of the logs of each guest that an incident affected."""
+
+from collections.abc import Iterable, Mapping
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.failures import is_failure
+from pveforensics.model import Finding, GuestAtEnd, GuestState, Interval, NodeAtEnd, NodeState
+from pveforensics.wording import sort_names
+
+_RUNNING_NODES = (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+_STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
+
+
+def find_guests_at_end(
+    index: CaseIndex, nodes: Iterable[NodeAtEnd], ongoing: Iterable[Finding]
+) -> tuple[GuestAtEnd, ...]:
+    """Return the state of every guest that was down in an incident or that a failure names."""
+    case = index.case
+    names = [hit.guest for incident in case.incidents for hit in incident.guests if hit.planned is not True]
+    names += [guest for finding in case.findings if is_failure(finding) for guest in finding.guests]
+    by_name = {node.name: node for node in nodes}
+    impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
+    return tuple(_state_of_guest(index, guest, by_name, impaired.get(guest)) for guest in sort_names(names))
+
+
+def _state_of_guest(
+    index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEnd], ongoing: Finding | None
+) -> GuestAtEnd:
+    state = _state_by_history(index, guest, nodes)
+    if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
+        lines = ongoing.proof or ongoing.evidence[:1]
+        state = GuestAtEnd(guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)
+    return state if state.evidence else GuestAtEnd(guest)
+
+
+def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:
+    if state.state is not GuestState.RUNNING or state.since is None or finding.start is None:
+        return False
+    return state.since.us > finding.start.us
+
+
+def _state_by_history(index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEnd]) -> GuestAtEnd:
+    downs = index.intervals(f"guest:{guest}", "down")
+    if downs and downs[-1].end is None:
+        return _state_after_going_down(guest, downs[-1], nodes)
+    runs = index.intervals(f"guest:{guest}", "running")
+    if not runs:
+        return GuestAtEnd(guest)
+    node = runs[-1].fields.get("node", "")
+    if node not in nodes or nodes[node].state not in _RUNNING_NODES:
+        return GuestAtEnd(guest)
+    return GuestAtEnd(guest, GuestState.RUNNING, node, runs[-1].start, runs[-1].evidence)
+
+
+def _state_after_going_down(guest: str, down: Interval, nodes: Mapping[str, NodeAtEnd]) -> GuestAtEnd:
+    """Return the state of a guest for which no start was logged. That alone does not prove that it is still down."""
+    node = nodes.get(down.fields.get("node_before", ""), NodeAtEnd(""))
+    is_watched = node.state in _RUNNING_NODES
+    if down.fields.get("planned") == "yes":
+        state = GuestState.STOPPED if is_watched or node.state is NodeState.SHUT_DOWN else GuestState.UNKNOWN
+    elif down.fields.get("state") == "error" or node.is_unavailable:
+        state = GuestState.DOWN
+    elif down.fields.get("state") == "ended" and down.fields.get("planned") == "no" and is_watched:
+        state = GuestState.DOWN  # The log that shows its end continues, and would show its start.
+    else:
+        state = GuestState.UNKNOWN
+    if state is GuestState.UNKNOWN:
+        return GuestAtEnd(guest)
+    return GuestAtEnd(guest, state, node.name, down.start, down.evidence[:3])

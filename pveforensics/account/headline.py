@@ -1,0 +1,164 @@
+"""The headline: what failed, when and why, followed by a sentence on what it affected. It has at most 30 words."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import as_sentence, describe, nodes_of, write_clause
+from pveforensics.account.failures import LIKELY, NODE_ENDING_CLASSES, failure_time
+from pveforensics.account.impact import describe_impact
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.account.root_cause import Explanation
+from pveforensics.account.times import Sentence, TimePhrases
+from pveforensics.model import Course, Ending, Finding, ImpactRow, Phrase
+from pveforensics.timebase import MINUTE, SECOND, Instant, duration_words
+from pveforensics.wording import list_nodes, name_guests
+
+MOST_WORDS = 30
+_FEWEST_QUOTED_WORDS = 3
+_SAME_SPAN_US = 15 * SECOND
+"""Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
+
+
+def plain_text(sentence: Iterable[Phrase]) -> str:
+    """Return the text of a sentence without its emphasis."""
+    return "".join(phrase.text for phrase in sentence)
+
+
+def count_headline_words(sentence: Iterable[Phrase]) -> int:
+    """Return the number of words that a sentence takes of the headline."""
+    return len(plain_text(sentence).split())
+
+
+def quote_within(text: str, most_words: int) -> str:
+    """Return the text in quotation marks, shortened to a number of words."""
+    parts = text.replace("“", '"').replace("”", '"').rstrip(". ").split()
+    return f"“{' '.join(parts[:most_words])}{'…' if len(parts) > most_words else ''}”"
+
+
+def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return what happened and when, in the tense that the evidence supports and without a final period."""
+    is_open = group[0].course is not Course.EVENT and all(each.end is None for each in group)
+    if is_open and (statement := _state_open_failure(index, group, times)):
+        return statement
+    return (Phrase(describe(group, index.count_nodes()), strong=True), *_when(index, group, times))
+
+
+def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return a statement in the present or present perfect, or nothing if only the past tense is safe."""
+    start = min(filter(None, (each.start for each in group)), default=None)
+    is_undated_fault = start is None and group[0].course is Course.FAULT
+    if is_undated_fault or not any(map(index.is_from_logs, group)):
+        clause = write_clause(group, "present", index.count_nodes())
+        return (Phrase(clause, strong=True),) if clause else ()
+    is_ongoing = all(each.id in index.case.at_end.ongoing for each in group)
+    clause = write_clause(group, "perfect", index.count_nodes())
+    if start is None or not is_ongoing or not clause:
+        return ()
+    return (Phrase(clause, strong=True), *times.since(start))
+
+
+def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    starts = sorted(filter(None, map(failure_time, group)))
+    ends = sorted(filter(None, (each.end for each in group)))
+    if not starts:
+        is_node_end = group[0].class_ in NODE_ENDING_CLASSES
+        return times.at("before", ends[0]) if ends and is_node_end else ()
+    if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
+        return _when_node_ended(index, group, starts, times)
+    if _is_one_outage(group):
+        seconds = ends[-1].seconds_since(starts[0])
+        return (*times.at("at", starts[0]), Phrase(f" for {duration_words(seconds)}", strong=True))
+    is_repeated = any(each.intermittent for each in group)
+    return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
+
+
+def _when_node_ended(
+    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], times: TimePhrases
+) -> Sentence:
+    """Return the time of a node's end. Without a line for it, that lies between the last sign of life and the boot."""
+    unseen = [each for each in group if index.is_end_unseen(each)]
+    # A watchdog resets its node within seconds, and peers notice a missing node within seconds.
+    vague = [each for each in unseen if each.class_ != "fencing" and not was_seen_by_peers(index, each)]
+    last = max([*starts, *filter(None, (each.end for each in vague))])
+    if last.us - starts[0].us >= MINUTE:
+        return times.between(starts[0], last)
+    return times.at("at about" if unseen or group[0].class_ == "fencing" else "at", starts[0])
+
+
+def was_seen_by_peers(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether peers lost the node right after its last sign of life, which dates its end."""
+    losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
+    gaps = (loss.start.us - finding.start.us for loss in losses if loss.start and finding.start)
+    return any(abs(gap) < MINUTE for gap in gaps)
+
+
+def _is_one_outage(group: Sequence[Finding]) -> bool:
+    """Return whether the findings share one continuous span whose end is a logged recovery."""
+    if any(each.course is Course.EVENT or each.ending is not Ending.RECOVERY or each.intermittent for each in group):
+        return False
+    starts = [each.start.us for each in group if each.start]
+    ends = [each.end.us for each in group if each.end]
+    if not len(starts) == len(ends) == len(group) or max(ends) - min(starts) < SECOND:
+        return False
+    return max(starts) - min(starts) <= _SAME_SPAN_US and max(ends) - min(ends) <= _SAME_SPAN_US
+
+
+def write_headline(
+    index: CaseIndex,
+    view: IncidentView,
+    times: TimePhrases,
+    explanation: Explanation | None = None,
+    impact: Sequence[ImpactRow] = (),
+    repeats: int = 1,
+) -> Sentence:
+    """Return the fullest headline that fits. The reason goes first, except for guests that are down or lost data."""
+    failure = state_failure(index, view.group, times)
+    if view.head.confidence < LIKELY:
+        failure = (Phrase("Not confirmed: "), *failure)
+    short = (*failure, Phrase("."))
+    full = short
+    if explanation is not None:
+        full = (*failure, Phrase(f"{explanation.conjunction} {name_guests(explanation.clause)}."))
+    impacts = list(_impact_options(index, view, impact))
+    extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
+    options = [(*full, second) for second in impacts]
+    if any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact):
+        options += [(*short, second) for second in impacts]
+    extra_options = [(*full, second) for second in extras]
+    # The log's own words and a known bug explain more than a guest that the first sentence already names.
+    options = options + extra_options if not view.head.headline.known else extra_options + options
+    return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+    """Yield the sentence on guests, with their names and with their number, and then the one on absent nodes."""
+    rows = _rows_that_add_news(view, rows)
+    for most_names in (3, 1):
+        for sentence in describe_impact(rows, most_names)[:1]:
+            yield Phrase(f" {sentence}", strong=True)
+    absent = [node.name for node in index.case.at_end.nodes if node.absent and node.name in nodes_of(view.group)]
+    if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:
+        verb = "has" if len(absent) == 1 else "have"
+        yield Phrase(f" {list_nodes(absent)} {verb} not rejoined the cluster.", strong=True)
+
+
+def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+    """Leave out the guests that the first sentence is about, unless their downtime is known."""
+    about = view.head.headline.about
+    named = {guest for finding in view.group for guest in finding.guests}
+    if about == "nodes" or (about == "thing" and len(named) > 1):
+        return rows
+    return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
+
+
+def _other_options(view: IncidentView, explanation: Explanation | None, repeats: int, spare: int) -> Iterator[Phrase]:
+    headline = view.head.headline
+    cause = explanation.finding if explanation else None
+    if known := headline.known or (cause.headline.known if cause else ""):
+        yield Phrase(f" {as_sentence(known)}")
+    if headline.detail and len(view.group) == 1 and spare - 3 >= _FEWEST_QUOTED_WORDS:
+        yield Phrase(f" The log states: {quote_within(headline.detail, spare - 3)}.")
+    if repeats > 1:
+        yield Phrase(f" This happened {repeats} times in these logs.")
+    if headline.consequence:
+        yield Phrase(f" {as_sentence(headline.consequence)}")

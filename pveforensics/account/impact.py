@@ -1,0 +1,189 @@
+"""The impact table: one row for each guest and incident, and the sentences that sum it up."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.failures import failure_time, is_failure
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Course, Ending, Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.timebase import Instant, duration_words
+from pveforensics.wording import list_guests, name_guests, sort_names
+
+_EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
+"""The effects on a guest, the worst first."""
+
+_DEFAULT_TEXTS = {
+    "down": "Down",
+    "data_lost": "Data lost",
+    "hung": "Not responding",
+    "unreachable": "Unreachable",
+    "unknown": "Unknown",
+}
+_BOUNDS = {"exact": "", "at_least": "at least ", "at_most": "up to "}
+
+
+def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
+    """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
+    downs = group_by_key((hit.guest, hit) for hit in view.guests)
+    naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
+    backups = {backup.guest: backup.at for backup in view.incident.backups}
+    rows = []
+    for guest in sort_names([*downs, *naming]):
+        if guest in downs:
+            row = _row_of_downtime(index, view, downs[guest])
+        else:
+            row = _row_of_findings(index, view, guest, naming[guest])
+        rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
+    return [_with_duration(row, index.end) for row in rows if row.evidence]
+
+
+def _name_of(index: CaseIndex, guest: str) -> str:
+    return index.case.history.guest_names.get(guest, "")
+
+
+def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
+    if row.start is None:
+        return row
+    if row.end is not None:
+        return replace(row, duration_s=row.end.seconds_since(row.start))
+    if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
+        return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
+    return row
+
+
+def downtime_interval(index: CaseIndex, hit: GuestImpact) -> Interval | None:
+    """Return the interval from which the downtime of a guest was taken."""
+    downs = index.intervals(f"guest:{hit.guest}", "down")
+    return next((each for each in downs if (each.start, each.end) == (hit.down_from, hit.down_to)), None)
+
+
+def _row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
+    first, last = hits[0], hits[-1]
+    intervals = [interval for hit in hits if (interval := downtime_interval(index, hit))]
+    states = {guest.guest: guest.state for guest in index.case.at_end.guests}
+    is_ongoing = last.down_to is None and states.get(last.guest) is GuestState.DOWN
+    has_gaps = len(hits) > 1
+    return ImpactRow(
+        guest=last.guest,
+        incident=view.incident.id,
+        name=last.name,
+        effect="down",
+        text=_downtime_text(hits, is_ongoing=is_ongoing),
+        start=last.down_from if has_gaps and last.down_to is None else first.down_from,
+        end=last.down_to,
+        ongoing=is_ongoing,
+        bound="at_most" if has_gaps else _bound_of_downtime(view, intervals),
+        data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
+        evidence=tuple(line for interval in intervals for line in interval.evidence) or view.head.evidence[:1],
+    )
+
+
+def _downtime_text(hits: Sequence[GuestImpact], *, is_ongoing: bool) -> str:
+    last = hits[-1]
+    down = "Down" if len(hits) == 1 else f"Down {len(hits)} times"
+    if last.down_to is None:
+        return down if is_ongoing else f"{down}, no restart logged"
+    return f"{down}, restarted on {last.node_after}" if last.node_after else f"{down}, restarted"
+
+
+def _bound_of_downtime(view: IncidentView, intervals: Sequence[Interval]) -> str:
+    """Return how the true downtime relates to the measured one, which depends on what shows its start."""
+    basis = intervals[0].fields.get("start_basis", "") if intervals else ""
+    if basis == "ha_state":
+        return "at_least"
+    # A watchdog resets its node within seconds of the last line. Any other end may have come much later.
+    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
+    return "at_most" if basis == "node_end" and not is_fenced else "exact"
+
+
+def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    finding = min(findings, key=lambda each: (_EFFECTS.index(each.impact.effect), not each.impact.text))
+    effect = finding.impact.effect
+    row = ImpactRow(
+        guest=guest,
+        incident=view.incident.id,
+        effect=effect,
+        text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
+        ongoing=_is_still_affected(index, guest, finding),
+        evidence=finding.proof or finding.evidence[:3],
+    )
+    # The span of a finding about several guests at several times is not the span of any one of them.
+    is_shared = finding.intermittent and len(finding.guests) > 1
+    if is_shared or not index.is_from_logs(finding):
+        return row
+    row = replace(row, start=failure_time(finding))
+    is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
+    if effect == "unknown" or not is_continuous or finding.end is None:
+        return row
+    return replace(row, end=finding.end, bound="exact" if finding.ending is Ending.RECOVERY else "at_least")
+
+
+def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
+    at_end = index.case.at_end
+    if finding.id not in at_end.ongoing:
+        return False
+    if finding.impact.effect not in ("down", "hung"):
+        return True
+    return any(each.guest == guest and each.state in (GuestState.DOWN, GuestState.HUNG) for each in at_end.guests)
+
+
+def duration_of(row: ImpactRow) -> str:
+    """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
+    return "" if row.duration_s is None else _BOUNDS.get(row.bound, "") + duration_words(row.duration_s)
+
+
+def describe_impact(rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
+    """Return a sentence for each known effect, the most serious first."""
+    return list(_impact_sentences(rows, most_names))
+
+
+def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
+    groups = group_by_key((_outcome(row), row) for row in rows)
+    for outcome, (singular, plural) in _SENTENCES.items():
+        if members := groups.get(outcome):
+            guests = list_guests((row.guest for row in members), most_names)
+            pattern = singular if len(members) == 1 else plural
+            yield pattern.format(guests=guests, duration=_joint_duration(members), age=_joint_age(members))
+
+
+_SENTENCES = {
+    "old_data": (
+        "{guests} was restarted with data that was {age} old.",
+        "{guests} were restarted with data that was {age} old.",
+    ),
+    "still_down": ("{guests} is still down.", "{guests} are still down."),
+    "data_lost": ("{guests} lost data.", "{guests} lost data."),
+    "no_restart": ("No restart of {guests} is logged.", "No restart of {guests} is logged."),
+    "was_down": ("{guests} was down{duration}.", "{guests} were down{duration}."),
+    "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
+    "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
+}
+
+
+def _outcome(row: ImpactRow) -> str:
+    if row.effect != "down":
+        return row.effect
+    if row.end is not None:
+        return "old_data" if row.data_age_s else "was_down"
+    return "still_down" if row.ongoing else "no_restart"
+
+
+def _joint_duration(rows: Sequence[ImpactRow]) -> str:
+    """Return ` for 81 s`, using only durations that the table shows too."""
+    if any(row.duration_s is None for row in rows):
+        return ""
+    if len({duration_of(row) for row in rows}) == 1:
+        return f" for {duration_of(rows[0])}"
+    seconds = [row.duration_s or 0 for row in rows]
+    bounds = {row.bound for row in rows}
+    if "at_least" not in bounds:
+        return f" for up to {duration_words(max(seconds))}"
+    return "" if "at_most" in bounds else f" for at least {duration_words(min(seconds))}"
+
+
+def _joint_age(rows: Sequence[ImpactRow]) -> str:
+    ages = {row.data_age_s or 0 for row in rows}
+    return f"{'up to ' if len(ages) > 1 else ''}{duration_words(max(ages))}"

@@ -1,0 +1,71 @@
+"""One incident in brief: its title, severity and status, and the part that each of its findings plays."""
+
+from collections.abc import Sequence
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import describe, nodes_of
+from pveforensics.account.failures import is_failure, is_risk
+from pveforensics.account.impact import describe_impact
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.account.key_facts import find_risks
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Finding, FindingRole, ImpactRow, IncidentSummary, Status
+from pveforensics.wording import list_guests, sort_names
+
+_ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}
+
+
+def summarize_incident(
+    index: CaseIndex, view: IncidentView, root: Finding, status: Status, impact: Sequence[ImpactRow]
+) -> IncidentSummary:
+    """Return the summary of one incident."""
+    title = describe(view.group, index.count_nodes())
+    names = {check.rule: check.name for check in index.case.checks if check.rule == view.head.rule}
+    return IncidentSummary(
+        incident=view.incident.id,
+        title=title,
+        head=view.head.id,
+        kind=view.head.rule,
+        kind_title=names.get(view.head.rule) or title,
+        severity=most_severe(view.problems, view.head).criticality,
+        status=status,
+        start=view.start,
+        end=view.end,
+        nodes=tuple(sort_names(nodes_of(view.group))),
+        roles=_assign_roles(index, view, root),
+        impact=summarize_impact(impact),
+    )
+
+
+def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
+    """Return the finding that sets the severity; among equals the preferred one."""
+    return max((preferred, *findings), key=lambda each: each.criticality.rank)
+
+
+def summarize_impact(rows: Sequence[ImpactRow]) -> str:
+    """Return the impact in a few sentences. Without a row it is unknown, because silence does not prove no impact."""
+    sentences = describe_impact(rows)
+    if named := [row.guest for row in rows if row.effect == "unknown"]:
+        sentences.append(f"The downtime of {list_guests(named)}, if any, is unknown.")
+    return " ".join(sentences) or "Unknown. No affected guest was identified."
+
+
+def _assign_roles(index: CaseIndex, view: IncidentView, root: Finding) -> tuple[FindingRole, ...]:
+    """Return the findings by rule and role: the root cause first, and risks last."""
+    findings = {each.id: each for each in (root, *view.findings, *find_risks(index, view)[:1])}
+    effects = {link.effect for link in view.incident.links}
+    groups = group_by_key(((each.rule, _role(view, each, root, effects)), each.id) for each in findings.values())
+    roles = [FindingRole(role, tuple(ids)) for (_, role), ids in groups.items()]
+    return tuple(sorted(roles, key=lambda each: each.role in ("risk", "evidence_gap")))
+
+
+def _role(view: IncidentView, finding: Finding, root: Finding, effects: set[str]) -> str:
+    if root.id != view.head.id and finding.rule == root.rule and (finding.id == root.id or finding.id not in effects):
+        return "root_cause"
+    if is_risk(finding):
+        return "risk"
+    if finding.class_ in _ROLES_OF_CLASSES:
+        return _ROLES_OF_CLASSES[finding.class_]
+    if finding.rule == view.head.rule and root.id == view.head.id and is_failure(finding):
+        return "failure"
+    return "consequence" if finding.id in effects else "related"

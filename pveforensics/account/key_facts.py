@@ -1,0 +1,138 @@
+"""The answers that always have the same place on the first screen."""
+
+from collections.abc import Sequence
+
+from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.clauses import as_sentence, describe, title_of
+from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
+from pveforensics.account.headline import quote_within
+from pveforensics.account.incident_view import IncidentView, is_same_failure
+from pveforensics.account.root_cause import Explanation, cause_name, claimed_causes
+from pveforensics.findings.incidents.links import CLASSES
+from pveforensics.model import Criticality, Finding, KeyFact, Outcome, Status, join_names
+from pveforensics.wording import count_words, list_nodes, sort_names
+
+_QUOTED_WORDS = 30
+
+
+def describe_root_cause(
+    index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None
+) -> KeyFact:
+    """Return the first failure in the chain, and what is known about the reason for that one."""
+    if root.id == view.head.id:
+        return _reason_of_single_failure(root, explanation)
+    group = [each for each in view.findings if is_same_failure(root, each)]
+    at = min(filter(None, map(failure_time, group)), default=None)
+    statement = title_of(root)
+    if at is not None and index.is_from_logs(root):
+        statement = f"{describe(group, index.count_nodes())} at {at.utc_words()}"
+    is_confirmed = explanation is not None and (explanation.confidence or 0) >= CONFIRMED
+    answer = as_sentence(statement) if is_confirmed else f"Likely: {statement}."
+    return KeyFact("root_cause", answer, _underlying_cause(root), (root.id,), root.proof[:1])
+
+
+def _reason_of_single_failure(head: Finding, explanation: Explanation | None) -> KeyFact:
+    quote = head.headline.detail and f"The log states: {quote_within(head.headline.detail, _QUOTED_WORDS)}."
+    if explanation is not None:
+        is_confirmed = (explanation.confidence or 0) >= CONFIRMED
+        answer = as_sentence(explanation.clause) if is_confirmed else f"Likely: {explanation.clause}."
+        return KeyFact("root_cause", answer, quote, ((explanation.finding or head).id,))
+    if causes := claimed_causes(head):
+        names = " or ".join(cause_name(each.cause) for each in causes)
+        word = confidence_word(causes[0].confidence).capitalize()
+        return KeyFact("root_cause", f"{word}: {names}.", quote, (head.id,))
+    return KeyFact("root_cause", as_sentence(title_of(head)), quote or _underlying_cause(head), (head.id,))
+
+
+def _underlying_cause(root: Finding) -> str:
+    if root.headline.because:
+        return f"This happened because {root.headline.because}."
+    if causes := claimed_causes(root):
+        names = " or ".join(cause_name(each.cause) for each in causes)
+        return f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
+    if root.class_ == "planned_shutdown" or is_risk(root):
+        return ""
+    return "The underlying reason was not determined."
+
+
+def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
+    """Return the configuration risks that would repeat this incident: those linked to it, or known for its classes."""
+    own = [each for each in view.findings if is_risk(each) and each.criticality is not Criticality.INFO]
+    rules = {rule for each in view.problems for rule in CLASSES.get(each.class_, {}).get("repeated_by", ())}
+    related = [each for each in index.case.findings if each.rule in rules and each not in own]
+    return [each for each in (*own, *related) if each.id != view.head.id]
+
+
+def describe_recurrence(risks: Sequence[Finding], status: Status, repeats: int) -> KeyFact:
+    """Return whether the failure is likely to happen again."""
+    ids = tuple(each.id for each in risks[:1])
+    risk = f"{as_sentence(title_of(risks[0]))} {risks[0].headline.consequence}".strip() if risks else ""
+    if status is Status.ONGOING:
+        return KeyFact("recurrence", "The failure is ongoing.", risk, ids)
+    if repeats > 1:
+        return KeyFact("recurrence", "High.", f"This happened {repeats} times in these logs. {risk}".strip(), ids)
+    if risks:
+        return KeyFact("recurrence", "High.", risk, ids)
+    return KeyFact("recurrence", "Unknown.", "No fix for the cause was detected in the logs.")
+
+
+def describe_configuration_risk(index: CaseIndex) -> KeyFact | None:
+    """Return the worst configuration risk of a cluster that had no failure."""
+    risks = [each for each in index.case.findings if is_risk(each) and each.criticality.rank >= Criticality.MEDIUM.rank]
+    worst = max(risks, key=lambda each: each.criticality.rank, default=None)
+    if worst is None:
+        return None
+    others = f" The report lists {count_words(len(risks) - 1, 'more risk')}." if len(risks) > 1 else ""
+    return KeyFact("risk", as_sentence(title_of(worst)), f"{worst.headline.consequence}{others}".strip(), (worst.id,))
+
+
+def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
+    """Return how certain the main finding is. The root cause carries its own qualifier."""
+    if view is None:
+        return KeyFact("confidence", "This result covers only the files provided.")
+    head = view.head
+    answer = f"{confidence_word(head.confidence).capitalize()}:"
+    statement = as_sentence(describe(view.group, index.count_nodes()))
+    return KeyFact("confidence", answer, statement, (head.id,))
+
+
+def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root: Finding | None) -> KeyFact:
+    """Return what the bundle lacks: the logs of nodes, damaged files, and what would settle the cause."""
+    gaps = [*_missing_logs(index), *_damaged_files(index)]
+    if view is not None and root is not None and (wanted := _deciding_evidence(root) or _deciding_evidence(view.head)):
+        gaps.append(f"To determine the cause, check {wanted}.")
+    not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
+    if not_run and len(gaps) < 2:
+        gaps.append(f"{count_words(len(not_run), 'check')} could not be run on these files.")
+    return KeyFact("missing_evidence", gaps[0] if gaps else "None identified.", " ".join(gaps[1:]))
+
+
+def _missing_logs(index: CaseIndex) -> list[str]:
+    logged = {source.node for source in index.case.sources if source.format} | index.log_ends.keys()
+    if not logged:
+        return ["The bundle has no system logs."]
+    missing = sort_names(index.nodes.keys() - logged - {UNKNOWN_NODE})
+    if not missing:
+        return []
+    if UNKNOWN_NODE in logged:
+        return [f"No log could be attributed to {join_names(missing)}."]
+    return [f"The bundle has no logs from {list_nodes(missing)}."]
+
+
+def _damaged_files(index: CaseIndex) -> list[str]:
+    damaged = [each for each in index.case.not_read if each.damage]
+    if not damaged:
+        return []
+    first = f"{damaged[0].path} ({damaged[0].reason.rstrip('.')})"
+    if len(damaged) == 1:
+        return [f"1 file could not be read completely: {first}."]
+    return [f"{len(damaged)} files could not be read completely, including {first}."]
+
+
+def _deciding_evidence(finding: Finding) -> str:
+    if not finding.causes or finding.headline.because:
+        return ""
+    best = finding.causes[0]
+    if best.cause != "unknown" and best.confidence >= LIKELY:
+        return best.decided_by if best.confidence < CONFIRMED else ""
+    return next((each.decided_by for each in finding.causes if each.decided_by), "")

@@ -1,0 +1,131 @@
+"""The steps of an incident that are not findings themselves: the stages of a fence, boots, rejoins and guest starts."""
+
+from collections.abc import Iterable, Iterator
+
+from msgspec import Struct
+
+from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.account.impact import downtime_interval
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.model import Course, Evidence, Finding
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+_FENCE_US = 5 * MINUTE
+"""The stages of a fence are logged within this time of the reset."""
+
+_Sentences = tuple[str, str]
+
+_WATCHDOG_EVENTS: dict[str, _Sentences] = {
+    "watchdog_about_to_expire": ("The watchdog on {} was about to expire", "The watchdogs on {} were about to expire"),
+    "watchdog_expired": ("The watchdog on {} expired", "The watchdogs on {} expired"),
+}
+_LOST_LOCK = ("The LRM on {} reported the loss of its lock", "The LRMs on {} reported the loss of their locks")
+_FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
+_BOOTED = ("{} booted",) * 2
+_QUORATE = ("{} had quorum again",) * 2
+_REJOINED = ("{} rejoined the cluster",) * 2
+
+
+class Milestone(Struct, frozen=True):
+    """One step of one node or guest, with its line. `sentences` are the singular and plural, with `{}` for names."""
+
+    at: Instant
+    sentences: _Sentences
+    finding: Finding
+    line: Evidence
+    node: str
+    guest: str = ""
+    is_recovery: bool = False
+
+
+def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    """Yield the milestones of the nodes that went down in an incident, and of its guests."""
+    for finding in view.findings:
+        is_node_end = finding.class_ in NODE_ENDING_CLASSES and finding.course is Course.EVENT
+        if finding.start is None or not (is_node_end or finding.class_ == "planned_shutdown"):
+            continue
+        for node in sorted(set(finding.nodes) & index.nodes.keys() - {UNKNOWN_NODE}):
+            steps = _NodeSteps(index, finding, node, finding.start)
+            if finding.class_ == "fencing":
+                yield from steps.fence()
+            yield from steps.comeback()
+    yield from _guest_starts(index, view)
+
+
+class _NodeSteps:
+    """The milestones around one end of one node."""
+
+    def __init__(self, index: CaseIndex, finding: Finding, node: str, ended: Instant) -> None:
+        self.index = index
+        self.finding = finding
+        self.node = node
+        self.ended = ended
+
+    def fence(self) -> Iterator[Milestone]:
+        """Yield the lost lock, the watchdog's messages and the HA manager's confirmation."""
+        for lost in self.index.intervals(f"ha:{self.node}", "lost_agent_lock"):
+            yield from self._near_reset(lost.start, _LOST_LOCK, lost.evidence)
+        for kind, sentences in _WATCHDOG_EVENTS.items():
+            for event in self.index.events(self.node, kind):
+                yield from self._near_reset(event.at, sentences, event.evidence)
+        for name in self.index.nodes:
+            for event in self.index.events(name, "node_fence_acknowledged"):
+                if event.fields.get("node") == self.node and event.at and event.at.us >= self.ended.us:
+                    yield from self._near_reset(event.at, _FENCE_CONFIRMED, event.evidence)
+
+    def comeback(self) -> Iterator[Milestone]:
+        """Yield the next boot and the return to the cluster, or what the peers saw of it."""
+        runs = self.index.intervals(f"node:{self.node}", "running")
+        boot = next((run for run in runs if run.start and run.start.us > self.ended.us), None)
+        if boot is None or boot.start is None or not self._is_next_boot(boot.start):
+            yield from self._rejoin_seen_by_peers()
+            return
+        yield from self._at(boot.start, _BOOTED, boot.evidence, is_recovery=True)
+        for window in self.index.intervals(f"node:{self.node}", "inquorate"):
+            is_in_boot = window.end and window.end.us > boot.start.us and not (boot.end and window.end > boot.end)
+            if is_in_boot and window.fields.get("closed_by") == "gained":
+                yield from self._at(window.end, _QUORATE, reversed(window.evidence), is_recovery=True)
+                return
+        yield from self._rejoin_seen_by_peers()
+
+    def _is_next_boot(self, start: Instant) -> bool:
+        """Return whether a boot directly follows the finding. A node may survive an oops and be rebooted days later."""
+        last = self.finding.end or self.ended
+        ends = (boot.end for boot in self.index.nodes[self.node].boots if boot.next_start == start)
+        return start.us - last.us <= _FENCE_US or any(end and end.us - last.us <= _FENCE_US for end in ends)
+
+    def _rejoin_seen_by_peers(self) -> Iterator[Milestone]:
+        for loss in self.index.intervals(f"node:{self.node}", "unreachable"):
+            is_this_loss = loss.start is not None and abs(loss.start.us - self.ended.us) <= _FENCE_US
+            if is_this_loss and loss.end and loss.end.us > self.ended.us and not self._lost_observer(loss.end):
+                yield from self._at(loss.end, _REJOINED, reversed(loss.evidence), is_recovery=True)
+                return
+
+    def _lost_observer(self, moment: Instant) -> bool:
+        """Return whether a corosync ended at that moment, which ends the losses that it reported without a rejoin."""
+        runs = (run for name in self.index.nodes for run in self.index.intervals(f"service:corosync@{name}", "running"))
+        return any(run.end is not None and abs(run.end.us - moment.us) <= SECOND for run in runs)
+
+    def _near_reset(self, at: Instant | None, sentences: _Sentences, lines: Iterable[Evidence]) -> Iterator[Milestone]:
+        if at is not None and abs(at.us - self.ended.us) <= _FENCE_US:
+            yield from self._at(at, sentences, lines)
+
+    def _at(
+        self, at: Instant | None, sentences: _Sentences, lines: Iterable[Evidence], *, is_recovery: bool = False
+    ) -> Iterator[Milestone]:
+        if at is not None and (proof := self.index.lines_at(at, lines)):
+            yield Milestone(at, sentences, self.finding, proof[0], self.node, is_recovery=is_recovery)
+
+
+def _guest_starts(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    for hit in view.guests:
+        down = downtime_interval(index, hit)
+        if down is None or down.end is None or down.fields.get("closed_by") != "started":
+            continue
+        where = f" on {hit.node_after}" if hit.node_after else ""
+        sentences = ("{} was started" + where, "{} were started" + where)
+        if down.fields.get("end_basis") == "handed_to_lrm":
+            sentences = ("The HA manager ordered the start of {}" + where,) * 2
+        for line in index.lines_at(down.end, reversed(down.evidence))[:1]:
+            yield Milestone(down.end, sentences, view.head, line, hit.node_after, hit.guest, is_recovery=True)

@@ -1,0 +1,133 @@
+"""The state of each node at the end of the logs, from its own log and from what its peers saw."""
+
+from pveforensics.account.case_index import FINAL_EVENTS, CaseIndex
+from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.model import Boot, Evidence, Finding, Interval, NodeAtEnd, NodeState
+from pveforensics.timebase import MINUTE, Instant
+from pveforensics.wording import sort_names
+
+_LAST_LINES_US = MINUTE
+"""A node may keep logging for this long after its watchdog has expired or its kernel has panicked."""
+
+_REBOOT_US = 5 * MINUTE
+"""A node that was reset may need this long to rejoin. Before that, its absence does not show that it stayed down."""
+
+
+def find_nodes_at_end(index: CaseIndex) -> tuple[NodeAtEnd, ...]:
+    """Return the state of every node, sorted by name."""
+    return tuple(_Node(index, name).state_at_end() for name in sort_names(index.nodes))
+
+
+def _last_open(index: CaseIndex, subject: str, state: str) -> Interval | None:
+    return next((each for each in reversed(index.intervals(subject, state)) if each.end is None), None)
+
+
+def _boot_order(boot: Boot) -> int:
+    moment = boot.start or boot.end
+    return moment.us if moment else 0
+
+
+class _Node:
+    """The last evidence about one node. Each `_as_...` method returns a state, or None if it does not apply."""
+
+    def __init__(self, index: CaseIndex, name: str) -> None:
+        self.index = index
+        self.name = name
+        self.log_end = index.log_ends.get(name)
+        self.boot = max(index.nodes[name].boots, key=_boot_order, default=None)
+        self.failures = [each for each in index.case.findings if name in each.nodes and is_failure(each)]
+
+    def state_at_end(self) -> NodeAtEnd:
+        """Return the first state that the evidence supports. The peers' view is newer than a log that has ended."""
+        state = self._as_member_for_peers() or self._as_ended() or self._as_lost() or self._as_logging()
+        if state is None or not state.evidence:
+            return NodeAtEnd(self.name)
+        return state
+
+    def _state(self, state: NodeState, since: Instant | None, evidence: tuple[Evidence, ...]) -> NodeAtEnd:
+        return NodeAtEnd(self.name, state, since, evidence[:3])
+
+    def _as_member_for_peers(self) -> NodeAtEnd | None:
+        """A node is online if it rejoined after its own log ended, and peers with current logs never lost it again."""
+        losses = self.index.intervals(f"node:{self.name}", "unreachable")
+        if not losses or any(loss.end is None for loss in losses):
+            return None
+        last = losses[-1]
+        if last.end is None or (self.log_end is not None and self.log_end.us > last.end.us):
+            return None
+        peers = last.fields.get("seen_by", "").split()
+        if not any(self._sees_cluster(peer, last.end) for peer in peers):
+            return None
+        return self._state(NodeState.ONLINE, last.end, self.index.lines_at(last.end, reversed(last.evidence)))
+
+    def _sees_cluster(self, peer: str, since: Instant) -> bool:
+        """Return whether a peer's corosync ran from a moment to the end of the logs."""
+        runs = self.index.intervals(f"service:corosync@{peer}", "running")
+        has_stopped = any(run.end is not None and run.end.us >= since.us for run in runs)
+        return self.index.has_current_log(peer) and not has_stopped
+
+    def _as_ended(self) -> NodeAtEnd | None:
+        """A node is down or shut down if its own log ends with that."""
+        boot = self.boot
+        if boot is None or boot.next_start is not None:
+            return None
+        if boot.manner == "clean":
+            return self._state(NodeState.SHUT_DOWN, boot.end, boot.evidence[::-1])
+        if boot.manner == "unclean":
+            return self._state(NodeState.DOWN, boot.end, boot.evidence)
+        return None
+
+    def _as_lost(self) -> NodeAtEnd | None:
+        """A node is absent if its peers lost it and its own log does not continue."""
+        loss = _last_open(self.index, f"node:{self.name}", "unreachable")
+        if loss is None or loss.start is None or self._logged_after(loss.start):
+            return None
+        if loss.fields.get("side") == "inquorate":
+            # An isolated node sees all others vanish, which says nothing about them.
+            return None if self.index.has_current_log(self.name) else NodeAtEnd(self.name)
+        state = NodeState.UNKNOWN
+        if self._is_fenced_for_good(loss.start):
+            state = NodeState.DOWN
+        return NodeAtEnd(self.name, state, loss.start, loss.evidence[:3], absent=True)
+
+    def _logged_after(self, loss: Instant) -> bool:
+        """Return whether the log continues for longer than a node that is about to be fenced can write."""
+        return self.log_end is not None and self.log_end.us - loss.us > 2 * _LAST_LINES_US
+
+    def _is_fenced_for_good(self, loss: Instant) -> bool:
+        """Return whether the node's own log ends with a fence, long enough ago for it to have rejoined."""
+        has_had_time = self.index.end is not None and self.index.end.us - loss.us >= _REBOOT_US
+        return has_had_time and self.log_end is not None and any(map(self._ends_the_log, self.failures))
+
+    def _as_logging(self) -> NodeAtEnd | None:
+        """A node whose log reaches the end is running, unless that log ends in a crash or a shutdown."""
+        if not self.index.has_current_log(self.name) or self._may_have_ended():
+            return None
+        stopped = _last_open(self.index, f"service:corosync@{self.name}", "down")
+        if stopped is not None:
+            return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence)
+        inquorate = _last_open(self.index, f"node:{self.name}", "inquorate")
+        if inquorate is None:
+            booted = self.boot.start if self.boot else None
+            return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
+        # A node that has just started has no quorum for a moment. That matters only where something failed.
+        return self._state(NodeState.NO_QUORUM, inquorate.start, inquorate.evidence) if self.failures else None
+
+    def _may_have_ended(self) -> bool:
+        if self.boot is not None and self.boot.manner == "unknown" and self.boot.next_start is None:
+            return True
+        moments = [event.at for event in self.index.events(self.name, *FINAL_EVENTS)]
+        moments += [each.end for each in self.index.intervals(f"node:{self.name}", "stopping")]
+        return any(map(self._is_at_log_end, filter(None, moments))) or any(map(self._ends_the_log, self.failures))
+
+    def _ends_the_log(self, failure: Finding) -> bool:
+        if failure.class_ not in NODE_ENDING_CLASSES - {"node_lost"}:
+            return False
+        if failure.start is None:
+            return failure.end is None  # It may have happened at any time.
+        is_last_boot = self.boot is None or self.boot.start is None or self.boot.start.us <= failure.start.us
+        return is_last_boot and (failure.class_ == "fencing" or self._is_at_log_end(failure.end or failure.start))
+
+    def _is_at_log_end(self, moment: Instant) -> bool:
+        has_booted_since = self.boot is not None and self.boot.start is not None and self.boot.start.us > moment.us
+        return self.log_end is not None and self.log_end.us - moment.us <= _LAST_LINES_US and not has_booted_since

@@ -1,0 +1,148 @@
+"""Why the main failure of an incident happened, and how certain that is. Headline and first screen share this."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import Any
+
+from msgspec import Struct
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import nodes_of
+from pveforensics.account.failures import CONFIRMED, LIKELY, POSSIBLE, failure_time, is_problem
+from pveforensics.account.incident_view import IncidentView, is_same_failure
+from pveforensics.findings.incidents.links import CLASSES, reach
+from pveforensics.model import Cause, Criticality, Finding
+from pveforensics.resources import read_table
+from pveforensics.timebase import MINUTE
+
+CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
+
+_BMC_CLOCK_US = 10 * MINUTE
+"""A BMC has its own clock, so its record of a failure may be this far from the node's."""
+
+
+class Explanation(Struct, frozen=True):
+    """The reason for a failure as a clause, and the finding that describes it, if there is one.
+
+    `confidence` is None if the reason is only known to have come before the failure.
+    """
+
+    clause: str
+    confidence: float | None
+    finding: Finding | None = None
+
+    @property
+    def conjunction(self) -> str:
+        """The words that join the reason to the failure."""
+        if self.confidence is None:
+            return " after"
+        return " because" if self.confidence >= CONFIRMED else ", likely because"
+
+
+def cause_name(cause: str) -> str:
+    """Return the display name of a cause."""
+    return str(CAUSES.get(cause, {}).get("name", cause.replace("_", " ")))
+
+
+def claimed_causes(finding: Finding) -> list[Cause]:
+    """Return the causes that are at least possible, best first, without those that only restate the finding."""
+    causes = (each for each in finding.causes if each.confidence >= POSSIBLE and each.cause != "unknown")
+    return [each for each in causes if finding.class_ not in CAUSES.get(each.cause, {}).get("classes", ())]
+
+
+def find_root(view: IncidentView) -> Finding:
+    """Return the first link in the chain that led to the main failure; the failure itself if nothing led to it."""
+    ancestors = _ancestors(view)
+    if view.incident.root in {each.id for each in ancestors}:
+        return next(each for each in ancestors if each.id == view.incident.root)
+    return ancestors[0] if ancestors else view.head
+
+
+def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
+    """Return the best reason for the main failure: the one that it states, a linked finding, or its weighed cause."""
+    head = view.head
+    if head.headline.because:
+        return Explanation(head.headline.because, 1.0)
+    causes = claimed_causes(head)
+    weighed = causes[0] if causes and causes[0].confidence >= LIKELY else None
+    linked = _linked_reason(view, weighed) or _hardware_record(index, head, weighed)
+    if linked is not None:
+        return Explanation(_reason_clause(view, linked), _confidence_of_link(head, linked, weighed), linked)
+    if weighed is not None and (clause := CAUSES.get(weighed.cause, {}).get("clause")):
+        return Explanation(clause, weighed.confidence)
+    return None
+
+
+def _ancestors(view: IncidentView) -> list[Finding]:
+    """Return the findings that led to the main failure, causes before their effects."""
+    causes_of: dict[str, set[str]] = defaultdict(set)
+    for link in view.incident.links:
+        causes_of[link.effect].add(link.cause)
+    ids = set().union(*(reach(finding.id, causes_of) for finding in view.group))
+    return [each for each in view.findings if each.id in ids and not _restates(each, view.head)]
+
+
+def _restates(cause: Finding, head: Finding) -> bool:
+    """Return whether a linked finding is the same failure again, as seen by another node or another log."""
+    is_same_storage = cause.class_ == head.class_ and bool(set(cause.storages) & set(head.storages))
+    is_same_crash = cause.class_ == head.class_ == "kernel_crash" and cause.nodes == head.nodes
+    return cause.rule == head.rule or is_same_storage or is_same_crash
+
+
+def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:
+    """Return the earliest linked finding that has a reason and agrees with the failure's own weighing."""
+    root = find_root(view)
+    candidates = [each for each in _ancestors(view) if each.headline.reason]
+    candidates.sort(key=lambda each: (_was_over(each, view.head), each.id != root.id))
+    if weighed is None or not CAUSES.get(weighed.cause, {}).get("clause"):
+        return candidates[0] if candidates else None
+    supporting = [each for each in candidates if _describes(each, weighed)]
+    if not supporting:
+        return None
+    return candidates[0] if is_problem(candidates[0]) else supporting[0]
+
+
+def _was_over(cause: Finding, effect: Finding) -> bool:
+    """Return whether a cause had ended well before its effect, so that a finding between the two says more."""
+    return cause.end is not None and effect.start is not None and cause.end.us < effect.start.us - 2 * MINUTE
+
+
+def _describes(finding: Finding, cause: Cause) -> bool:
+    names = CLASSES.get(finding.class_, {}).get("weighed_as", ())
+    return cause.cause in names or finding.class_ in CAUSES.get(cause.cause, {}).get("classes", ())
+
+
+def _hardware_record(index: CaseIndex, head: Finding, weighed: Cause | None) -> Finding | None:
+    """Return the finding that names the failed part, if hardware is the weighed cause."""
+    edges = [edge.us for edge in (head.start, head.end) if edge is not None]
+    if weighed is None or weighed.cause != "hardware" or not edges:
+        return None
+    for finding in filter(_names_failed_part, index.case.findings):
+        is_near = finding.start and min(edges) - _BMC_CLOCK_US <= finding.start.us <= max(edges) + _BMC_CLOCK_US
+        if is_near and set(finding.nodes) & set(head.nodes):
+            return finding
+    return None
+
+
+def _names_failed_part(finding: Finding) -> bool:
+    is_serious = finding.criticality.rank >= Criticality.HIGH.rank
+    return finding.class_ == "hardware_error" and is_serious and bool(finding.headline.reason)
+
+
+def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) -> float | None:
+    """Return how certain the causal claim is. A link by time and node alone only proves the order."""
+    if weighed is not None and _describes(cause, weighed):
+        return weighed.confidence if cause.confidence >= LIKELY else LIKELY
+    failed = failure_time(head)
+    came_first = cause.start is not None and failed is not None and cause.start.us <= failed.us
+    return None if came_first else LIKELY
+
+
+def _reason_clause(view: IncidentView, cause: Finding) -> str:
+    """Return the cause's reason, with the names of its nodes unless they are those of the failure."""
+    equals: Sequence[Finding] = [each for each in view.findings if is_same_failure(cause, each)] or [cause]
+    is_same_nodes = set(nodes_of(equals)) >= set(nodes_of(view.group))
+    is_subject = view.head.headline.about == "nodes" or len(nodes_of(equals)) > 1
+    if is_same_nodes and is_subject:
+        return cause.headline.reason
+    return cause.headline.reason_elsewhere or cause.headline.reason

@@ -1,0 +1,83 @@
+"""Whether the logs show the recovery from a failure, an incident, or everything in the bundle."""
+
+from collections.abc import Iterable, Sequence
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.model import AtEnd, Course, Ending, Finding, GuestState, ImpactRow, NodeState, Status
+from pveforensics.timebase import MINUTE
+
+_SILENCE_US = 10 * MINUTE
+"""Messages that repeat during an outage have stopped once the log continues for this long without one."""
+
+
+def has_recovered(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether there is positive evidence that a failure is over."""
+    if finding.id in index.case.at_end.ongoing:
+        return False
+    if finding.class_ in NODE_ENDING_CLASSES and finding.course is Course.EVENT:
+        return _have_nodes_returned(index, finding)
+    if finding.course is Course.EVENT:
+        return _have_guests_restarted(index.case.at_end, finding)
+    if finding.ending is Ending.RECOVERY:
+        return True
+    if finding.course is Course.FAULT or finding.end is None:
+        return False
+    if finding.ending is Ending.INTERRUPTED:
+        return _have_nodes_returned(index, finding)
+    log_ends = [index.log_ends.get(node) for node in finding.nodes]
+    is_silent_since = all(end is not None and end.us - finding.end.us >= _SILENCE_US for end in log_ends)
+    return finding.ending is Ending.SILENCE or (bool(log_ends) and is_silent_since)
+
+
+def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether each node booted or rejoined after the failure, and has not failed by the end of the logs."""
+    moment = finding.start or finding.end
+    states = {node.name: node.state for node in index.case.at_end.nodes}
+    if moment is None or not finding.nodes:
+        return False
+    for name in finding.nodes:
+        if states.get(name) not in (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED):
+            return False
+        returns = [boot.start for boot in index.nodes[name].boots]
+        returns += [loss.end for loss in index.intervals(f"node:{name}", "unreachable")]
+        if not any(at is not None and at.us >= moment.us for at in returns):
+            return False
+    return True
+
+
+def _have_guests_restarted(at_end: AtEnd, finding: Finding) -> bool:
+    if finding.impact.effect != "down" or finding.start is None or not finding.guests:
+        return False
+    running = (each for each in at_end.guests if each.state is GuestState.RUNNING)
+    restarted = {each.guest for each in running if each.since is not None and each.since.us >= finding.start.us}
+    return restarted.issuperset(finding.guests)
+
+
+def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
+    """Return the status of one incident. It has recovered if its main failure is over and its guests are back."""
+    if any(finding.id in index.case.at_end.ongoing for finding in view.findings):
+        return Status.ONGOING
+    if not any(map(is_failure, view.findings)):
+        return Status.NO_FAILURE
+    is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
+    if is_guest_missing or not all(has_recovered(index, finding) for finding in view.group):
+        return Status.UNKNOWN
+    return Status.RECOVERED
+
+
+def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Status]) -> Status:
+    """Return the status of the report, given that of the matter that leads it and those of all incidents."""
+    at_end = index.case.at_end
+    if at_end.ongoing:
+        return Status.ONGOING
+    has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
+    has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
+    if has_bad_node or has_bad_guest:
+        return Status.UNKNOWN
+    if leading is not Status.NO_FAILURE:
+        return leading
+    if not any(map(is_failure, index.case.findings)):
+        return Status.NO_FAILURE
+    return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED

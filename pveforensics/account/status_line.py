@@ -1,0 +1,106 @@
+"""The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.clauses import as_sentence, title_of, write_clause
+from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.account.incident_view import is_same_failure, weigh_finding
+from pveforensics.grouping import group_by_key
+from pveforensics.model import AtEnd, Course, Finding, GuestState, NodeAtEnd, NodeState, Status
+from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
+
+_MOST_FAILURES = 2
+_MOST_PLACES = 2
+
+_BAD_NODES = {
+    "down": ("{} is down.", "{} are down."),
+    "absent": ("{} has not rejoined the cluster.", "{} have not rejoined the cluster."),
+    "no_quorum": ("{} has no quorum.", "{} have no quorum."),
+    "cluster_stopped": ("Corosync is not running on {}.", "Corosync is not running on {}."),
+}
+_GOOD_NODES = {
+    "online": ("{} is online.", "{} are online."),
+    "shut_down": ("{} was shut down.", "{} were shut down."),
+}
+_UNKNOWN = {"unknown": ("The state of {} is unknown.", "The state of {} is unknown.")}
+_BAD_GUESTS = {
+    "down": ("{} is down.", "{} are down."),
+    "hung": ("{} is not responding.", "{} are not responding."),
+}
+_STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
+
+_Patterns = dict[str, tuple[str, str]]
+
+
+def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
+    """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
+    at_end = index.case.at_end
+    size = index.count_nodes()
+    bad = [*_ongoing_failures(index, leading), *_nodes(at_end, _BAD_NODES, size), *_guests(at_end, _BAD_GUESTS)]
+    good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
+    unknown = [*_nodes(at_end, _UNKNOWN, size), *_guests(at_end, _UNKNOWN)]
+    if at_end.at is None:
+        unknown = ["The state of the nodes is unknown, because the bundle has no log with usable timestamps."]
+    if status is Status.UNKNOWN and leading:
+        bad.append("No full recovery was detected.")
+    statement, *rest = [part for part in (bad, good, unknown) if part] or [["The state of the nodes is unknown."]]
+    return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+
+
+def _ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> Iterator[str]:
+    at_end = index.case.at_end
+    leading_ids = {finding.id for finding in leading}
+    findings = [index.findings[key] for key in at_end.ongoing]
+    findings = [each for each in findings if not _is_shown_by_states(each, at_end)]
+    findings.sort(key=lambda each: (each.id not in leading_ids, -weigh_finding(each)))
+    for _ in range(_MOST_FAILURES):
+        if not findings:
+            return
+        first = findings[0]
+        group = [each for each in findings if is_same_failure(first, each)]
+        findings = [each for each in findings if not is_same_failure(first, each)]
+        clause = write_clause(group, "present", index.count_nodes())
+        yield as_sentence(clause) if clause else f"Not resolved: {title_of(first)}."
+    if findings:
+        yield f"{count_words(len(findings), 'more finding')} {'is' if len(findings) == 1 else 'are'} ongoing."
+
+
+def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
+    """Return whether the sentences about nodes and guests already say that this failure persists."""
+    if finding.course is Course.EVENT:
+        return True
+    labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
+    if finding.rule in ("lost-quorum", "start-without-quorum"):
+        return "no_quorum" in labels
+    is_about_nodes = finding.class_ in NODE_ENDING_CLASSES or finding.class_ == "network_failure"
+    return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
+
+
+def _label(node: NodeAtEnd) -> str:
+    return "absent" if node.absent and node.state is NodeState.UNKNOWN else node.state.value
+
+
+def _nodes(at_end: AtEnd, patterns: _Patterns, cluster_size: int) -> Iterator[str]:
+    by_state = group_by_key((_label(node), node.name) for node in at_end.nodes)
+    for state, (singular, plural) in patterns.items():
+        if names := by_state.get(state):
+            listed = "the node" if names == [UNKNOWN_NODE] else list_nodes(names, cluster_size)
+            sentence = (singular if len(names) == 1 else plural).format(listed)
+            yield as_sentence(start_with_nodes(sentence))
+
+
+def _guests(at_end: AtEnd, patterns: _Patterns) -> Iterator[str]:
+    by_state = group_by_key((guest.state.value, guest.guest) for guest in at_end.guests)
+    for state, (singular, plural) in patterns.items():
+        if names := by_state.get(state):
+            yield (singular if len(names) == 1 else plural).format(list_guests(names))
+
+
+def _running_guests(at_end: AtEnd) -> Iterator[str]:
+    by_node = group_by_key((each.node, each.guest) for each in at_end.guests if each.state is GuestState.RUNNING)
+    if len(by_node) > _MOST_PLACES:
+        yield f"{list_guests(guest for guests in by_node.values() for guest in guests)} are running."
+        return
+    for node, guests in by_node.items():
+        yield f"{list_guests(guests)} {'is' if len(guests) == 1 else 'are'} running on {node}."

@@ -1,0 +1,169 @@
+"""The timeline of an incident, from its first cause to the recovery."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import describe, nodes_of, title_of, write_clause
+from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_risk
+from pveforensics.account.headline import was_seen_by_peers
+from pveforensics.account.incident_view import IncidentView, is_same_failure
+from pveforensics.account.milestones import Milestone, find_milestones
+from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
+from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.wording import list_guests, list_nodes, start_with_nodes
+
+KEY_ROWS = 10
+_TOGETHER_US = 3 * SECOND
+_LINES_PER_ROW = 3
+
+_ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED = range(4)
+
+
+class _Entry(Struct, frozen=True):
+    """A row with its claim to a place among the key rows. `is_last` puts it after other rows of the same time."""
+
+    at: Instant
+    text: str
+    finding: Finding
+    evidence: tuple[Evidence, ...]
+    priority: int
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    why: str = ""
+    is_last: bool = False
+
+
+def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[StoryRow]:
+    """Return the rows of one incident in order of time. A row without a line behind it is left out."""
+    entries = [*_finding_entries(index, view, root), *_milestone_entries(index, view)]
+    entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
+    entries.sort(key=lambda each: (each.at.us, each.is_last))
+    by_priority = sorted(range(len(entries)), key=lambda position: entries[position].priority)
+    key_positions = set(by_priority[:KEY_ROWS])
+    return [
+        StoryRow(
+            at=each.at,
+            incident=view.incident.id,
+            finding=each.finding.id,
+            text=f"{each.text}.",
+            nodes=each.nodes,
+            guests=each.guests,
+            basis="inferred" if each.why else "logged",
+            why=each.why,
+            evidence=each.evidence[:_LINES_PER_ROW],
+            key=position in key_positions,
+        )
+        for position, each in enumerate(entries)
+    ]
+
+
+def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Iterator[_Entry]:
+    findings = [each for each in view.findings if _has_own_time(index, each)]
+    rules_seen: set[tuple[str, tuple[str, ...]]] = set()
+    starts = [(at, each) for each in findings if (at := failure_time(each))]
+    for at, group in _simultaneous(starts):
+        kind = (group[0].rule, group[0].nodes)
+        priority = _REPEATED if kind in rules_seen else _IMPORTANT
+        if any(each.id in (root.id, view.head.id) for each in group):
+            priority = _ESSENTIAL
+        rules_seen.add(kind)
+        yield _start_entry(index, at, group, priority)
+    yield from _end_entries(index, view, findings)
+
+
+def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Finding]) -> Iterator[_Entry]:
+    for at, group in _simultaneous([(each.end, each) for each in findings if each.end and each.start]):
+        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
+        if entry := _end_entry(index, at, group, priority):
+            yield entry
+
+
+def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a finding happened at a time, as opposed to a setting or a gap in the evidence."""
+    is_setting = is_risk(finding) and (finding.criticality.rank == 0 or not index.is_from_logs(finding))
+    return finding.class_ != "evidence_gap" and not is_setting
+
+
+def _simultaneous(dated: Iterable[tuple[Instant, Finding]]) -> list[tuple[Instant, list[Finding]]]:
+    """Group equal findings that are only seconds apart, under the time of the first."""
+    groups: list[tuple[Instant, list[Finding]]] = []
+    for at, finding in sorted(dated, key=lambda pair: pair[0].us):
+        recent = (group for first, group in reversed(groups[-20:]) if at.us - first.us <= _TOGETHER_US)
+        group = next((each for each in recent if is_same_failure(each[0], finding)), None)
+        if group is None:
+            groups.append((at, [finding]))
+        else:
+            group.append(finding)
+    return groups
+
+
+def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
+    return [line for finding in group for line in (*finding.proof, *finding.evidence)]
+
+
+def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    first = group[0]
+    text = describe(group, index.count_nodes())
+    lines = index.lines_at(at, _lines_of(group))
+    why = ""
+    is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
+    if not index.is_from_logs(first) and first.course is not Course.EVENT:
+        text = write_clause(group, "present", index.count_nodes()) or text
+        why = "This is the time that the command output or status file shows."
+    elif is_node_end and (first.class_ == "fencing" or index.is_end_unseen(first)):
+        why = _why_node_end_is_inferred(index, first)
+    elif not lines:
+        why = "The time is derived from the cited lines."
+    evidence = tuple(dict.fromkeys(_lines_of(group))) if why else lines
+    return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+
+
+def _why_node_end_is_inferred(index: CaseIndex, finding: Finding) -> str:
+    if any(node not in index.log_ends for node in finding.nodes):
+        return "The node's own log is missing. This is when the other nodes lost it; a reset would have come later."
+    if finding.class_ == "fencing":
+        return "A reset leaves no log line. It happened at this time or shortly afterward."
+    if was_seen_by_peers(index, finding):
+        return "The failure left no log line. This is the node's last sign of life."
+    return "This is the node's last sign of life. It went down between then and the next boot."
+
+
+def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:
+    """Return the recovery, or the last message of something that lasted a while."""
+    first = group[0]
+    if first.start is None or (first.course is Course.EVENT and not first.intermittent):
+        return None
+    text = ""
+    if first.ending is Ending.RECOVERY:
+        text = write_clause(group, "recovered", index.count_nodes())
+    elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
+        text = f"Last message of this finding: {title_of(first)}"
+    lines = index.lines_at(at, reversed(_lines_of(group)))
+    return _Entry(at, text, first, lines, priority, tuple(nodes_of(group))) if text else None
+
+
+def _milestone_entries(index: CaseIndex, view: IncidentView) -> Iterator[_Entry]:
+    """Yield the milestones, with those that several nodes or guests reached together as one entry."""
+    groups: list[list[Milestone]] = []
+    for milestone in sorted(find_milestones(index, view), key=lambda each: each.at.us):
+        recent = (group for group in reversed(groups[-20:]) if milestone.at.us - group[0].at.us <= _TOGETHER_US)
+        group = next((each for each in recent if each[0].sentences == milestone.sentences), None)
+        if group is None:
+            groups.append([milestone])
+        else:
+            group.append(milestone)
+    yield from (_joint_entry(group, index.count_nodes()) for group in groups)
+
+
+def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
+    first = group[0]
+    nodes = tuple(dict.fromkeys(each.node for each in group if each.node))
+    guests = tuple(dict.fromkeys(each.guest for each in group if each.guest))
+    names = list_guests(guests) if guests else list_nodes(nodes, cluster_size)
+    singular, plural = first.sentences
+    text = (plural if len(guests or nodes) > 1 else singular).replace("{}", names)
+    lines = tuple(each.line for each in group)
+    priority = _IMPORTANT if first.is_recovery else _SUPPORTING
+    return _Entry(first.at, start_with_nodes(text), first.finding, lines, priority, nodes, guests)

@@ -1,0 +1,68 @@
+"""The time zone of the report, and the phrases that say when something happened."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from pveforensics.model import NodeInfo, Phrase, WallClock
+from pveforensics.timebase import MINUTE, Instant, load_zone
+from pveforensics.wording import date_words, is_same_day, time_words
+
+Sentence = tuple[Phrase, ...]
+
+
+def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
+    """Return the time zone of most nodes that have logs, or UTC if the bundle shows none."""
+    seen = [node for node in nodes if node.in_bundle] or nodes
+    zones = Counter(node.timezone for node in seen if node.timezone and _has_stated_zone(node))
+    zone = min(zones, key=lambda name: (-zones[name], name), default="UTC")
+    is_year_assumed = bool(seen) and all("assum" in node.year_basis or "mtime" in node.year_basis for node in seen)
+    if zone in ("Etc/UTC", "Etc/GMT"):
+        zone = "UTC"
+    return WallClock(zone, assumed=bool(seen) and not zones, year_assumed=is_year_assumed)
+
+
+def _has_stated_zone(node: NodeInfo) -> bool:
+    is_assumed = any(word in node.timezone_basis.lower() for word in ("assum", "default", "unknown"))
+    return not is_assumed and load_zone(node.timezone or "") is not None
+
+
+class TimePhrases:
+    """Writes times for the headline: local time first, UTC in parentheses, and the date unless the logs end that day."""
+
+    def __init__(self, clock: WallClock, end_of_logs: Instant | None) -> None:
+        self.clock = clock
+        self.end_of_logs = end_of_logs
+
+    def at(self, word: str, moment: Instant) -> Sentence:
+        """Return ` at 02:16 (01:16 UTC)` or ` on 14 Mar at 02:16`; `word` may also be `at about` or `before`."""
+        date = f" on {date}" if (date := self._date(moment)) else ""
+        return (Phrase(f"{date} {word} {time_words(moment, self.clock)}", strong=True), *self._in_utc(moment))
+
+    def since(self, moment: Instant) -> Sentence:
+        """Return ` since 02:16` or ` since 14 Mar 02:16`."""
+        return (Phrase(f" since {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
+
+    def between(self, first: Instant, last: Instant) -> Sentence:
+        """Return ` between 02:16 and 02:40`, or one time if both are less than a minute apart."""
+        if last.us - first.us < MINUTE:
+            return self.at("at", first)
+        if is_same_day(first, last, self.clock):
+            date = f" on {date}" if (date := self._date(first)) else ""
+            text = f"{date} between {time_words(first, self.clock)} and {time_words(last, self.clock)}"
+        else:
+            begin, end = (f"{date_words(each, self.clock)} {time_words(each, self.clock)}" for each in (first, last))
+            text = f" between {begin} and {end}"
+        return (Phrase(text, strong=True), *self._in_utc(first, last))
+
+    def _date(self, moment: Instant) -> str:
+        if self.end_of_logs is None:
+            return date_words(moment, self.clock, year=not self.clock.year_assumed)
+        return "" if is_same_day(moment, self.end_of_logs, self.clock) else date_words(moment, self.clock)
+
+    def _date_and_time(self, moment: Instant) -> str:
+        return f"{self._date(moment)} {time_words(moment, self.clock)}".lstrip()
+
+    def _in_utc(self, *moments: Instant) -> Sentence:
+        if all(time_words(moment, self.clock) == time_words(moment) for moment in moments):
+            return ()
+        return (Phrase(f" ({'–'.join(map(time_words, moments))} UTC)", quiet=True),)

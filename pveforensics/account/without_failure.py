@@ -1,0 +1,187 @@
+"""What leads a report that has no failure: an unrecognized error, a risk, planned work, or a healthy log."""
+
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.headline import (
+    MOST_WORDS,
+    count_headline_words,
+    quote_within,
+    state_failure,
+    write_headline,
+)
+from pveforensics.account.incident_view import IncidentView, is_same_failure, view_alone
+from pveforensics.account.status import has_recovered
+from pveforensics.account.times import Sentence, TimePhrases
+from pveforensics.model import Case, Criticality, Finding, Phrase, Status, StoryRow
+from pveforensics.timebase import HOUR, Instant, parse_moment
+from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
+
+_MAINTENANCE_ROUND_US = 4 * HOUR
+"""Planned shutdowns this close together are reported as one round."""
+
+_NO_FAILURE = Phrase("No failure was found", strong=True)
+
+
+class Opening(Struct, frozen=True):
+    """A headline with its status, and what it rests on: an incident, loose findings, or single lines."""
+
+    headline: Sentence
+    status: Status
+    view: IncidentView | None = None
+    findings: Sequence[Finding] = ()
+    story: tuple[StoryRow, ...] = ()
+
+
+def open_without_failure(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening:
+    """Return the most important thing to say where nothing failed, except for the side effects of planned work."""
+    return (
+        _empty_window(index.case, times)
+        or _unrecognized_error(index, times)
+        or _notable_finding(index, times)
+        or _planned_work(index, times, has_side_effects=has_side_effects)
+        or _nothing_to_judge(index.case)
+        or _healthy_logs(index, times)
+    )
+
+
+def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
+    """Say where the logs are if `--since` and `--until` exclude all of them."""
+    since, until = (_option_time(option) for option in (case.options.since, case.options.until))
+    spans = [(source.first, source.last) for source in case.sources if source.first and source.last]
+    if not spans or any(_overlaps(first, last, since, until) for first, last in spans):
+        return None
+    first = min(first for first, _ in spans)
+    last = max(last for _, last in spans)
+
+    def in_full(moment: Instant) -> str:
+        return f"{date_words(moment, times.clock, year=True)} {time_words(moment, times.clock)}"
+
+    window = "between --since and --until"
+    if since is not None and last.us < since.us:
+        window = f"after {in_full(since)} (--since)"
+    elif until is not None and first.us > until.us:
+        window = f"before {in_full(until)} (--until)"
+    zone = " UTC" if times.clock.zone == "UTC" else ""
+    extent = Phrase(f" The logs cover {in_full(first)} to {in_full(last)}{zone}.")
+    return Opening((Phrase(f"There is no log line {window}.", strong=True), extent), Status.UNKNOWN)
+
+
+def _option_time(option: str | None) -> Instant | None:
+    try:
+        return parse_moment(option) if option else None
+    except ValueError:  # A JSON report of the first release holds the option as it was typed.
+        return None
+
+
+def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Instant | None) -> bool:
+    return (since is None or since.us <= last.us) and (until is None or first.us <= until.us)
+
+
+def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Quote the most serious message that no rule explains, without a claim about its cause."""
+    if not index.case.unexplained:
+        return None
+    error = index.case.unexplained[0]
+    nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
+    subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
+    kinds = len(index.case.unexplained)
+    what = "an unrecognized error" if kinds == 1 else f"{kinds} kinds of unrecognized errors"
+    begin: Sentence = (Phrase(f"{subject} logged {what}", strong=True),)
+    if kinds > 1:
+        begin = (Phrase(f"The logs contain {what}.", strong=True), Phrase(f" {subject} logged one"))
+    if error.at is not None:
+        begin += times.at("at" if error.count == 1 else "starting at", error.at)
+    quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
+    lines = index.lines_at(error.at, error.evidence) if error.at else ()
+    row = StoryRow(error.at, "", "", f"{subject} logged an unrecognized error.", nodes, evidence=lines[:1])
+    return Opening((*begin, Phrase(f": {quote}.")), Status.UNKNOWN, story=(row,) if lines else ())
+
+
+def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Lead with the worst risk, near miss or irregular shutdown."""
+    notable = [each for each in index.case.findings if _is_notable(each)]
+    worst = max(notable, key=lambda each: (each.start is not None, each.criticality.rank), default=None)
+    if worst is None:
+        return None
+    equals = [each for each in notable if is_same_failure(worst, each) and _is_same_round(each, worst)]
+    view = view_alone([worst, *(each for each in equals if each.id != worst.id)])
+    view.group = list(view.findings)
+    headline = write_headline(index, view, times)
+    if worst.class_ == "near_miss":
+        return Opening(headline, Status.NO_FAILURE, view)
+    if index.is_from_logs(worst):
+        # Something did go wrong, even if its class is not a failure.
+        is_over = all(has_recovered(index, each) for each in equals)
+        return Opening(headline, Status.RECOVERED if is_over else Status.UNKNOWN, view)
+    return Opening(headline, Status.NO_FAILURE, view)
+
+
+def _is_notable(finding: Finding) -> bool:
+    if finding.class_ == "planned_shutdown":
+        return finding.criticality is not Criticality.INFO
+    is_serious = finding.criticality.rank >= Criticality.MEDIUM.rank
+    is_warning = finding.class_ in ("misconfiguration", "near_miss")
+    return is_warning and is_serious and bool(finding.headline.says) and finding.headline.weight >= 0
+
+
+def _is_same_round(one: Finding, other: Finding) -> bool:
+    if one.start is None or other.start is None:
+        return one.start is other.start
+    return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US
+
+
+def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening | None:
+    """Report the last planned shutdown, or a restart that only the uptime shows."""
+    findings = index.case.findings
+    planned = [each for each in findings if each.class_ == "planned_shutdown" and each.start]
+    stops = planned or [each for each in findings if each.rule in ("started-unseen", "boot-end-unknown")]
+    if not stops:
+        return None
+    group = [each for each in stops if is_same_failure(stops[-1], each) and _is_same_round(each, stops[-1])]
+    statement = (*state_failure(index, group, times), Phrase("."))
+    if not planned:
+        return Opening(statement, Status.UNKNOWN, findings=group)
+    if has_side_effects:
+        return Opening(
+            (*statement, Phrase(" The errors around that time were side effects.")), Status.NO_FAILURE, findings=group
+        )
+    plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
+    return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=group)
+
+
+def _nothing_to_judge(case: Case) -> Opening | None:
+    if case.events or any(source.recognized for source in case.sources):
+        return None
+    headline = (Phrase("The input could not be assessed.", strong=True), Phrase(" None of its lines was recognized."))
+    return Opening(headline, Status.UNKNOWN)
+
+
+def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
+    case = index.case
+    if not any(source.format for source in case.sources):
+        limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
+        return Opening((_NO_FAILURE, limit), Status.NO_FAILURE)
+    lines = sum(source.lines for source in case.sources)
+    nodes = [node.name for node in case.nodes if node.in_bundle and node.name != UNKNOWN_NODE]
+    scope = f" in {count_words(lines, 'line')}"
+    if nodes:
+        scope += f" from {list_nodes(nodes, index.count_nodes())}"
+    if {each.path for each in case.not_read if each.damage} & {source.path for source in case.sources}:
+        scope += ", as far as they could be read"
+    return _with_rollback(index, times, (_NO_FAILURE, Phrase(f"{scope}.")))
+
+
+def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:
+    """Mention a rollback, because it discards data on request and often surprises somebody else."""
+    rollbacks = [each for each in index.case.history.changes if each.topic == "rollback"]
+    last = rollbacks[-1] if len({each.guest for each in rollbacks}) == 1 else None
+    if last is None or last.at is None or not last.evidence:
+        return Opening(headline, Status.NO_FAILURE)
+    clause = f"{guest_label(last.guest)} was rolled back to a snapshot"
+    why = "This is the start time of the task."
+    row = StoryRow(last.at, "", "", f"{clause}.", (last.node,), basis="inferred", why=why, evidence=last.evidence[:1])
+    second = (Phrase(f" {clause}", strong=True), *times.at("at", last.at), Phrase("."))
+    return Opening((*headline, *second), Status.NO_FAILURE, story=(row,))

@@ -1,0 +1,140 @@
+"""Rebuilds a case from its JSON report, so that later stages can run on a report that an earlier release wrote."""
+
+import enum
+import functools
+import types
+import typing
+from collections.abc import Iterable, Mapping
+from typing import Any, TypeVar
+
+import msgspec
+
+from pveforensics import model
+from pveforensics.case import schema
+from pveforensics.timebase import Instant, parse_moment
+
+Value = TypeVar("Value", bound=msgspec.Struct)
+
+
+class StoredFinding(model.Finding, frozen=True, dict=True):
+    """A finding that keeps its stored id, which cannot be computed again from times in milliseconds."""
+
+    stored_id: str = ""
+
+    @functools.cached_property
+    def id(self) -> str:
+        """The id in the JSON report."""
+        return self.stored_id
+
+
+class StoredIncident(model.Incident, frozen=True):
+    """An incident that keeps its stored id."""
+
+    stored_id: str = ""
+
+    @property
+    def id(self) -> str:
+        """The id in the JSON report."""
+        return self.stored_id
+
+
+def restore_case(document: schema.Document) -> model.Case:
+    """Return the case behind a report, as far as the report holds it: events may be sampled, and secrets are masked."""
+    restorer = _Restorer(document.evidence)
+    nodes = tuple(map(restorer.node, document.nodes))
+    history = model.History(
+        cluster=restorer.twin(model.Cluster, document.cluster),
+        intervals=restorer.twins(model.Interval, document.intervals),
+        boots=tuple(boot for node in nodes for boot in node.boots),
+        partitions=restorer.twins(model.Partition, document.partitions),
+        changes=restorer.twins(model.Change, document.changes),
+    )
+    window = {name: document.generator.options.get(name) for name in ("since", "until")}
+    since, until = (value if isinstance(value, str) else None for value in window.values())
+    return model.Case(
+        version=document.generator.version,
+        rules_sha256=document.generator.rules_sha256,
+        options=model.Options(since=since, until=until),
+        bundles=tuple(document.bundles),
+        history=history,
+        nodes=nodes,
+        sources=restorer.twins(model.SourceInfo, document.sources),
+        not_read=tuple(document.not_read),
+        events=restorer.twins(model.Event, document.events),
+        findings=tuple(restorer.twin(StoredFinding, each, stored_id=each.id) for each in document.findings),
+        incidents=tuple(map(restorer.incident, document.incidents)),
+        steps=restorer.twins(model.AdvisedStep, document.steps),
+        checks=restorer.twins(model.Check, document.checks),
+        unexplained=tuple(map(restorer.unexplained, document.unexplained)),
+    )
+
+
+def _instant(time: str | None) -> Instant | None:
+    try:
+        return parse_moment(time) if time else None
+    except ValueError:  # The schema accepts dates such as 31 February.
+        return None
+
+
+@functools.cache
+def _field_types(kind: type[msgspec.Struct]) -> dict[str, Any]:
+    return {field.name: field.type for field in msgspec.structs.fields(kind)}
+
+
+class _Restorer:
+    """Turns the parts of a report into their twins in `model.py`, with lines in place of evidence ids."""
+
+    def __init__(self, evidence: Mapping[str, schema.Evidence]) -> None:
+        self.lines = {key: self.twin(model.Evidence, line) for key, line in evidence.items()}
+
+    def twin(self, kind: type[Value], stored: msgspec.Struct, /, **given: Any) -> Value:
+        """Return a model value with the fields that it shares with its stored twin, and those that are given."""
+        shared = (name for name in _field_types(kind) if name in stored.__struct_fields__ and name not in given)
+        return kind(**{name: self._value(_field_types(kind)[name], getattr(stored, name)) for name in shared}, **given)
+
+    def twins(self, kind: type[Value], stored: Iterable[msgspec.Struct]) -> tuple[Value, ...]:
+        """Return the twins of a list."""
+        return tuple(self.twin(kind, each) for each in stored)
+
+    def node(self, stored: schema.Node) -> model.NodeInfo:
+        """Return a node with its boots, its coverage and its clock offsets."""
+        spans = [(_instant(span.start), _instant(span.end)) for span in stored.coverage]
+        offsets = (
+            model.ClockOffset(_instant(each.start), each.offset_s, each.error_s, {}) for each in stored.clock_offsets
+        )
+        return self.twin(
+            model.NodeInfo,
+            stored,
+            boots=tuple(self.twin(model.Boot, boot, node=stored.name) for boot in stored.boots),
+            coverage=tuple((start, end) for start, end in spans if start and end),
+            clock_offsets=tuple(offsets),
+        )
+
+    def incident(self, stored: schema.Incident) -> model.Incident:
+        """Return an incident with its guests and backups."""
+        guests = self.twins(model.GuestImpact, stored.impact.guests)
+        backups = self.twins(model.LastBackup, stored.impact.backups)
+        return self.twin(StoredIncident, stored, guests=guests, backups=backups, stored_id=stored.id)
+
+    def unexplained(self, stored: schema.UnexplainedLine) -> model.Event:
+        """Return an unrecognized error as the event that it was."""
+        fields = {"text": stored.text, "nodes": " ".join(stored.nodes), "weight": str(stored.weight)}
+        return self.twin(model.Event, stored, kind="", node="", at=_instant(stored.start), fields=fields)
+
+    def _value(self, kind: Any, stored: Any) -> Any:
+        if kind == Instant | None:
+            return _instant(stored)
+        if typing.get_origin(kind) is tuple and isinstance(stored, list):
+            return self._items(typing.get_args(kind)[0], stored)
+        if isinstance(kind, enum.EnumType):
+            members: Mapping[str, Any] = {member.value: member for member in kind}  # type: ignore[var-annotated]
+            return members.get(stored, next(iter(members.values())))
+        is_other_struct = isinstance(stored, msgspec.Struct) and not isinstance(kind, types.UnionType)
+        return self.twin(kind, stored) if is_other_struct and not isinstance(stored, kind) else stored
+
+    def _items(self, kind: Any, stored: list[Any]) -> tuple[Any, ...]:
+        if kind is model.Evidence:
+            return tuple(self.lines[key] for key in stored if key in self.lines)
+        if kind is model.Reason:  # A cause stores the ids of its reasons' lines under these names.
+            return ()
+        return tuple(self._value(kind, each) for each in stored)
