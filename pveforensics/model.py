@@ -180,6 +180,7 @@ class Coverage(Struct, frozen=True):
     log: str = ""
     is_cut: bool = False
     last_line: Evidence | None = None
+    lines: int | None = None
 
 
 class Snapshot(Struct, frozen=True):
@@ -439,7 +440,7 @@ class Remedy(Struct, frozen=True):
     is what a step does besides its command, `forbids` what no other step may do, both as the beginning of a command. `haste` is one of
     HASTES, or empty for what is usual for its class. `while_down` if it is for nothing once the finding's guests run again.
     `follows_check` marks a step that depends on the result of a `look`, and `reaches` names a node that the command
-    connects to.
+    connects to. `restores` is `node` or `guest` for a step that the advice adds because one of them is still down.
     """
 
     text: str
@@ -455,6 +456,7 @@ class Remedy(Struct, frozen=True):
     while_down: bool = False
     follows_check: bool = False
     reaches: str = ""
+    restores: str = ""
 
 
 class AdvisedStep(Struct, frozen=True):

@@ -71,7 +71,7 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
     case = add_state_at_end(case)
-    findings, steps = give_advice(case.findings, history)
+    findings, steps = give_advice(case.findings, history, case.at_end)
     return add_account(replace(case, findings=findings, steps=steps))
 
 

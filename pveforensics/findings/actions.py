@@ -17,6 +17,7 @@ from pveforensics.rulepack.vocabulary import HASTES
 MOST_IMMEDIATE = 3
 
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
+_RECOVERY_ORDER = {"node": 0, "guest": 1}
 _NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
 _URGENCY = {haste: position for position, haste in enumerate(HASTES)}
 _AFTER_ROOT_CAUSE = len(HASTES)  # The urgency of a step for a consequence that has ended.
@@ -37,6 +38,7 @@ class _StepRank(NamedTuple):
     age: float
     urgency: int
     is_project: bool
+    recovery_order: int
     is_side_issue: bool
     minus_severity: int
     minus_start: float
@@ -144,6 +146,7 @@ class _StepRanking:
             age=minus_start if scope is _Scope.OTHER else 0,
             urgency=self._urgency_for(step, name),
             is_project=step.remedy.step == "later",
+            recovery_order=_RECOVERY_ORDER.get(step.remedy.restores, len(_RECOVERY_ORDER)),
             is_side_issue=name not in self._first_failures,
             minus_severity=-finding.criticality.rank if finding else 0,
             minus_start=minus_start,
@@ -154,6 +157,8 @@ class _StepRanking:
     def _urgency_for(self, step: AdvisedStep, name: str) -> int:
         """A check is as urgent as the steps that depend on its result."""
         urgency = self._own_urgency(step.haste, name)
+        if step.remedy.restores:
+            return _URGENCY.get(step.haste, urgency)  # The node or guest is still down, even if its finding has ended.
         if step.remedy.step == "look":
             return min(urgency, self._urgency_of_checks.get(name, urgency))
         return urgency
@@ -201,23 +206,28 @@ def _is_caution(step: AdvisedStep) -> bool:
 
 
 def _choose_actions(candidates: Sequence[AdvisedStep], rules: dict[str, str]) -> list[AdvisedStep]:
-    """Return the most urgent actions, with at most one check for each rule and one long-term project."""
+    """Return the most urgent actions. A second check of one rule only fills a slot that would stay empty."""
     chosen: list[AdvisedStep] = []
-    for step in candidates:
-        if len(chosen) < MOST_IMMEDIATE and _adds_something(step, chosen, rules):
-            chosen.append(step)
-    return chosen
+    for allows_more_checks in (False, True):
+        for step in candidates:
+            if len(chosen) == MOST_IMMEDIATE:
+                break
+            if _fits(step, chosen) and (allows_more_checks or not _is_second_check(step, chosen, rules)):
+                chosen.append(step)
+    return sorted(chosen, key=candidates.index)
 
 
-def _adds_something(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: dict[str, str]) -> bool:
+def _fits(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
+    """A step needs the check that it depends on, and one long-term project is enough."""
     checked = {name for each in chosen if each.remedy.step == "look" for name in each.findings}
-    if step.remedy.follows_check and checked.isdisjoint(step.findings):
+    if step in chosen or (step.remedy.follows_check and checked.isdisjoint(step.findings)):
         return False
-    if step.remedy.step == "look":
-        return rules.get(_main_finding(step)) not in {rules.get(name) for name in checked}
-    if step.remedy.step == "later":
-        return all(each.remedy.step != "later" for each in chosen)
-    return True
+    return step.remedy.step != "later" or all(each.remedy.step != "later" for each in chosen)
+
+
+def _is_second_check(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: dict[str, str]) -> bool:
+    checked = {rules.get(_main_finding(each)) for each in chosen if each.remedy.step == "look"}
+    return step.remedy.step == "look" and rules.get(_main_finding(step)) in checked
 
 
 def _choose_caution(candidates: Sequence[AdvisedStep], ranking: _StepRanking) -> list[AdvisedStep]:

@@ -1,13 +1,15 @@
-"""What to do now: the remedies of all findings seen together, beside the state in which the logs leave the cluster."""
+"""The recommended steps: the remedies of all findings, adapted to the state of the cluster at the end of the logs."""
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.findings.incidents.links import CLASSES
-from pveforensics.model import AdvisedStep, Finding, History, Remedy
+from pveforensics.findings.recovery_steps import ENDS_A_NODE, write_recovery_steps
+from pveforensics.findings.same_steps import split_nodes
+from pveforensics.model import AdvisedStep, AtEnd, Finding, GuestState, History, NodeState, Remedy, join_names
 from pveforensics.rulepack.vocabulary import HASTES
 
 _WRITES_TO_ETC_PVE = re.compile(
@@ -18,132 +20,141 @@ _WRITES_TO_ETC_PVE = re.compile(
 )
 """Commands that change a file below /etc/pve, which is read-only on a node without quorum (pve-cluster:src/pmxcfs)."""
 
-_MOMENT = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
 
-_STEPS = ("hold", "look", "press", "later")
-"""In this order steps of one finding are taken: what must not happen meanwhile, then the check, then the change."""
+def give_advice(
+    findings: Sequence[Finding], history: History, at_end: AtEnd
+) -> tuple[tuple[Finding, ...], tuple[AdvisedStep, ...]]:
+    """Return the findings with the remedies that still apply, and the steps that can be taken now, by haste.
 
-ENDS_A_NODE = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost", "hardware_error"})
+    Only identical steps are merged here. `order_actions` merges the others, because it knows the leading incident.
+    """
+    adviser = _Adviser(findings, history, at_end)
+    advised = tuple(replace(finding, remedies=tuple(adviser.adapt_remedies(finding))) for finding in findings)
+    steps: list[AdvisedStep] = []
+    waiting: dict[str, list[Finding]] = defaultdict(list)
+    for finding, remedy, haste in adviser.requests(findings):
+        for node in adviser.unavailable_for(remedy):
+            waiting[node].append(finding)
+        if (possible := adviser.on_available_nodes(remedy)) is not None:
+            steps.append(AdvisedStep(possible, haste, (finding.id,)))
+    recovery = write_recovery_steps(advised, steps, waiting, history.cluster, at_end)
+    allowed = (step for step in recovery if not adviser.is_forbidden(step.remedy, ""))
+    return advised, _merge_identical([*allowed, *steps])
 
 
-class ClusterAtEnd:
-    """How the logs leave the nodes, as far as they show it."""
+class _Adviser:
+    """Decides which remedies apply, and what they need first."""
 
-    def __init__(self, history: History) -> None:
-        """Nodes that went off and did not come back, that run without quorum or are known to have it, and their major versions; guests that run again."""
-        last = {boot.node: boot for boot in sorted(history.boots, key=lambda each: each.end.us if each.end else 0)}
-        windows = [
-            each for each in history.intervals if each.state == "inquorate" and each.subject == f"node:{each.node}"
-        ]
-        self.off = {
-            node for node, boot in last.items() if boot.manner in ("clean", "unclean") and boot.next_start is None
-        }
-        self.inquorate = {each.node for each in windows if each.end is None} - self.off
-        self.quorate = (
-            {each.node for each in windows if each.fields.get("closed_by") == "gained"} - self.inquorate - self.off
+    def __init__(self, findings: Sequence[Finding], history: History, at_end: AtEnd) -> None:
+        self._states = {node.name: node.state for node in at_end.nodes}
+        self._unavailable = {node.name for node in at_end.nodes if node.is_unavailable}
+        self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
+        self._versions = _major_versions(history)
+        self._forbidden = _forbidden_commands(findings)
+
+    def adapt_remedies(self, finding: Finding) -> Iterator[Remedy]:
+        """Yield the remedies that apply, with a caution on those that cannot work yet."""
+        for remedy in self._applicable(finding):
+            yield _add_caution(remedy, self._unavailable_caution(remedy))
+
+    def requests(self, findings: Iterable[Finding]) -> Iterator[tuple[Finding, Remedy, str]]:
+        """Yield each remedy that applies, with its finding and its haste."""
+        for finding in findings:
+            for remedy in self._applicable(finding):
+                yield finding, remedy, remedy.haste or self._usual_haste(finding, remedy)
+
+    def unavailable_for(self, remedy: Remedy) -> list[str]:
+        """Return the unavailable nodes on which a remedy is to be typed, or to which it connects."""
+        nodes = dict.fromkeys((*split_nodes(remedy.node, self._states), remedy.reaches))
+        return [node for node in nodes if node in self._unavailable]
+
+    def on_available_nodes(self, remedy: Remedy) -> Remedy | None:
+        """Return the remedy for those of its nodes that are available, or None if it cannot be carried out."""
+        if not self.unavailable_for(remedy):
+            return remedy
+        available = [node for node in split_nodes(remedy.node, self._states) if node not in self._unavailable]
+        if not available or remedy.reaches in self._unavailable:
+            return None
+        return replace(remedy, node=join_names(available, None))
+
+    def is_forbidden(self, remedy: Remedy, finding_id: str) -> bool:
+        """Return whether a remedy makes a change that another finding forbids."""
+        if remedy.step not in ("press", "later"):
+            return False
+        commands = [command for command, holders in self._forbidden.items() if holders != {finding_id}]
+        return any(
+            f"{act} ".startswith(f"{command} ") for act in (*remedy.acts, remedy.command) for command in commands
         )
-        down = {
-            each.subject.removeprefix("guest:"): each
-            for each in history.intervals
-            if each.state == "down" and each.subject.startswith("guest:")
-        }
-        self.running_again = {
-            guest for guest, last in down.items() if last.end is not None and last.fields.get("closed_by") == "started"
-        }
-        packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
-        self.versions = {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
+
+    def _applicable(self, finding: Finding) -> Iterator[Remedy]:
+        for remedy in finding.remedies:
+            node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
+            is_obsolete = remedy.while_down and self._are_guests_running(finding)
+            if not is_obsolete and not self.is_forbidden(remedy, finding.id) and self._fits_version(remedy, node):
+                yield _add_caution(remedy, self._quorum_caution(remedy, node))
+
+    def _are_guests_running(self, finding: Finding) -> bool:
+        return bool(finding.guests) and self._running.issuperset(finding.guests)
+
+    def _fits_version(self, remedy: Remedy, node: str) -> bool:
+        versions = set(self._versions.values())
+        version = self._versions.get(node) or (versions.pop() if len(versions) == 1 else "")
+        return not remedy.pve or not version or version in remedy.pve.split()
+
+    def _unavailable_caution(self, remedy: Remedy) -> str:
+        nodes = self.unavailable_for(remedy)
+        if not nodes:
+            return ""
+        if len(nodes) == 1:
+            return f"At the end of the logs, {nodes[0]} is not available. This step needs the node to be online."
+        return f"At the end of the logs, {join_names(nodes)} are not available. This step needs them to be online."
+
+    def _quorum_caution(self, remedy: Remedy, node: str) -> str:
+        if not _WRITES_TO_ETC_PVE.search(remedy.command):
+            return ""
+        states = set(self._states.values())
+        if self._states.get(node) is NodeState.NO_QUORUM:
+            subject = node
+        elif node not in self._states and NodeState.NO_QUORUM in states and NodeState.ONLINE not in states:
+            subject = "the cluster"
+        else:
+            return ""
+        return f"At the end of the logs, {subject} has no quorum and /etc/pve is read-only. Restore quorum first."
+
+    def _usual_haste(self, finding: Finding, remedy: Remedy) -> str:
+        """Return the haste of a remedy whose rule does not state one."""
+        if remedy.step == "later":
+            return "again"
+        if finding.class_ == "quorum_loss":
+            return "off" if NodeState.NO_QUORUM in map(self._states.get, finding.nodes) else "cause"
+        if finding.class_ == "ha_failure" and self._are_guests_running(finding):
+            return "cause"
+        if finding.class_ in ENDS_A_NODE:
+            is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
+            return "unprotected" if is_still_down else "cause"
+        return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
 
 
-def give_advice(findings: Sequence[Finding], history: History) -> tuple[tuple[Finding, ...], tuple[AdvisedStep, ...]]:
-    """The findings with remedies that can be typed now and do not work against each other, and all steps in the order of their haste."""
-    state = ClusterAtEnd(history)
+def _major_versions(history: History) -> dict[str, str]:
+    packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
+    return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
+
+
+def _forbidden_commands(findings: Iterable[Finding]) -> Mapping[str, set[str]]:
+    """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it."""
     forbidden: dict[str, set[str]] = defaultdict(set)
     for finding in findings:
         for command in (each for remedy in finding.remedies for each in remedy.forbids):
             forbidden[command].add(finding.id)
-    advised = tuple(replace(finding, remedies=tuple(_typeable(finding, forbidden, state))) for finding in findings)
-    return advised, _in_order_of_haste(advised, state)
+    return forbidden
 
 
-def _typeable(finding: Finding, forbidden: Mapping[str, set[str]], state: ClusterAtEnd) -> Iterator[Remedy]:
-    """The remedies of a finding that no other finding holds back, as they can be typed where the logs end."""
-    others = [command for command, holders in forbidden.items() if holders != {finding.id}]
-    for remedy in finding.remedies:
-        does = (*remedy.acts, remedy.command)
-        if remedy.while_down and finding.guests and state.running_again.issuperset(finding.guests):
-            continue
-        if remedy.step in ("press", "later") and any(
-            f"{act} ".startswith(f"{command} ") for act in does for command in others
-        ):
-            continue
-        node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
-        version = state.versions.get(node) or (
-            next(iter(state.versions.values())) if len(set(state.versions.values())) == 1 else ""
-        )
-        if remedy.pve and version and version not in remedy.pve.split():
-            continue
-        yield _after_what_it_needs(remedy, node, state)
+def _add_caution(remedy: Remedy, caution: str) -> Remedy:
+    return replace(remedy, caution=f"{remedy.caution} {caution}".strip()) if caution else remedy
 
 
-def _after_what_it_needs(remedy: Remedy, node: str, state: ClusterAtEnd) -> Remedy:
-    """The remedy with what has to come first, right before its command: a node that is on, and quorum for what writes to /etc/pve."""
-    if not remedy.command:
-        return remedy
-    first = ""
-    if remedy.node in state.off:
-        first = f"{remedy.node} is off when the logs end: first it has to be up again."
-    elif _WRITES_TO_ETC_PVE.search(remedy.command) and (
-        node in state.inquorate or (state.inquorate and not state.quorate and node not in state.versions)
-    ):
-        where = f"{node} has" if node in state.inquorate else "the cluster has"
-        first = f"When the logs end, {where} no quorum, and /etc/pve is read-only: this works only once there is quorum again."
-    return replace(remedy, caution=f"{remedy.caution} {first}".strip()) if first else remedy
-
-
-def _in_order_of_haste(findings: Sequence[Finding], state: ClusterAtEnd) -> tuple[AdvisedStep, ...]:
-    """Each step once, with the findings that ask for it: first what will be lost soon, last what would show the cause."""
-    rows = [
-        (
-            HASTES.index(remedy.haste or _usual_haste(finding, remedy, state)),
-            -finding.criticality.rank,
-            finding.id,
-            remedy,
-        )
-        for finding in findings
-        for remedy in sorted(finding.remedies, key=lambda each: _STEPS.index(each.step))
-    ]
-    steps: list[list[tuple[int, int, str, Remedy]]] = []
-    known: dict[tuple[str, ...], list[tuple[int, int, str, Remedy]]] = {}
-    for row in sorted(rows, key=lambda row: row[:2]):
-        remedy = row[-1]
-        # the same command, or the same look at another time: then the last time counts, as in the report's first sentence
-        names = (remedy.command or remedy.text,), (remedy.text, _MOMENT.sub("", remedy.command))
-        places = [(remedy.step, remedy.node, *name) for name in names]
-        same = next((known[key] for key in places if key in known), [])
-        if not same:
-            steps.append(same)
-        same.append(row)
-        known |= dict.fromkeys(places, same)
-    return tuple(
-        AdvisedStep(
-            max(
-                (row[-1] for row in same if row[:2] == same[0][:2]), key=lambda remedy: _MOMENT.findall(remedy.command)
-            ),
-            HASTES[same[0][0]],
-            tuple(dict.fromkeys(row[2] for row in same)),
-        )
-        for same in steps
-    )
-
-
-def _usual_haste(finding: Finding, remedy: Remedy, state: ClusterAtEnd) -> str:
-    """How urgent the remedies of such a finding are where its rule does not say."""
-    if remedy.step == "later":
-        return "again"
-    if finding.class_ == "quorum_loss":
-        return "off" if state.inquorate.intersection(finding.nodes) else "cause"
-    if finding.class_ == "ha_failure" and finding.guests and state.running_again.issuperset(finding.guests):
-        return "cause"
-    if finding.class_ in ENDS_A_NODE:
-        return "unprotected" if state.off.intersection(finding.nodes) else "cause"
-    return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+def _merge_identical(steps: Iterable[AdvisedStep]) -> tuple[AdvisedStep, ...]:
+    findings: dict[tuple[Remedy, str], dict[str, None]] = defaultdict(dict)
+    for step in sorted(steps, key=lambda step: HASTES.index(step.haste)):
+        findings[step.remedy, step.haste].update(dict.fromkeys(step.findings))
+    return tuple(AdvisedStep(remedy, haste, tuple(names)) for (remedy, haste), names in findings.items())

@@ -71,11 +71,11 @@ def _absorb_vague_steps(
 
     One OOM kill may name its guest while the next does not. Starting the guest is still one action.
     """
-    origins = {id(step): (scope(step), _origin(step, by_id) or id(step)) for step in steps}
     targets: dict[int, int] = {}
-    for group in _group_by(steps, lambda step: origins[id(step)]):
+    for group in _group_by(steps, lambda step: _origin(step, by_id) or id(step)):
         for step in group:
-            precise = next((other for other in group if _is_more_precise(other, step, by_id)), step)
+            at_least_as_important = (other for other in group if scope(other) <= scope(step))
+            precise = next((other for other in at_least_as_important if _is_more_precise(other, step, by_id)), step)
             targets[id(step)] = id(precise)
     groups = _group_by(steps, lambda step: targets[id(step)])
     return [_join_findings(max(group, key=lambda step: targets[id(step)] == id(step)), group) for group in groups]
@@ -133,11 +133,13 @@ def _on_all_nodes(group: Sequence[AdvisedStep], nodes: Sequence[Sequence[str]]) 
     """Return the first step with the nodes of all. If its text names a node, it also names the other nodes."""
     step = _join_findings(group[0], group)
     every = sort_names(node for names in nodes for node in names)
-    others = [node for node in every if node not in nodes[0]]
-    if not others:
+    if len(every) == len(nodes[0]):
         return step
-    remedy = step.remedy
-    if _name_pattern(nodes[0]).search(remedy.text):
+    remedy, own = step.remedy, nodes[0]
+    if remedy.step != "look":  # The texts differ only in their nodes, so the first node by name can lead.
+        remedy, own = next((each.remedy, names) for each, names in zip(group, nodes, strict=True) if every[0] in names)
+    others = [node for node in every if node not in own]
+    if others and _name_pattern(own).search(remedy.text):
         remedy = replace(remedy, text=f"{remedy.text} (likewise for {join_names(others, None)})")
     if remedy.node:
         remedy = replace(remedy, node=join_names(every, None))

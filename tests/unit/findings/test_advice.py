@@ -1,17 +1,30 @@
 """What to do now, seen over all findings: nothing that another finding holds back, nothing that cannot work yet, the most urgent first."""
 
-from facts import at, span
+from facts import at, line, span
 
 from pveforensics.findings.advice import give_advice
-from pveforensics.model import Boot, Cluster, Criticality, Finding, History, Remedy
+from pveforensics.model import (
+    AtEnd,
+    Cluster,
+    Criticality,
+    Finding,
+    GuestAtEnd,
+    GuestState,
+    History,
+    Member,
+    NodeAtEnd,
+    NodeState,
+    Remedy,
+)
 
 
 def finding(rule, class_, *remedies, node="alpha", criticality=Criticality.HIGH):
     return Finding(rule, class_, criticality, 0.9, rule, rule, nodes=(node,), start=at(0), remedies=remedies)
 
 
-def advise(*findings, intervals=(), boots=()):
-    return give_advice(findings, History(Cluster(), tuple(intervals), tuple(boots)))
+def advise(*findings, intervals=(), guests=(), cluster=Cluster(), **states):
+    nodes = tuple(NodeAtEnd(name, state) for name, state in states.items())
+    return give_advice(findings, History(cluster, tuple(intervals)), AtEnd(nodes=nodes, guests=tuple(guests)))
 
 
 def commands(findings):
@@ -43,24 +56,48 @@ def test_without_quorum_a_change_in_etc_pve_says_what_comes_first():
         Remedy("Unlock it", command="qm unlock 100", node="alpha"),
         Remedy("", "look", "qm config 100"),
     )
-    (told,), _ = advise(locked, intervals=[span("node:alpha", "inquorate", 10)])
+    (told,), _ = advise(locked, alpha=NodeState.NO_QUORUM)
     assert "quorum" in told.remedies[0].caution
     assert told.remedies[1].caution == ""
-    (told,), _ = advise(locked, intervals=[span("node:alpha", "inquorate", 10, 70)])
+    (told,), _ = advise(locked, alpha=NodeState.ONLINE)
     assert told.remedies[0].caution == ""
 
 
-def test_nothing_is_typed_on_a_node_that_is_off():
-    gone = Boot("beta", at(0), at(50), "unclean")
-    (told,), _ = advise(
-        finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=[gone]
+def test_no_step_is_typed_on_or_connects_to_a_node_that_is_down():
+    remedies = (
+        Remedy("Read", "look", "uptime", node="beta"),
+        Remedy("Collect", "look", "ssh beta true", node="your own machine", reaches="beta"),
+        Remedy("Compare", "look", "zfs list", node="alpha and beta"),
     )
-    assert "beta is off" in told.remedies[0].caution
-    back = Boot("beta", at(0), at(50), "unclean", next_start=at(90)), Boot("beta", at(90), at(200))
-    (told,), _ = advise(
-        finding("fence", "fencing", Remedy("See", "look", "uptime", node="beta"), node="beta"), boots=back
-    )
-    assert told.remedies[0].caution == ""
+    fence = finding("fence", "fencing", *remedies, node="beta")
+    (told,), (power, compare) = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.DOWN)
+    assert all("beta is not available" in remedy.caution for remedy in told.remedies)
+    assert (power.remedy.restores, power.findings) == ("node", (fence.id,))
+    assert (compare.remedy.node, compare.remedy.caution) == ("alpha", "")
+    (told,), steps = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.ONLINE)
+    assert told.remedies == tuple(step.remedy for step in steps) == remedies
+
+
+def test_a_node_that_was_shut_down_is_powered_on_only_if_something_depends_on_it():
+    look = Remedy("Read", "look", "uptime", node="beta")
+    planned = finding("stop", "planned_shutdown", look, node="beta", criticality=Criticality.INFO)
+    assert advise(planned, beta=NodeState.SHUT_DOWN)[1] == ()
+    _, (step,) = advise(planned, alpha=NodeState.NO_QUORUM, beta=NodeState.SHUT_DOWN)
+    assert (step.remedy.restores, step.haste) == ("node", "off")
+
+
+def test_a_node_that_was_removed_from_the_cluster_is_not_powered_on():
+    cluster = Cluster(members=(Member("alpha"),), evidence=(line("alpha", 1),))
+    assert advise(finding("lost", "node_lost", node="beta"), cluster=cluster, beta=NodeState.DOWN)[1] == ()
+
+
+def test_a_guest_that_is_still_down_gets_a_step_unless_one_starts_it_or_forbids_that():
+    down = [GuestAtEnd("vm:107", GuestState.DOWN, "beta")]
+    _, (node, guest) = advise(finding("lost", "node_lost", node="beta"), guests=down, beta=NodeState.DOWN)
+    assert (node.haste, guest.remedy.text) == ("off", "Start VM 107, which is still down, once beta is online again")
+    for remedy in (Remedy("Start", command="qm start 107"), Remedy("Wait", "hold", forbids=("qm start 107",))):
+        _, steps = advise(finding("lost", "node_lost", remedy, node="beta"), guests=down, beta=NodeState.ONLINE)
+        assert [step.remedy for step in steps] == [remedy]
 
 
 def test_a_command_is_told_in_the_form_that_the_version_knows():
@@ -89,17 +126,3 @@ def test_steps_come_once_and_in_the_order_of_what_is_lost_first():
         ("again", "Links", 2),
         ("again", "Second link", 1),
     ]
-
-
-def test_a_look_at_several_times_is_one_step_for_the_last_of_them():
-    def crash(minute, criticality=Criticality.HIGH):
-        look = Remedy(
-            "Read the last lines", "look", f"journalctl --until '2026-03-14 02:{minute} UTC' -n 200", node="alpha"
-        )
-        return finding(f"crash-{minute}", "unclean_boot", look, criticality=criticality)
-
-    _, (step,) = advise(crash("10"), crash("40"), crash("25"))
-    assert "02:40" in step.remedy.command
-    assert len(step.findings) == 3
-    _, (step,) = advise(crash("10", Criticality.CATASTROPHIC), crash("40"))
-    assert "02:10" in step.remedy.command

@@ -1,0 +1,140 @@
+"""Steps for the nodes and guests that are still down at the end of the logs. No single rule can know that."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.model import (
+    AdvisedStep,
+    AtEnd,
+    Cluster,
+    Criticality,
+    Finding,
+    GuestAtEnd,
+    GuestState,
+    NodeAtEnd,
+    NodeState,
+    Remedy,
+    join_names,
+)
+from pveforensics.wording import guest_label, sort_names
+
+ENDS_A_NODE = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost", "hardware_error"})
+
+_LOSES_A_NODE = ENDS_A_NODE | {"network_failure", "planned_shutdown"}
+_NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
+_DATA_FIRST = "Complete the steps that prevent data loss first."
+_MOST_GUESTS_NAMED = 8
+
+
+def write_recovery_steps(
+    findings: Sequence[Finding],
+    steps: Sequence[AdvisedStep],
+    waiting: Mapping[str, Sequence[Finding]],
+    cluster: Cluster,
+    at_end: AtEnd,
+) -> Iterator[AdvisedStep]:
+    """Yield a step for each unavailable node, and for the guests that are down and that no step starts.
+
+    `waiting` holds, for each unavailable node, the findings with a remedy that needs the node.
+    """
+    caution = _DATA_FIRST if any(step.haste == "overwritten" for step in steps) else ""
+    down = [guest for guest in at_end.guests if guest.state is GuestState.DOWN]
+    is_quorum_missing = any(node.state is NodeState.NO_QUORUM for node in at_end.nodes)
+    losses = {node.name: _findings_of_loss(node, findings, at_end) for node in at_end.nodes if node.is_unavailable}
+    for node in at_end.nodes:
+        if node.name not in losses or _was_removed(node.name, losses[node.name], cluster):
+            continue
+        blocks_guests = is_quorum_missing or any(guest.node == node.name for guest in down)
+        if reasons := _reasons_to_restore(node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests):
+            remedy = Remedy(_node_text(node), caution=caution, restores="node")
+            yield AdvisedStep(remedy, "off" if blocks_guests else "unprotected", _ids(reasons))
+    yield from _guest_steps(down, findings, steps, losses)
+
+
+def _ids(findings: Sequence[Finding]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(finding.id for finding in findings))
+
+
+def _is_failure(finding: Finding) -> bool:
+    return finding.class_ not in _NOT_FAILURES and finding.criticality is not Criticality.INFO
+
+
+def _findings_of_loss(node: NodeAtEnd, findings: Sequence[Finding], at_end: AtEnd) -> list[Finding]:
+    """Return the findings that explain why a node is unavailable: the ongoing ones, or else the latest."""
+    naming = [each for each in findings if each.class_ in _LOSES_A_NODE and node.name in each.nodes]
+    if node.state is NodeState.SHUT_DOWN:
+        return [each for each in naming if each.class_ == "planned_shutdown"][-1:]
+    return [each for each in naming if each.id in at_end.ongoing] or naming[-1:]
+
+
+def _was_removed(name: str, loss: Sequence[Finding], cluster: Cluster) -> bool:
+    """A node that was removed from the cluster must not be started in the same network again."""
+    if cluster.evidence and cluster.members and all(member.name != name for member in cluster.members):
+        return True
+    causes = (cause.cause for finding in loss for cause in finding.causes[:1])
+    return "node_removed" in causes or any(finding.rule == "removed-while-running" for finding in loss)
+
+
+def _reasons_to_restore(
+    node: NodeAtEnd, loss: Sequence[Finding], waiting: Sequence[Finding], *, blocks: bool
+) -> list[Finding]:
+    """Return the findings that ask for a node. After a planned shutdown, something has to depend on the node."""
+    dependent = [finding for finding in waiting if _is_failure(finding) and finding.end is None]
+    is_planned = node.state is NodeState.SHUT_DOWN or (bool(loss) and not any(map(_is_failure, loss)))
+    if is_planned:
+        return [*loss, *dependent] if blocks or dependent else []
+    return [*loss, *dependent] or list(waiting)
+
+
+def _node_text(node: NodeAtEnd) -> str:
+    if node.state is NodeState.SHUT_DOWN:
+        return f"Power on {node.name}, which was shut down, unless it is still under maintenance"
+    return f"Check the power state and console of {node.name}, through its BMC if it has one, and bring it back online"
+
+
+def _guest_steps(
+    down: Sequence[GuestAtEnd],
+    findings: Sequence[Finding],
+    steps: Sequence[AdvisedStep],
+    losses: Mapping[str, Sequence[Finding]],
+) -> Iterator[AdvisedStep]:
+    """Yield one step for the guests of each node."""
+    by_id = {finding.id: finding for finding in findings}
+    by_node: dict[str, list[str]] = defaultdict(list)
+    for guest in down:
+        if not any(_starts_guest(step, guest.guest, by_id) for step in steps):
+            by_node[guest.node].append(guest.guest)
+    for node, guests in by_node.items():
+        naming = [each for each in findings if _is_failure(each) and not set(each.guests).isdisjoint(guests)]
+        on_node = [each for each in findings if each.class_ in ENDS_A_NODE and node in each.nodes]
+        if reasons := [*losses.get(node, ()), *naming[-1:]] or on_node[-1:]:
+            yield AdvisedStep(_guest_remedy(guests, node if node in losses else ""), "off", _ids(reasons))
+
+
+def _start_command(guest: str) -> str:
+    kind, _, vmid = guest.partition(":")
+    return f"{'pct' if kind == 'ct' else 'qm'} start {vmid}"
+
+
+def _starts_guest(step: AdvisedStep, guest: str, findings: Mapping[str, Finding]) -> bool:
+    """Return whether a step has a command that starts a guest, or its rule declares that it ends the downtime."""
+    remedy = step.remedy
+    if remedy.step != "press":
+        return False
+    starts = (_start_command(guest), f"ha-manager set {guest} --state started")
+    if any(f"{start} " in f"{act} " for act in (*remedy.acts, remedy.command) for start in starts):
+        return True
+    is_about_guest = any(guest in findings[name].guests for name in step.findings)
+    return is_about_guest and (remedy.while_down or remedy.haste == "off")
+
+
+def _guest_remedy(guests: Sequence[str], unavailable_node: str) -> Remedy:
+    labels = join_names([guest_label(guest) for guest in sort_names(guests)], _MOST_GUESTS_NAMED)
+    verb = "is" if len(guests) == 1 else "are"
+    condition = f"{unavailable_node} is online again" if unavailable_node else "the cause is fixed"
+    return Remedy(
+        f"Start {labels}, which {verb} still down, once {condition}",
+        caution="Do not start a guest that may be running on another node.",
+        acts=tuple(map(_start_command, guests)),
+        restores="guest",
+    )
