@@ -5,6 +5,7 @@ import sqlite3
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.errors import InputError, RulePackError
 from pveforensics.model import BundleInfo, Case, Finding, NotRead, Options, Outcome
@@ -66,8 +67,17 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
         matcher = make_matcher(index)
         results += [result for signature in chosen.signatures for result in _samples(signature, index, matcher)]
     rules: tuple[Rule | BenignRule, ...] = (*chosen.rules, *chosen.benign)
-    results += [_run(rule, example, pack) for rule in rules for example in rule.examples]
+    plain = _with_plain_outcomes(pack)
+    results += [_run(rule, example, plain) for rule in rules for example in rule.examples]
     return results
+
+
+def _with_plain_outcomes(pack: RulePack) -> RulePack:
+    """Return the pack without the keys that qualify a check.
+
+    An example tests the steps of its rule. It is always an excerpt, and need not show the rule's component.
+    """
+    return pack._replace(rules=tuple(replace(rule, check="", component="") for rule in pack.rules))
 
 
 def example_files(example: Example, pack: RulePack) -> dict[str, str]:

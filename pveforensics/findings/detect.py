@@ -5,14 +5,15 @@ from collections.abc import Sequence
 
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
+from pveforensics.findings.checks import qualify_checks, write_checks
 from pveforensics.findings.context import CannotTell, DoesNotHold
 from pveforensics.findings.evaluate import evaluate, holds
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactIndex, start_us
 from pveforensics.findings.merge import write_findings
-from pveforensics.findings.rule_run import PRIMARIES, FirstMatches, RuleRun
+from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import SentenceWords
-from pveforensics.model import Benign, Check, Facts, Finding, Outcome, Verdicts, join_names
+from pveforensics.model import Benign, Check, Facts, Outcome, Verdicts, join_names
 from pveforensics.rulepack.clauses import BenignRule, Question, Rule
 
 STRICT = (
@@ -35,7 +36,7 @@ def apply_rules(
             if os.environ.get(STRICT):
                 raise
             failed = (
-                (Check(rule.id, Outcome.COULD_NOT_CHECK, "the rule failed on this bundle"),)
+                (Check(rule.id, Outcome.COULD_NOT_CHECK, "The rule failed on this bundle"),)
                 if isinstance(rule, Rule)
                 else ()
             )
@@ -50,7 +51,7 @@ def apply_rules(
     )
     return Verdicts(
         findings=tuple(findings),
-        checks=tuple(check for each in by_rule for check in each.checks),
+        checks=qualify_checks((check for each in by_rule for check in each.checks), rules, findings, facts),
         benign=tuple(row for each in by_rule for row in each.benign),
         notes=tuple(note for each in by_rule for note in each.notes),
     )
@@ -70,30 +71,8 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     ]
     if occurrences > FINDINGS_PER_RULE:
         notes.append(f"rule {rule.id} found {occurrences} occurrences; the newest {FINDINGS_PER_RULE} are told")
-    return Verdicts(
-        tuple(findings), checks=tuple(_checks(rule, findings, doubts, primaries, run.index)), notes=tuple(notes)
-    )
-
-
-def _checks(
-    rule: Rule, findings: list[Finding], doubts: list[CannotTell], primaries: FirstMatches, index: FactIndex
-) -> list[Check]:
-    rows: list[Check] = []
-    if findings:
-        nodes = join_names(tuple(dict.fromkeys(node for finding in findings for node in finding.nodes)), most=None)
-        times = "once" if len(findings) == 1 else f"{len(findings)} times"
-        rows.append(Check(rule.id, Outcome.FOUND, f"found {times}" + (f", on {nodes}" if nodes else "")))
-    doubtful = {doubt.node: doubt for doubt in reversed(doubts)}
-    shown = tuple(node for node in index.nodes if node not in doubtful)
-    if not findings and shown and (primaries.clear or primaries.matches):
-        rows.append(
-            Check(rule.id, Outcome.CLEAR, f"the evidence of {join_names(shown, most=None)} would show it, and does not")
-        )
-    rows.extend(Check(rule.id, Outcome.COULD_NOT_CHECK, doubt.reason, node) for node, doubt in sorted(doubtful.items()))
-    if not rows:
-        reason = "nothing in the bundle speaks of it" if index.nodes else "the bundle has no log of any node"
-        rows.append(Check(rule.id, Outcome.COULD_NOT_CHECK, reason))
-    return rows
+    checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
+    return Verdicts(tuple(findings), checks=tuple(checks), notes=tuple(notes))
 
 
 def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:

@@ -24,6 +24,15 @@ from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Where
 from pveforensics.timebase import SECOND
 
+_DUMP_NAMES = {
+    "bonding": "copy of /proc/net/bonding",
+    "df": "output of `df`",
+    "link_status": "output of `corosync-cfgtool -n`",
+    "report_failure": "failed command in the output of `pvereport`",
+    "timedatectl": "output of `timedatectl`",
+    "zpool_status": "output of `zpool status`",
+}
+
 
 def evaluate(clause: Clause, context: RuleContext) -> Result:
     """Whether a clause holds."""
@@ -60,17 +69,15 @@ def missing_coverage(on: str, window: TimeWindow, context: RuleContext, *, peers
     meant = index.nodes if nodes is None or peers else nodes
     if not meant:
         return CannotTell(
-            f"the bundle has no {'log of another' if on == 'other' else 'full log of any'} node", context.node
+            f"the bundle has no {'log of another' if on == 'other' else 'complete log of any'} node", context.node
         )
     bare = [node for node in meant if not index.covers(node, window.low.us, window.high.us)]
     if not bare or (peers and len(bare) < len(meant)):
         return None
     node = context.node if context.node in bare else bare[0]
     if node in index.extent:
-        return CannotTell(f"the log of {node} does not show the whole time that would have to be looked at", node)
-    return CannotTell(
-        f"the bundle has {'only excerpts of the log' if node in index.in_bundle else 'no log'} of {node}", node
-    )
+        return CannotTell(f"the log of {node} does not cover the entire period in question", node)
+    return CannotTell(index.describe_missing_log(node), node)
 
 
 def _evaluate_event(clause: clauses.EventClause, window: TimeWindow, context: RuleContext) -> Result:
@@ -100,7 +107,7 @@ def _facts_of_kinds(
 def _evaluate_snapshot(clause: clauses.SnapshotClause, window: TimeWindow, context: RuleContext) -> Result:
     facts_of_nodes = _facts_of_kinds(context.facts.snapshots, clause.kinds, clause.on, context)
     if not facts_of_nodes:
-        return CannotTell(f"the bundle has no output of {' or '.join(clause.kinds)}", context.node)
+        return CannotTell(f"the bundle has no {' and no '.join(map(_describe_dump, clause.kinds))}", context.node)
     where, rows = (fill_tests(tests, context.sentence_words) for tests in (clause.where, clause.rows))
 
     def passing(match: FactMatch) -> bool:
@@ -109,6 +116,10 @@ def _evaluate_snapshot(clause: clauses.SnapshotClause, window: TimeWindow, conte
 
     found = _ordered(facts_of_nodes, window, where, passing, clause.pick, context.limit)
     return Holds(found) if found else CLEAR
+
+
+def _describe_dump(kind: str) -> str:
+    return _DUMP_NAMES.get(kind) or f"output of {kind}"
 
 
 def _ordered(
@@ -145,9 +156,9 @@ def _not_found(
 ) -> Result:
     """Clear if the logs would have shown it (an event of these kinds), else why it cannot be told."""
     if window.bounded and any(facts.undated for facts in _facts_of_kinds(context.facts.events, kinds, on, context)):
-        return CannotTell("a line that may say so carries no time", context.node)
+        return CannotTell("a relevant log line has no timestamp", context.node)
     if window.undated:
-        return CannotTell("the moment that it would have to stand near is not known", context.node)
+        return CannotTell("the time of the related event is unknown", context.node)
     return missing_coverage(on, window, context, peers=peers) or CLEAR
 
 
@@ -170,7 +181,7 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
     if clause.shown_by:
         names = " and no ".join(sorted(clause.shown_by.values()))
         if not context.facts.cut_lists.isdisjoint(clause.shown_by):
-            return CannotTell(f"the bundle has only a part of the {names}: it is cut", context.node)
+            return CannotTell(f"the bundle has only a truncated copy of the {names}", context.node)
         return (
             CLEAR
             if any(map(context.facts.holds, clause.shown_by))
@@ -184,7 +195,7 @@ def _state_answer(clause: clauses.StateClause, where: Where, match: FactMatch, i
     answer = check_fields(where, match.fields, doubtful=True)
     length = _lasts_long_enough(clause, match, index) if answer is not Passes.NO else CLEAR
     if answer is Passes.MAYBE and not isinstance(length, DoesNotHold):
-        return CannotTell(match.fields.get("why", "") or "the log does not tell enough of it", match.node)
+        return CannotTell(match.fields.get("why", "") or "the log does not contain enough detail", match.node)
     return length
 
 
@@ -196,13 +207,13 @@ def _lasts_long_enough(clause: clauses.StateClause, match: FactMatch, index: Fac
     begun = match.start.us if match.start else first
     over = match.end.us if match.end else index.lasts_until(match, match.start) if match.start else last
     if begun is None or over is None:
-        return CannotTell("how long it lasted is not known", match.node)
+        return CannotTell("the duration is unknown", match.node)
     seconds = (over - begun) / SECOND
     if clause.max_s is not None and seconds > clause.max_s:
         return CLEAR
     too_short = clause.min_s is not None and seconds < clause.min_s
     if (match.start is None or match.end is None) and (too_short or clause.max_s is not None):
-        return CannotTell("the log ends before it can be told how long it lasted", match.node)
+        return CannotTell("the log ends before the duration can be determined", match.node)
     return CLEAR if too_short else Holds()
 
 
@@ -214,7 +225,7 @@ def _evaluate_absence(clause: clauses.AbsenceClause, _: TimeWindow, context: Rul
         if isinstance(result, Holds):
             return CLEAR
         if isinstance(resolve_window(_span_of(part), context.bound), str):
-            return CannotTell("there is nothing to measure the silence from", context.node)
+            return CannotTell("the event that starts the period in question was not found", context.node)
         if isinstance(result, CannotTell):
             doubt = doubt or result
     return doubt if doubt and not clause.best_effort else Holds()
@@ -276,7 +287,7 @@ def _evaluate_setting(clause: clauses.SettingClause, _: TimeWindow, context: Rul
         for match in facts.dated
     ]
     if not stated:
-        return CannotTell(f"the bundle has no configuration that would state {clause.key}", context.node)
+        return CannotTell(f"the bundle has no configuration file for the setting {clause.key}", context.node)
     if clause.differs:
         every = [match for facts in by_node.values() for match in facts.dated]
         if len({match.fields["state"] for match in every}) > 1:
@@ -292,7 +303,7 @@ def _nodes_without_key(clause: clauses.SettingClause, context: RuleContext, stat
     """Fired on nodes whose configuration has the section but not the key."""
     configured = context.facts.configured(clause.key.partition(".")[0])
     if not configured:
-        return CannotTell(f"the bundle has no configuration that would state {clause.key}", context.node)
+        return CannotTell(f"the bundle has no configuration file for the setting {clause.key}", context.node)
     nodes = nodes_to_look_at(clause.on, context)
     bare = sorted(node for node in configured - stated if nodes is None or node in nodes)
     return Holds(tuple(FactMatch(node, None, None, {"state": ""}, what=clause.key) for node in bare)) if bare else CLEAR

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import accumulate, chain, takewhile
 from typing import Any
@@ -12,8 +12,11 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import NO_FIELDS, Event, Evidence, Facts, Interval, Snapshot
+from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
 from pveforensics.timebase import SECOND, Instant, merge_spans
+
+FEWEST_LINES = 60
+"""A node's system log with fewer lines is an excerpt. Somebody chose its lines, so what it lacks proves nothing."""
 
 _TOUCHING_US = (
     2 * SECOND
@@ -171,6 +174,7 @@ class FactIndex:
         self.subjects: tuple[str, ...] = tuple(sorted(spoken_of.union(self.nodes)))
         self.coverage = _merge_spans_by_name(_covered_by_full_logs(facts))
         self.extent = {node: (spans[0][0], spans[-1][1]) for node, spans in self.coverage.items()}
+        self.fully_logged = _find_nodes_with_full_log(facts.coverage)
         self._log_of = {each.path: each.log or each.path for each in facts.coverage}
         self._logs = _merge_spans_by_name((self._log_of[each.path], each.start, each.end) for each in facts.coverage)
         self.several_days = _spans_several_days(facts)
@@ -193,6 +197,12 @@ class FactIndex:
         """True if the bundle has a dump of a kind, or settings of a section."""
         return source in self.snapshots.keys or bool(self.configured(source))
 
+    def describe_missing_log(self, node: str) -> str:
+        """Return what the bundle lacks for a node without a complete system log."""
+        if node in self.in_bundle or node in self.extent:
+            return f"the bundle has only excerpts of the log of {node}"
+        return f"the bundle has no log of {node}"
+
     def covers(self, node: str, low: float, high: float) -> bool:
         """True if the node's whole logs show the span; an open end reaches as far as the log does."""
         if node not in self.extent:
@@ -209,6 +219,15 @@ class FactIndex:
         logs = {self._log_of.get(evidence.path, "") for evidence in match.evidence[:4]}
         ends = [high for log in logs for low, high in self._logs.get(log, ()) if low - SECOND <= start.us <= high]
         return max((start.us, self.extent.get(match.node, (0, start.us))[1], *ends))
+
+
+def _find_nodes_with_full_log(coverage: Iterable[Coverage]) -> frozenset[str]:
+    """Return the nodes that have a complete system log that is more than an excerpt."""
+    lines: Counter[str] = Counter()
+    for span in coverage:
+        if span.whole:
+            lines[span.node] += FEWEST_LINES if span.lines is None else span.lines
+    return frozenset(node for node, count in lines.items() if count >= FEWEST_LINES)
 
 
 def _covered_by_full_logs(facts: Facts) -> Iterator[tuple[str, Instant, Instant]]:

@@ -10,6 +10,7 @@ from msgspec.structs import asdict, replace
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.known_faults import tell_known_fault
+from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
@@ -146,7 +147,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         headline=replace(rule.headline, **headline),
         severity_reason=finding.severity_reason or wording.fill(rule.severity_reason),
         impact=replace(rule.impact, text=wording.fill(rule.impact.text)),
-        docs=f"docs/rules/{rule.id}.md",
+        docs=manual_section(rule),
         references=rule.references,
     )
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)

@@ -120,7 +120,8 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, at: Rotated
             first, last, joint = min(*edges, *joint), max(edges), []
             whole = scan.whole and len(several) < 2
             last_line = quote_last_line(scan, run, node, clock)
-            yield Coverage(node, first, last, scan.path, scan.programs, whole, at.log, scan.is_cut, last_line)
+            lines = run.last_line - run.first_line + 1
+            yield Coverage(node, first, last, scan.path, scan.programs, whole, at.log, scan.is_cut, last_line, lines)
 
 
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:

@@ -48,7 +48,7 @@ def test_a_missing_log_is_no_clear(rule, verdicts):
     assert not said.findings
     (check,) = said.checks
     assert (check.outcome, check.node) == (Outcome.COULD_NOT_CHECK, "alpha")
-    assert "does not show the whole time" in check.reason
+    assert "does not cover the entire period" in check.reason
 
 
 def test_a_log_of_one_unit_proves_nothing_about_others(rule, verdicts):
@@ -223,7 +223,7 @@ def test_a_state_whose_field_is_unknown_cannot_be_told(rule, verdicts):
     unknown = span("node:alpha", "ended", 100, 200, manner="unknown", why="the log before the boot is missing")
     said = verdicts(rule(text), facts(unknown))
     assert outcomes(said) == {(Outcome.CLEAR, ""), (Outcome.COULD_NOT_CHECK, "alpha")}
-    assert said.checks[1].reason == "the log before the boot is missing"
+    assert said.checks[1].reason == "The log before the boot is missing"
     asked = rule(text.replace("unclean", "[unclean, unknown]"))
     assert verdicts(asked, facts(unknown)).findings
 

@@ -1,0 +1,135 @@
+"""The outcome of each rule as a check. A check passes only where it applies and the bundle could have shown the fault.
+
+A rule that has neither `check` nor `component` keeps the plain outcome of its steps, as in earlier releases.
+"""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.components import COMPONENT_SIGNS, find_components
+from pveforensics.findings.context import CannotTell
+from pveforensics.findings.index import FactIndex
+from pveforensics.model import Check, Facts, Finding, Outcome, join_names
+from pveforensics.resources import read_table
+from pveforensics.rulepack import clauses
+from pveforensics.rulepack.clauses import Clause, Rule
+from pveforensics.wording import sort_names
+
+_OPPOSITES = read_table(__file__, "checks.toml")
+_GENERAL_COMPONENTS = ("", "cluster")
+_COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
+
+
+def write_checks(
+    rule: Rule, findings: Sequence[Finding], doubts: Sequence[CannotTell], index: FactIndex, *, was_tried: bool
+) -> list[Check]:
+    """Return one row for what a rule found or did not find, and one for each node on which it could not be checked."""
+    reasons = {doubt.node: doubt.reason for doubt in reversed(doubts)}
+    checked = [node for node in index.nodes if node not in reasons]
+    rows: list[Check] = []
+    if findings:
+        rows.append(Check(rule.id, Outcome.FOUND, _found_reason(findings)))
+    elif checked and was_tried:
+        passed, unproven = _pass_where_provable(rule, checked, index)
+        rows += passed
+        reasons.update(unproven)
+    rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in sorted(reasons))
+    if rows:
+        return rows
+    reason = "The bundle has no data for this check" if index.nodes else "The bundle has no log of any node"
+    return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
+
+
+def qualify_checks(
+    checks: Iterable[Check], rules: Sequence[Rule], findings: Sequence[Finding], facts: Facts
+) -> tuple[Check, ...]:
+    """Return the checks with their names. Those that do not apply, or that a finding contradicts, say so."""
+    by_id = {rule.id: rule for rule in rules}
+    components = find_components(facts, (by_id[finding.rule].component for finding in findings))
+    by_severity = sorted(findings, key=lambda finding: finding.criticality.rank)
+    worst = {finding.rule: finding for finding in by_severity}
+    ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
+    rows = []
+    for check in checks:
+        rule = by_id[check.rule]
+        row = check
+        if rule.component and rule.component not in components:
+            reason = f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason)
+        elif check.outcome is Outcome.CLEAR and (opposite := _find_opposite(rule, ranked, by_id)):
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {opposite.title}")
+        rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
+    return tuple(dict.fromkeys(rows))
+
+
+def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> tuple[list[Check], dict[str, str]]:
+    """Return the row of a passed check, if any, and the reason for each node whose log could not have shown the fault."""
+    clause = rule.find[0].clause
+    needs_full_log = _needs_log(clause) and _is_qualified(rule)
+    proven = [node for node in nodes if not needs_full_log or node in index.fully_logged]
+    unproven = {node: index.describe_missing_log(node) for node in nodes if node not in proven}
+    if not proven:
+        return [], unproven
+    passed = Check(rule.id, Outcome.CLEAR, _clear_reason(proven, clause, index))
+    return [passed], {} if _is_seen_by_peers(clause) else unproven
+
+
+def _is_qualified(rule: Rule) -> bool:
+    return bool(rule.check or rule.component)
+
+
+def _find_opposite(rule: Rule, findings: Sequence[Finding], rules: Mapping[str, Rule]) -> Finding | None:
+    """Return the finding that a passed check would seem to deny. One of the rule's own class is preferred."""
+    if not _is_qualified(rule):
+        return None
+    groups = [group for group in _OPPOSITES["overlapping_classes"] if rule.class_ in group]
+    overlapping = set(_OPPOSITES["risks"].get(rule.id, ())).union(*groups) - {rule.class_}
+    opposites = [finding for finding in findings if _is_same_kind(rule, rules[finding.rule])]
+    opposites += (finding for finding in findings if finding.class_ in overlapping)
+    return next(iter(opposites), None)
+
+
+def _is_same_kind(rule: Rule, other: Rule) -> bool:
+    if rule.class_ != other.class_ or rule.class_ in _OPPOSITES["independent_classes"]:
+        return False
+    is_general = rule.component in _GENERAL_COMPONENTS or other.component in _GENERAL_COMPONENTS
+    return is_general or rule.component == other.component
+
+
+def _found_reason(findings: Sequence[Finding]) -> str:
+    nodes = join_names(sort_names(node for finding in findings for node in finding.nodes), most=None)
+    times = "once" if len(findings) == 1 else f"{len(findings)} times"
+    return f"Found {times} on {nodes}" if nodes else f"Found {times}"
+
+
+def _clear_reason(nodes: Sequence[str], clause: Clause, index: FactIndex) -> str:
+    if _needs_log(clause):
+        return f"Not found in the logs of {join_names(sort_names(nodes), most=None)}"
+    shown_by = clause.shown_by if isinstance(clause, clauses.StateClause) else {}
+    names = [_with_article(name) for kind, name in shown_by.items() if index.holds(kind)]
+    return f"Not found in {join_names(names, most=None) or 'the configuration and command output provided'}"
+
+
+def _with_article(name: str) -> str:
+    """A description such as `output of ...` takes an article, and a file name does not."""
+    return f"the {name}" if " of " in name else name
+
+
+def _needs_log(clause: Clause) -> bool:
+    """Return whether a clause is answered by logs, and not by configuration files or command output alone."""
+    if isinstance(clause, clauses.AnyClause | clauses.AllClause):
+        return any(map(_needs_log, clause.parts))
+    if isinstance(clause, clauses.StateClause):
+        return not clause.shown_by
+    return not isinstance(clause, clauses.SettingClause | clauses.SnapshotClause)
+
+
+def _is_seen_by_peers(clause: Clause) -> bool:
+    return isinstance(clause, clauses.StateClause) and clause.seen_by_peers
+
+
+def _capitalize(reason: str) -> str:
+    """Capitalize a reason, unless it may begin with a name."""
+    return reason[0].upper() + reason[1:] if _COMMON_FIRST_WORD.match(reason) else reason

@@ -1,0 +1,88 @@
+"""A check passes only where it applies, where the bundle could have shown the fault, and where no finding denies it."""
+
+import re
+
+import pytest
+from facts import covered, event, facts, span
+from msgspec.structs import replace
+from written import HEAD, parsed
+
+from pveforensics.findings.components import COMPONENT_SIGNS, find_components
+from pveforensics.findings.detect import apply_rules
+from pveforensics.findings.manual import MANUAL, manual_section
+from pveforensics.model import Outcome, Snapshot
+from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.load import PARSERS
+from pveforensics.rulepack.vocabulary import COMPONENTS, vocabulary
+
+PLAIN = parsed(HEAD + "confidence: 0.9\nfind: [{as: x, event: wanted}]\n", PARSERS["findings"])
+NAMED = replace(PLAIN, check="Loss of quorum")
+
+
+def checks(rule, given, *others):
+    return [check for check in apply_rules([rule, *others], [], given).checks if check.rule == rule.id]
+
+
+def outcomes(rule, given, *others):
+    return [check.outcome for check in checks(rule, given, *others)]
+
+
+def test_a_check_has_a_name_a_class_and_a_reason():
+    (check,) = checks(NAMED, facts())
+    assert (check.name, check.class_) == ("Loss of quorum", "quorum_loss")
+    assert check.reason == "Not found in the logs of alpha, beta and gamma"
+    assert checks(PLAIN, facts())[0].name == "A rule"
+
+
+def test_a_check_needs_a_sign_of_its_component():
+    rule = replace(NAMED, component="ceph")
+    assert outcomes(rule, facts(coverage=[])) == outcomes(rule, facts()) == [Outcome.NOT_APPLICABLE]
+    storages = Snapshot("storage_cfg", "alpha", None, rows=({"_type": "rbd"},))
+    assert outcomes(rule, facts(snapshots=[storages])) == [Outcome.CLEAR]
+    assert outcomes(rule, facts(event("wanted", second=5))) == [Outcome.FOUND]
+
+
+def test_idle_ha_daemons_and_an_empty_resource_list_are_no_sign_of_ha():
+    idle = facts(span("ha:alpha", "idle", 0), snapshots=[Snapshot("ha_resources", "alpha", None)])
+    assert "ha" not in find_components(idle)
+    assert "ha" in find_components(facts(span("ha:alpha", "active", 0)))
+
+
+def test_a_check_does_not_pass_on_an_excerpt():
+    excerpt = facts(coverage=[replace(covered(), lines=10)], nodes=("alpha",))
+    assert outcomes(NAMED, excerpt) == [Outcome.COULD_NOT_CHECK]
+    assert outcomes(PLAIN, excerpt) == [Outcome.CLEAR]
+
+
+@pytest.mark.parametrize(
+    ("checked", "found", "outcome"),
+    [
+        ("unclean_boot", "fencing", Outcome.NOT_APPLICABLE),
+        ("quorum_loss", "quorum_loss", Outcome.NOT_APPLICABLE),
+        ("fencing", "planned_shutdown", Outcome.CLEAR),
+        ("misconfiguration", "misconfiguration", Outcome.CLEAR),
+    ],
+)
+def test_a_check_does_not_pass_next_to_its_opposite(checked, found, outcome):
+    other = parsed(HEAD + "confidence: 0.9\nfind: [{as: x, event: other}]\n", PARSERS["findings"])
+    given = facts(event("other", second=5))
+    (check,) = checks(replace(NAMED, class_=checked), given, replace(other, id="other", class_=found))
+    assert check.outcome is outcome
+    assert ("alpha lost it" in check.reason) == (outcome is Outcome.NOT_APPLICABLE)
+
+
+def test_the_signs_of_components_name_existing_events():
+    kinds = {signature.kind for signature in load_pack((), examples=False).signatures}
+    prefixes = [prefix for signs in COMPONENT_SIGNS.values() for prefix in signs.get("events", ())]
+    assert [prefix for prefix in prefixes if not any(kind.startswith(prefix) for kind in kinds)] == []
+    assert set(COMPONENT_SIGNS) == set(COMPONENTS)
+
+
+def test_every_finding_links_to_the_manual():
+    assert set(MANUAL["classes"]) == set(vocabulary().classes)
+    assert manual_section(PLAIN).endswith("chapter-pvecm.html#_quorum")
+    assert manual_section(replace(PLAIN, component="replication")).endswith("chapter-pvesr.html")
+    own = "https://pve.proxmox.com/wiki/Multipath"
+    assert manual_section(replace(PLAIN, references=("https://example.org", own))) == own
+    for rule in load_pack((), examples=False).rules:
+        assert re.fullmatch(r"https://pve\.proxmox\.com/[\w./#-]+", manual_section(rule))
