@@ -9,8 +9,8 @@
   cured: "6.8.4-4"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: [blk_flush_complete_seq, blk_insert_flush]}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the kernel can crash when a disk is flushed, above all with LVM"
-  until: "Until then, boot the kernel before it (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
+  says: "the kernel can crash when a disk is flushed, especially with LVM"
+  until: "Until then, boot the previous kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
   sources: ["https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog"]
 
 - id: aacraid-resets
@@ -19,8 +19,8 @@
   cured: "6.5.11-8"
   rules: [disk-controller-fails]
   where: {device: {contains: aacraid}}
-  says: "the driver aacraid gives up waiting for Adaptec's controllers and resets them again and again"
-  until: "Until then, boot a kernel 6.2 (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
+  says: "the aacraid driver times out on Adaptec controllers and resets them repeatedly"
+  until: "Until then, boot a 6.2 kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=5077
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -31,7 +31,7 @@
   cured: "6.8.12-1"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: {contains: aafs_}}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "AppArmor can crash the kernel while its profiles are loaded, as when a container starts"
+  says: "AppArmor can crash the kernel while its profiles are loaded, for example when a container starts"
   sources:
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
 
@@ -52,7 +52,7 @@
   cured: "5.15.35-3"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {module: atlantic}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the driver atlantic of Aquantia's network cards crashes"
+  says: "the atlantic driver for Aquantia NICs can crash the kernel"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=4039
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -63,7 +63,7 @@
   cured: "6.11.11-2"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {module: openvswitch}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the network of Open vSwitch crashes when a capture (`ovs-tcpdump`) ends"
+  says: "Open vSwitch can crash the kernel when a packet capture (`ovs-tcpdump`) ends"
   sources:
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
 
@@ -73,7 +73,7 @@
   cured: "5.11.22-9"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: [blk_mq_put_rq_ref, bt_iter]}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the kernel can crash while it goes through the requests of a disk that is being flushed"
+  says: "the kernel can crash while it iterates over the requests of a disk that is being flushed"
   sources:
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
 
@@ -83,7 +83,7 @@
   cured: "5.4.78-2"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {module: be2iscsi}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the driver be2iscsi crashes or hangs while it is loaded"
+  says: "the be2iscsi driver can crash or hang while it loads"
   sources: ["https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog"]
 
 - id: rdma-driver-stalls-broadcom-card
@@ -91,8 +91,8 @@
   since: "6.8"
   rules: [card-hung]
   when: {event: nic_firmware_failed, where: {what: {contains: bnxt_re}}, on: same, between: [trouble.start, trouble.end]}
-  says: "the RDMA driver bnxt_re stalls Broadcom's cards of the driver bnxt_en"
-  until: "Keep bnxt_re from loading if nobody needs RDMA, and update the card's firmware"
+  says: "the RDMA driver bnxt_re stalls Broadcom NICs that use the bnxt_en driver"
+  until: "Blacklist the bnxt_re module if you do not need RDMA, and update the NIC firmware"
   sources: ["https://forum.proxmox.com/threads/146185/"]
 
 - id: igc-falls-off-its-bus
@@ -100,8 +100,8 @@
   since: "5.4"
   rules: [card-hung]
   where: {driver: igc, how: removed}
-  says: "Intel's I225 and I226 (driver igc) fall off the PCIe bus when the link saves power (ASPM)"
-  until: "Switch the power saving of PCIe off: `pcie_aspm=off pcie_port_pm=off` on the kernel's command line, and in the firmware's setup"
+  says: "Intel I225 and I226 NICs (igc driver) can drop off the PCIe bus when link power management (ASPM) is active"
+  until: "Disable PCIe power management in the firmware setup and with `pcie_aspm=off pcie_port_pm=off` on the kernel command line"
   sources:
     - https://forum.proxmox.com/threads/121295/
     - https://lkml.iu.edu/hypermail/linux/kernel/2602.1/04714.html
@@ -111,7 +111,7 @@
   since: "4.4"
   rules: [card-hung]
   where: {driver: e1000e, how: [stopped, reset]}
-  says: "Intel's onboard cards (driver e1000e) hang under load while the card cuts the packets itself (TSO)"
+  says: "Intel onboard NICs (e1000e driver) can hang under load when TCP segmentation offload (TSO) is enabled"
   sources: ["https://majabojarska.dev/pve-e1000e-hangups"]
 
 # --- ZFS ------------------------------------------------------------------------------------------
@@ -122,8 +122,8 @@
   cured: "6.2.16-18"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: {contains: fletcher_4_avx512}}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "ZFS crashes or hangs while it computes checksums on Intel's Sapphire Rapids"
-  until: "Until then, let ZFS compute without AVX-512: `zfs.zfs_fletcher_4_impl=avx2` and `zcommon.zfs_fletcher_4_impl=avx2` on the kernel's command line"
+  says: "ZFS can crash or hang while it computes checksums on Intel Sapphire Rapids CPUs"
+  until: "Until then, disable AVX-512 for ZFS checksums with `zfs.zfs_fletcher_4_impl=avx2` and `zcommon.zfs_fletcher_4_impl=avx2` on the kernel command line"
   sources:
     - https://github.com/openzfs/zfs/issues/14989
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -134,7 +134,7 @@
   cured: "7.0.2-2"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: usercopy_abort, module: zfs}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "ZFS before 2.4.2 can bring the kernel down when a process is ended for lack of memory"
+  says: "ZFS before 2.4.2 can crash the kernel when the OOM killer terminates a process"
   sources:
     - https://github.com/openzfs/zfs/issues/15918
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -145,7 +145,7 @@
   cured: "2.1.10"
   rules: [zfs-panic]
   when: {event: zfs_panic, where: {func: dsl_dataset_deactivate_feature_impl}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "ZFS panics while it receives a snapshot, as from replication"
+  says: "ZFS can panic while it receives a snapshot, for example during replication"
   until: "Until then, pause the replication to this node"
   sources: ["https://github.com/openzfs/zfs/issues/14252"]
 
@@ -160,8 +160,8 @@
     all:
       - {event: [corosync_config_version_mismatch, corosync_killed_by_peer, corosync_fatal_exit], on: any, between: [trouble.start - 5m, trouble.start + 1m]}
       - {absence: {state: node.inquorate, on: same, between: [trouble.start - 5m, trouble.start]}, coverage: required}
-  says: "when a node joins and leaves again at once, the cluster file system of all others can wait for it for ever, and armed nodes are reset although they have quorum"
-  until: "Until then, start corosync on no node whose corosync.conf is older than that of the others"
+  says: "when a node joins and immediately leaves, pmxcfs on the other nodes can wait for it indefinitely, and nodes with an armed watchdog reset despite having quorum"
+  until: "Until then, do not start corosync on a node whose corosync.conf is older than that of the other nodes"
   sources: ["https://git.proxmox.com/?p=corosync-pve.git;a=blob;f=debian/changelog"]
 
 - id: knet-damages-its-memory
@@ -170,7 +170,7 @@
   cured: "1.11-pve2"
   rules: [corosync-crashed]
   when: {event: process.segfault, where: {process: {contains: corosync}}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
-  says: "knet damages its memory of the links, and corosync crashes"
+  says: "knet can corrupt its link data in memory, which crashes corosync"
   sources:
     - https://github.com/kronosnet/kronosnet/issues/256
     - https://bugzilla.proxmox.com/show_bug.cgi?id=2326
@@ -182,7 +182,7 @@
   cured: "1.12-pve2"
   rules: [corosync-crashed]
   when: {event: process.segfault, where: {process: {contains: corosync}}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
-  says: "under load knet puts packets together from wrong pieces, and corosync crashes"
+  says: "under load, knet can reassemble packets from the wrong fragments, which crashes corosync"
   sources:
     - https://github.com/kronosnet/kronosnet/issues/261
     - https://git.proxmox.com/?p=kronosnet.git;a=blob;f=debian/changelog
@@ -195,8 +195,8 @@
   cured: "5.1.0"
   rules: [moved-back-and-forth]
   when: {snapshot: ha_rules, rows: {affinity: positive, resources: {has: "{trouble.fields.sid}"}}, on: any}
-  says: "a guest is moved back while another one that a rule keeps beside it is still on its way"
-  until: "Until then, move guests that a rule keeps together one after the other, the largest first"
+  says: "HA migrates a guest back while another guest of the same positive affinity rule is still migrating"
+  until: "Until then, migrate the guests of a positive affinity rule one at a time, the largest first"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=6801
     - https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog
@@ -206,7 +206,7 @@
   since: "0.1"
   cured: "1.0-23"
   rules: [moved-back-and-forth]
-  says: "a service goes from started to migrate and back without end"
+  says: "an HA service alternates between the started and migrate states indefinitely"
   sources: ["https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog"]
 
 - id: ha-keeps-a-node-fenced
@@ -214,8 +214,8 @@
   since: "1.0"
   cured: "3.3-2"
   rules: [node-kept-fenced]
-  says: "a node stays in the state fence if its last service was removed from HA before the fence was done"
-  until: "Until then, give the node a service again and restart the LRM there: HA then ends the fence"
+  says: "a node stays in the fence state if its last service was removed from HA before fencing completed"
+  until: "Until then, assign an HA service to the node again and restart its LRM, so that HA completes the fencing"
   sources: ["https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog"]
 
 - id: ha-gives-up-without-node
@@ -224,7 +224,7 @@
   cured: "3.3-1"
   rules: [service-in-error]
   when: {event: crm_service_state_changed, where: {from: fence, to: error}, on: any, between: [trouble.start, trouble.start]}
-  says: "a service whose node was fenced goes into the error state if no other node may run it, and stays there when its node is back"
+  says: "a service whose node was fenced enters the error state if no other node can run it, and remains in it after its node returns"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=3415
     - https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog

@@ -176,7 +176,8 @@ states:
     failed: {fields: type how guest error reason told target user upid}
 
   config:
-    votes: {fields: what present why votes total others, shown_by: totem}
+    votes: {fields: what present why votes total others decisive, shown_by: totem}
+    expected: {fields: what present why shown, shown_by: totem}
     links: {fields: what present why , shown_by: totem}
     flags: {fields: what present why nodes expected votes, shown_by: totem}
     token: {fields: what present why runtime nodes token coefficient seconds, shown_by: totem}
@@ -191,6 +192,7 @@ states:
     groups: {fields: what present why strangers, shown_by: ha_groups ha_rules}
     mounts: {fields: what present why storage path, shown_by: storage_cfg}
     capacity: {fields: what present why storage percent metadata guests, shown_by: pvesm_status lvs}
+    root: {fields: what present why percent, shown_by: df}
     backup: {fields: what present why job storage fault guests count, shown_by: jobs_cfg}
     unwatched: {fields: what present why guests count, shown_by: ha_resources}
     cache: {fields: what present why guest disks, shown_by: guest_config}

@@ -43,17 +43,19 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
     """The finding with its known fault: what it is, what cures it, what helps until then, and where that is written."""
     fault, package = found.fault, found.package
     known = f"{package} {found.version}"
-    fixed = f"It is fixed in {fault.cured}." if fault.cured else "No version is known to have it fixed."
-    reboot = f" and reboot {finding.nodes[0]}" if package == KERNEL and len(finding.nodes) == 1 else ""
-    cure = (
-        f"Update {package} to {fault.cured} or newer{reboot}: this fault is known and fixed there"
-        if fault.cured
-        else ""
-    )
-    headline = f"a known fault, fixed in {package} {fault.cured}" if fault.cured else f"a known fault of {known}"
+    summary = f"This matches a known bug of {known}: {fault.says}."
+    if fault.cured:
+        reboot = f" and reboot {finding.nodes[0]}" if package == KERNEL and len(finding.nodes) == 1 else ""
+        cure = f"Update {package} to {fault.cured} or later{reboot} to fix this known bug"
+        headline = f"This is a known bug, fixed in {package} {fault.cured}."
+        summary += f" It is fixed in {fault.cured}."
+    else:
+        cure = ""
+        headline = f"This is a known bug of {known}."
+        summary += " No fixed version is known."
     return replace(
         finding,
-        summary=f"{finding.summary} This is a known fault of {known}: {fault.says}. {fixed}",
+        summary=f"{finding.summary} {summary}",
         headline=replace(finding.headline, known=headline),
         remedies=(*finding.remedies, *(Remedy(text, "later", haste="again") for text in (cure, fault.until) if text)),
         references=tuple(dict.fromkeys((*finding.references, *fault.sources))),

@@ -11,8 +11,9 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import Estate, Storage, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
 from pveforensics.history.time_bombs import time_bomb
+from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Cluster, Evidence, Interval, Member, join_names
+from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant, duration_words
 
 SMALL_TOKEN_MS, SMALL_STEP_MS = 1000, 100
@@ -23,43 +24,63 @@ DEFAULT_TOKEN_MS, DEFAULT_COEFFICIENT_MS = 3000, 650
 
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
-SharedFault = tuple[str, str, Mapping[str, object]]
-"""Topic, what it is, and facts, of a fault that every node has."""
+SharedFault = tuple[str, str, Sequence[Evidence], Mapping[str, object]]
+"""The topic, kind, proving lines and facts of a fault that every node has."""
+
+_NODE_NAMES = r"nodelist\..+\.name"
+_LINK_ADDRESSES = r"nodelist\..+\.ring\d+_addr"
+_SERVER_OPTIONS = ("server", "portal", "monhost")
+_TWO_NODE = r"quorum\.two_node"
 
 MIXED = re.compile(r"(?:corosync|libknet1(?:t64)?|pve-cluster|pve-ha-manager|libqb\d+(?:t64)?)$")
 """Packages that speak with each other across the nodes."""
 
 
 def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
-    """`config:<topic>@<node>` with the states votes, links, flags, token, copies, network, paths, migration, ceph, versions, rules, groups, tree."""
+    """Yield the `config:<topic>@<node>` states of corosync, its networks, HA rules, /etc/pve and package versions."""
     cluster = view.cluster
     if view.timeline.clusters and len(cluster.members) > 1:
-        for topic, what, facts in (*_faults_of_quorum(view, cluster), *_token(cluster)):
+        for topic, what, lines, facts in (*_faults_of_votes(view), *_faults_of_settings(view), *_token(view)):
             for member in cluster.members:  # the configuration is all nodes' own
-                yield time_bomb(topic, member.name, what, cluster.evidence, **facts)
-        total, others = sum(member.votes for member in cluster.members), len(cluster.members) - 1
-        for member in cluster.members if others > 1 and not cluster.qdevice else ():
-            if total - member.votes < total // 2 + 1:  # without it the others have no quorum
-                yield time_bomb(
-                    "votes", member.name, "decisive", cluster.evidence, votes=member.votes, total=total, others=others
-                )
+                yield time_bomb(topic, member.name, what, lines, **facts)
+        yield from _decisive_nodes(view)
         yield from _shared_networks(view, estate, cluster)
-        for each in (*(estate.groups or {}).values(), *(estate.rules or ())):
-            # HA skips nodes that are no members without a word
-            if strangers := sorted(set(each.nodes) - {member.name for member in cluster.members}):
-                yield time_bomb("groups", "", each.id, distinct_lines(each.evidence), strangers=", ".join(strangers))
+        yield from _unknown_ha_nodes(view, estate)
     yield from _faults_in_status(view)
     yield from _copies(view)
     yield from _old_copies_of_etc_pve(view)
     yield from _versions(view)
+    yield from _faults_of_ha_rules(view, estate)
+
+
+def _unknown_ha_nodes(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
+    """Yield the groups and rules that list nodes outside the cluster, which HA skips silently."""
+    members = {member.name for member in view.cluster.members}
+    for each in (*(estate.groups or {}).values(), *(estate.rules or ())):
+        if strangers := sorted(set(each.nodes) - members):
+            lines = lines_of_options(view, each.evidence, "nodes")
+            yield time_bomb("groups", "", each.id, lines, strangers=", ".join(strangers))
+
+
+def _faults_of_ha_rules(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
     for rule, why in estate.ignored:
-        yield time_bomb("rules", "", rule.id, distinct_lines(rule.evidence), reason=why)
+        lines = lines_of_options(view, rule.evidence, "resources", "affinity", "nodes")
+        yield time_bomb("rules", "", rule.id, lines, reason=why)
     if estate.groups and estate.rules:
-        lines = distinct_lines(*(each.evidence for each in (*estate.groups.values(), *estate.rules)))[:4]
-        yield time_bomb("rules", "", "half_upgraded", lines)
+        first_group = next(iter(estate.groups.values()))
+        yield time_bomb("rules", "", "half_upgraded", distinct_lines(first_group.evidence, estate.rules[0].evidence))
 
 
 # --- corosync.conf ---------------------------------------------------------------------------
+
+
+def _conf_lines(view: TimelineIndex, *keys: str, value: str = "") -> tuple[Evidence, ...]:
+    """Return the lines of the newest corosync.conf that set the keys."""
+    return lines_of_settings(view, next(iter(view.cluster.evidence), None), *keys, value=value)
+
+
+def _conf_value(view: TimelineIndex, key: str) -> str:
+    return value_of_setting(view, next(iter(view.cluster.evidence), None), key)
 
 
 def _votes(nodes: int, *, two_node: bool) -> tuple[str, dict[str, object]] | None:
@@ -69,58 +90,104 @@ def _votes(nodes: int, *, two_node: bool) -> tuple[str, dict[str, object]] | Non
     return None if nodes % 2 else ("even", {"votes": nodes})
 
 
+def _line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
+    """Return the line of a quorum status that shows a field."""
+    return lines_of_rows(
+        dump, {"line": dump.fields.get(f"{name}_line", ""), "text": dump.fields.get(f"{name}_text", "")}
+    )
+
+
 def _faults_in_status(view: TimelineIndex) -> Iterator[Interval]:
-    """The same from `pvecm status`: where no configuration tells, if it shows all votes of the cluster as present and no device among them."""
+    """Yield what `pvecm status` shows of flags and votes."""
     newest = max((dump.at for dump in view.dumps("quorum_status") if dump.at), default=None)
     for dump in view.dumps("quorum_status"):
         flags, nodes = dump.fields.get("flags", "").split(), _number(dump.fields, "nodes") or len(dump.rows)
         if "2Node" in flags and nodes > 2:  # a leftover of the cluster's first days
-            yield time_bomb("flags", dump.node, "two_node", dump.evidence, nodes=nodes)
-        if any(row["local"] == "yes" and "NV" in row["qdevice"].split(",") for row in dump.rows):
-            yield time_bomb("votes", dump.node, "silent_qdevice", dump.evidence)
-        expected, total = _number(dump.fields, "expected_votes"), _number(dump.fields, "total")
-        is_known = view.timeline.clusters or "Qdevice" in flags or any(row["qdevice"] for row in dump.rows)
-        is_known = is_known or dump.at != newest  # nodes may have joined or left since
-        if (
-            not is_known
-            and expected == total == len(dump.rows) > 0
-            and (fault := _votes(expected, two_node="2Node" in flags))
-        ):
-            yield time_bomb("votes", dump.node, fault[0], dump.evidence, **fault[1])
+            yield time_bomb("flags", dump.node, "two_node", _line_of_field(dump, "flags"), nodes=nodes)
+        if silent := [row for row in dump.rows if row["local"] == "yes" and "NV" in row["qdevice"].split(",")]:
+            yield time_bomb("votes", dump.node, "silent_qdevice", lines_of_rows(dump, *silent))
+        expected = _number(dump.fields, "expected_votes")
+        if view.timeline.clusters and 0 < expected < (view.cluster.expected_votes or 0):
+            yield time_bomb("expected", dump.node, "lower", _line_of_field(dump, "expected_votes"), shown=expected)
+        if not view.timeline.clusters and dump.at == newest:  # Nodes may have joined or left since an older one.
+            yield from _votes_in_status(dump)
 
 
-def _faults_of_quorum(view: TimelineIndex, cluster: Cluster) -> Iterator[SharedFault]:
-    nodes, votes = len(cluster.members), sum(member.votes for member in cluster.members)
-    if not cluster.qdevice and nodes in (2, votes) and (fault := _votes(nodes, two_node=cluster.two_node)):
-        yield "votes", *fault
+def _votes_in_status(dump: Snapshot) -> Iterator[Interval]:
+    """Yield the lack of a tie-breaker, if the status shows all votes of the cluster as present."""
+    flags = dump.fields.get("flags", "").split()
+    has_tie_breaker = "Qdevice" in flags or "AutoTieBreaker" in flags or any(row["qdevice"] for row in dump.rows)
+    expected, total = _number(dump.fields, "expected_votes"), _number(dump.fields, "total")
+    is_complete = expected == total == len(dump.rows) > 0
+    if is_complete and not has_tie_breaker and (fault := _votes(expected, two_node="2Node" in flags)):
+        lines = distinct_lines(*_line_of_field(dump, "expected_votes"), *_line_of_field(dump, "flags"))
+        yield time_bomb("votes", dump.node, fault[0], lines, **fault[1])
+
+
+def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
+    cluster = view.cluster
+    if cluster.qdevice or cluster.auto_tie_breaker:
+        return
+    nodes, votes = len(cluster.members), [member.votes for member in cluster.members]
+    if nodes == 2 and votes[0] != votes[1] and not cluster.two_node:
+        decisive = max(cluster.members, key=lambda member: member.votes)
+        lines = _conf_lines(view, r"nodelist\..+\.quorum_votes")
+        yield "votes", "two_nodes_one_decides", lines, {"decisive": decisive.name}
+    elif nodes in (2, sum(votes)) and (fault := _votes(nodes, two_node=cluster.two_node)):
+        keys = (_TWO_NODE, _NODE_NAMES) if fault[0] == "two_node_flag" else (_NODE_NAMES,)
+        yield "votes", fault[0], _conf_lines(view, *keys), fault[1]
+
+
+def _faults_of_settings(view: TimelineIndex) -> Iterator[SharedFault]:
+    cluster = view.cluster
     if cluster.links == 1:
-        yield "links", "one_link", {}
-    if cluster.two_node and nodes > 2:
-        yield "flags", "two_node", {"nodes": nodes}
-    settings = (each.state for each in view.timeline.settings if each.subject.endswith("/quorum.expected_votes"))
-    stated = view.setting(cluster.members[0].name, "quorum.expected_votes") or next(settings, "")
-    votes += cluster.qdevice_votes if cluster.qdevice else 0
-    if stated.isdigit() and int(stated) != votes:
-        yield "flags", "expected_votes", {"expected": stated, "votes": votes}
+        yield "links", "one_link", _conf_lines(view, _LINK_ADDRESSES, r"totem\.interface\..+"), {}
+    if cluster.two_node and len(cluster.members) > 2:
+        yield "flags", "two_node", _conf_lines(view, _TWO_NODE), {"nodes": len(cluster.members)}
+    stated = _conf_value(view, "quorum.expected_votes")
+    votes = sum(member.votes for member in cluster.members) + (cluster.qdevice_votes if cluster.qdevice else 0)
+    if stated.isdigit() and whole_number(stated) != votes:
+        lines = _conf_lines(view, r"quorum\.expected_votes")
+        yield "flags", "expected_votes", lines, {"expected": stated, "votes": votes}
 
 
-def _token(cluster: Cluster) -> Iterator[SharedFault]:
+def _decisive_nodes(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the nodes without whose votes the other nodes have no quorum."""
+    cluster = view.cluster
+    total, others = sum(member.votes for member in cluster.members), len(cluster.members) - 1
+    if others < 2 or cluster.qdevice:
+        return
+    for member in cluster.members:
+        if total - member.votes < total // 2 + 1:
+            lines = _conf_lines(view, rf"nodelist\.{re.escape(member.name)}\.quorum_votes")
+            yield time_bomb("votes", member.name, "decisive", lines, votes=member.votes, total=total, others=others)
+
+
+def _token(view: TimelineIndex) -> Iterator[SharedFault]:
+    cluster = view.cluster
     more = max(0, len(cluster.members) - 2)
     token = cluster.token_ms if cluster.token_ms is not None else DEFAULT_TOKEN_MS
     coefficient = cluster.token_coefficient_ms if cluster.token_coefficient_ms is not None else DEFAULT_COEFFICIENT_MS
-    facts = {"runtime": token + more * coefficient, "nodes": len(cluster.members)}
-    stated = cluster.token_ms is not None or cluster.token_coefficient_ms is not None
-    if stated and (token < SMALL_TOKEN_MS or facts["runtime"] < SMALL_TOKEN_MS + more * SMALL_STEP_MS):
-        yield "token", "small", {**facts, "token": token, "coefficient": coefficient}
-    both = 2.2 * facts["runtime"] / 1000  # consensus is 1.2 times the token unless it is set
+    runtime = token + more * coefficient
+    facts = {"runtime": runtime, "nodes": len(cluster.members)}
+    is_stated = cluster.token_ms is not None or cluster.token_coefficient_ms is not None
+    # With the default timeouts, the number of nodes is what makes the token long.
+    lines = _conf_lines(view, r"totem\.token(?:_coefficient)?" if is_stated else _NODE_NAMES)
+    if is_stated and (token < SMALL_TOKEN_MS or runtime < SMALL_TOKEN_MS + more * SMALL_STEP_MS):
+        yield "token", "small", lines, {**facts, "token": token, "coefficient": coefficient}
+    both = 2.2 * runtime / 1000  # consensus is 1.2 times the token unless it is set
     # token and consensus together near the 50 to 60 s after which HA fences: then the loss of one node fences healthy ones
     if both >= 45.0:
-        yield "token", "long", {**facts, "seconds": f"{both:.0f}"}
+        yield "token", "long", lines, {**facts, "seconds": f"{both:.0f}"}
 
 
 def _copies(view: TimelineIndex) -> Iterator[Interval]:
     """corosync.conf is one on all nodes and in /etc/pve: another config_version means that a change did not reach a node, or was made by hand."""
-    stated = ((cluster.config_version, line) for cluster in view.timeline.clusters for line in cluster.evidence[:1])
+    stated = (
+        (cluster.config_version, lines_of_settings(view, head, r"totem\.config_version")[0])
+        for cluster in view.timeline.clusters
+        for head in cluster.evidence[:1]
+    )
     versions = group_by_key(
         (version, line) for version, line in stated if version is not None and line.path.endswith("corosync.conf")
     )
@@ -218,35 +285,44 @@ def _shared_networks(view: TimelineIndex, estate: Estate, cluster: Cluster) -> I
     """Corosync beside storage, migration or Ceph, and two links that share one network."""
     members = {member.name: member for member in cluster.members}
     for dump in view.dumps("interfaces"):
-        if dump.node in members and estate.storages is None:
-            yield time_bomb(
-                "network", dump.node, "all_links", (), present="unknown", why="storage.cfg is not in the bundle"
-            )
-        # the node's own addresses with their masks
-        networks = (
-            (row, network)
-            for row in dump.rows
-            for network in map(ipaddress.ip_network, row.get("networks", "").split())
-        )
-        for row, network in networks if dump.node in members else ():
-            links, line = _addresses_in(members[dump.node].addresses, network), lines_of_rows(dump, row)
-            if len(links) > 1:
-                facts = {"addresses": ", ".join(links), "network": network, "interface": row["iface"]}
-                yield time_bomb("paths", dump.node, "one_network", line, **facts)
-            storages = [each for each in (estate.storages or {}).values() if _addresses_in(_servers_of(each), network)]
-            if storages:
-                shown = distinct_lines(*line, *(each.evidence for each in storages))
-                named = f"storage {', '.join(each.id for each in storages)}"
-                yield from _shared_links(cluster, members[dump.node], "network", network, named, shown)
+        if dump.node not in members:
+            continue
+        if estate.storages is None:
+            why = "storage.cfg is not in the bundle"
+            yield time_bomb("network", dump.node, "all_links", (), present="unknown", why=why)
+        for row in dump.rows:
+            yield from _networks_of_interface(view, estate, members[dump.node], dump, row)
     for topic, text, user, lines in _named_networks(view):
         with contextlib.suppress(ValueError):
             network = ipaddress.ip_network(text.strip(), strict=False)
             for member in cluster.members:
-                yield from _shared_links(cluster, member, topic, network, user, lines)
+                yield from _shared_links(view, member, topic, network, user, lines)
+
+
+def _networks_of_interface(
+    view: TimelineIndex, estate: Estate, member: Member, dump: Snapshot, row: Mapping[str, str]
+) -> Iterator[Interval]:
+    """Yield the links that share a network of one interface with each other or with a storage server."""
+    address = lines_of_rows(dump, {"line": row.get("_address_line", ""), "text": row.get("_address_text", "")})
+    for network in map(ipaddress.ip_network, row.get("networks", "").split()):
+        links = _addresses_in(member.addresses, network)
+        if len(links) > 1:
+            facts = {"addresses": ", ".join(links), "network": network, "interface": row["iface"]}
+            yield time_bomb("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
+        storages = [each for each in (estate.storages or {}).values() if _addresses_in(_servers_of(each), network)]
+        if storages:
+            servers = [lines_of_options(view, each.evidence, *_SERVER_OPTIONS)[:1] for each in storages]
+            lines = (*itertools.chain(*servers), *address)
+            named = f"storage {', '.join(each.id for each in storages)}"
+            yield from _shared_links(view, member, "network", network, named, lines)
+
+
+def _lines_of_links(view: TimelineIndex, addresses: Sequence[str]) -> tuple[Evidence, ...]:
+    return distinct_lines(*(line for each in addresses for line in _conf_lines(view, _LINK_ADDRESSES, value=each)))
 
 
 def _servers_of(storage: Storage) -> list[str]:
-    servers = [storage.options.get(key, "") for key in ("server", "portal", "monhost") if not storage.disabled]
+    servers = [storage.options.get(key, "") for key in _SERVER_OPTIONS if not storage.disabled]
     return [word for text in servers for word in split_words(text)]
 
 
@@ -267,17 +343,19 @@ def _named_networks(view: TimelineIndex) -> Iterator[tuple[str, str, str, Sequen
             for key in ("cluster_network", "public_network")
             for text in split_words(dump.fields.get(key, ""))
         ]
-        yield from (("ceph", text, f"Ceph ({key})", dump.evidence) for text, key in dict(named).items())
+        for text, key in dict(named).items():
+            yield "ceph", text, f"Ceph ({key})", lines_of_settings(view, dump.evidence[0], rf"ceph_conf\.{key}")
 
 
 def _shared_links(
-    cluster: Cluster, member: Member, topic: str, network: Network, user: str, lines: Sequence[Evidence]
+    view: TimelineIndex, member: Member, topic: str, network: Network, user: str, lines: Sequence[Evidence]
 ) -> Iterator[Interval]:
     """The member's links in a network that `user` fills."""
     links = _addresses_in(member.addresses, network)
     if links:
-        what = "all_links" if len(links) == cluster.links else "one_of_several"
-        yield time_bomb(topic, member.name, what, lines, addresses=", ".join(links), network=network, user=user)
+        what = "all_links" if len(links) == view.cluster.links else "one_of_several"
+        shown = distinct_lines(*_lines_of_links(view, links), *lines)
+        yield time_bomb(topic, member.name, what, shown, addresses=", ".join(links), network=network, user=user)
 
 
 def _addresses_in(texts: Iterable[str], network: Network) -> list[str]:

@@ -7,45 +7,66 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import Estate, Guest, is_set, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.time_bombs import time_bomb
+from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval, join_names
+from pveforensics.model import Evidence, Interval, Snapshot, join_names
 
 FULL_PERCENT = 95.0
 
 
 def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
-    """`config:<topic>@<node>` with the states mounts, capacity, backup, unwatched, cache, replication, journal, watchdog."""
+    """Yield the `config:<topic>@<node>` states of storages, backups, guests, replication, journal and watchdog."""
     yield from _mounts(view, estate)
     yield from _capacity(view, estate)
+    yield from _full_root(view)
     yield from _backups(view, estate)
-    if any(each.should_run for each in estate.resources or ()):  # else none is under HA
-        started = [
-            each for each in estate.guests.values() if not each.template and each.options.get("onboot", "0") == "1"
-        ]
-        outside = [(each, each.lines.get("onboot")) for each in started if not estate.is_under_ha(each.sid)]
-        yield from _by_node("unwatched", "not_under_ha", outside)
-    for guest in estate.guests.values():
-        # QEMU throws their flushes away: a reset of the node loses what the guest believes to be on disk
-        if disks := [disk for disk in guest.disks if disk.options.get("cache") == "unsafe"]:
-            lines = distinct_lines(*(disk.evidence for disk in disks))
-            yield time_bomb(
-                "cache", guest.node, "unsafe", lines, guest=guest.sid, disks=", ".join(disk.key for disk in disks)
-            )
-    for job in estate.jobs or ():
-        if job.disabled and not job.removing:  # the copy is there, is trusted, and grows older
-            copied = estate.guest_of(job.vmid)
-            node, sid = (copied.node, copied.sid) if copied is not None else (job.source, "")
-            others = join_names(
-                [each.target for each in estate.jobs_of(job.vmid) if not each.disabled and not each.removing]
-            )
-            yield time_bomb(
-                "replication", node, job.id, distinct_lines(job.evidence), guest=sid, target=job.target, others=others
-            )
+    yield from _guests_outside_ha(estate)
+    yield from _unsafe_caches(estate)
+    yield from _disabled_replication(view, estate)
     yield from _journals(view)
     for dump in view.dumps_of_known_nodes("ha_defaults"):
         # without a module in /etc/default/pve-ha-manager watchdog-mux loads softdog (pve-ha-manager:src/watchdog-mux.c)
         if dump.fields.get("WATCHDOG_MODULE", "") in ("", "softdog"):
-            yield time_bomb("watchdog", dump.node, "softdog", dump.evidence)
+            lines = lines_of_settings(view, dump.evidence[0], r"ha_defaults\.WATCHDOG_MODULE")
+            yield time_bomb("watchdog", dump.node, "softdog", lines)
+
+
+def _guests_outside_ha(estate: Estate) -> Iterator[Interval]:
+    """Yield the guests that start at boot without HA, if HA manages any guest."""
+    if not any(each.should_run for each in estate.resources or ()):
+        return
+    started = [each for each in estate.guests.values() if not each.template and each.options.get("onboot") == "1"]
+    outside = [(each, each.lines.get("onboot")) for each in started if not estate.is_under_ha(each.sid)]
+    yield from _by_node("unwatched", "not_under_ha", outside)
+
+
+def _unsafe_caches(estate: Estate) -> Iterator[Interval]:
+    """Yield the guests with disks whose flushes QEMU ignores."""
+    for guest in estate.guests.values():
+        if disks := [disk for disk in guest.disks if disk.options.get("cache") == "unsafe"]:
+            lines = distinct_lines(*(disk.evidence for disk in disks))
+            keys = ", ".join(disk.key for disk in disks)
+            yield time_bomb("cache", guest.node, "unsafe", lines, guest=guest.sid, disks=keys)
+
+
+def _disabled_replication(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
+    """Yield the disabled jobs, whose replicas remain in place and grow older."""
+    for job in estate.jobs or ():
+        if not job.disabled or job.removing:
+            continue
+        guest = estate.guest_of(job.vmid)
+        node, sid = (guest.node, guest.sid) if guest is not None else (job.source, "")
+        others = [each.target for each in estate.jobs_of(job.vmid) if not each.disabled and not each.removing]
+        lines = lines_of_options(view, job.evidence, "disable")
+        yield time_bomb("replication", node, job.id, lines, guest=sid, target=job.target, others=join_names(others))
+
+
+def _full_root(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the rows of `df` that show a nearly full root file system."""
+    for dump in view.dumps("df"):
+        for row in dump.rows:
+            if row["mount"] == "/" and FULL_PERCENT <= _number(row.get("percent", "")) < 100:
+                yield time_bomb("root", dump.node, "nearly_full", lines_of_rows(dump, row), percent=row["percent"])
 
 
 def _mounts(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
@@ -60,7 +81,9 @@ def _mounts(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
                     "mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why
                 )
             elif row := next((row for row in listed[node].rows if row["mount"].rstrip("/") == path), None):
-                lines = distinct_lines(storage.evidence, evidence_of_row(listed[node], row))
+                lines = distinct_lines(
+                    *lines_of_options(view, storage.evidence, "path"), evidence_of_row(listed[node], row)
+                )
                 yield time_bomb("mounts", node, "not_marked", lines, storage=storage.id, path=path)
 
 
@@ -116,15 +139,21 @@ def _backups(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
         storage = estate.storage(job.get("storage", ""))
         if job.get("storage") and estate.storages is not None and (storage is None or storage.disabled):
             fault = "disabled" if storage is not None else "not defined"
-            lines = lines_of_rows(dump, job)
+            disabled = lines_of_options(view, storage.evidence, "disable") if storage is not None else ()
+            lines = (*lines_of_options(view, evidence_of_row(dump, job), "storage"), *disabled)
             yield time_bomb("backup", "", "no_storage", lines, job=job["_id"], storage=job["storage"], fault=fault)
     if not any(job.get("pool") for job in jobs):
-        bare = [
-            each
-            for each in estate.guests.values()
-            if not each.template and not any(_is_backed_up_by(job, each) for job in jobs)
-        ]
-        yield from _by_node("backup", "none", [(each, each.evidence) for each in bare], dump.evidence[:1])
+        yield from _guests_without_backup(view, estate, dump, jobs)
+
+
+def _guests_without_backup(
+    view: TimelineIndex, estate: Estate, dump: Snapshot, jobs: Sequence[Mapping[str, str]]
+) -> Iterator[Interval]:
+    guests = [each for each in estate.guests.values() if not each.template]
+    bare = [(each, each.evidence) for each in guests if not any(_is_backed_up_by(job, each) for job in jobs)]
+    options = ("exclude", "vmid", "node")
+    selections = [line for job in jobs for line in lines_of_options(view, evidence_of_row(dump, job), *options)[:1]]
+    yield from _by_node("backup", "none", bare, tuple(selections[:2]) or dump.evidence[:1])
 
 
 def _is_backed_up_by(job: Mapping[str, str], guest: Guest) -> bool:
@@ -157,7 +186,8 @@ def _journals(view: TimelineIndex) -> Iterator[Interval]:
     found: dict[str, Interval] = {}
     for dump in view.dumps_of_known_nodes("journald_conf"):
         if (setting := dump.fields.get("Storage", "")) in ("volatile", "none"):
-            found.setdefault(dump.node, time_bomb("journal", dump.node, "volatile", dump.evidence, setting=setting))
+            lines = lines_of_settings(view, dump.evidence[0], r"journald_conf\.Storage")
+            found.setdefault(dump.node, time_bomb("journal", dump.node, "volatile", lines, setting=setting))
     for source in view.timeline.sources:
         if "run/log/journal/" in source.path and source.node and source.node not in on_disk:
             line = Evidence(source.path, 1, source.node, "a journal below /run/log/journal")

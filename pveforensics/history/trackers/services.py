@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.history.by_node import for_every_node, sort_times_by_name
 from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.sorted_times import SortedSpans
@@ -326,7 +328,14 @@ def _blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
             # behind these it joins the others again only when it is restarted (pve-cluster:src/pmxcfs/dfsm.c, dfsm_restartable)
             if event.kind in ("pmxcfs_internal_error", "pmxcfs_version_error"):
                 episode.quiet_us = FOREVER_US
-    return episodes.close()
+    return [_without_false_recovery(interval) for interval in episodes.close()]
+
+
+def _without_false_recovery(blocked: Interval) -> Interval:
+    """Mark the end as a last message where the error is not repeated while it lasts, so that silence proves nothing."""
+    if blocked.fields["closed_by"] != "quiet" or blocked.fields["sign"] not in ALONE:
+        return blocked
+    return replace(blocked, fields={**blocked.fields, "closed_by": "last_message"})
 
 
 def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Event) -> str:

@@ -1,8 +1,18 @@
 id: backup-storage-missing
 class: misconfiguration
-title: "A backup job writes to a storage that cannot be used: {bomb.fields.storage}"
+title: "A backup job targets the unusable storage {bomb.fields.storage}"
 summary: "Backup job {bomb.fields.job} writes to storage {bomb.fields.storage}, which is {bomb.fields.fault}."
+check: "Target storages of backup jobs"
+course: fault
+headline:
+  subject: "Backup job {bomb.fields.job}"
+  says: "targeted an unusable storage"
+  since: "has targeted an unusable storage"
+  now: "targets an unusable storage"
+  because: "storage {bomb.fields.storage} is {bomb.fields.fault}"
+  consequence: "The job cannot create backups until the storage is available."
 criticality: medium
+severity_reason: "the job cannot create backups"
 confidence: 0.95
 per: node
 find:

@@ -1,13 +1,21 @@
 id: bond-port-idle
 class: misconfiguration
-title: "{bond.fields.bond} of {node} does not use all its ports"
-summary: "{bond.fields.bond} of {node} does not use all its ports: {bond.fields.idle} {bond.fields.why}."
+title: "{bond.fields.bond}[[ on {node}]] is not using all its ports"
+summary: "{bond.fields.bond}[[ on {node}]] is not using {bond.fields.idle} because {bond.fields.why}."
+check: "Ports of network bonds"
+component: bond
+course: fault
 headline:
-  subject: "{bond.fields.bond}"
-  says: "of {node} does not use {bond.fields.idle}"
+  subject: "{bond.fields.bond}[[ on {node}]]"
+  says: "was not using {bond.fields.idle}"
+  since: "has not been using {bond.fields.idle}"
+  now: "is not using {bond.fields.idle}"
+  because: "{bond.fields.why}"
+  consequence: "The bond has less redundancy and bandwidth than configured."
 phrases:
-  bond.fields.why: {down: "has no link", partner: "carries nothing: the switch does not join it to the bond (LACP)"}
+  bond.fields.why: {down: "the link is down", partner: "LACP negotiation with the switch failed"}
 criticality: medium
+severity_reason: "the bond has less redundancy than configured"
 confidence: 0.93
 per: node
 find:
@@ -19,7 +27,7 @@ look:
     expect: "The same `Aggregator ID` everywhere, and a `Partner Mac Address` that is not all zeros."
 hold: []
 press:
-  - text: "Put the switch's ports into one LACP group, or mend the cable of the port without a link"
+  - text: "Add the switch ports to one LACP group, or replace the cable of the port that has no link"
 why: |
   The bond works with what is left, so nobody notices; when the last port fails, the node is cut off, and one armed by HA is reset.
 not_to_confuse:

@@ -1,11 +1,18 @@
 id: ceph-clocks-apart
 class: misconfiguration
-title: "Ceph warns that the clocks of its monitors differ[[ ({skew.fields.who})]]"
-summary: "Ceph reports[[ from {skew.start}]]: {skew.fields.detail}. Its data are not touched by that."
+title: "Ceph reports clock skew between its monitors[[ ({skew.fields.who})]]"
+summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: \"{skew.fields.detail}\". No later message clears the warning."
+check: "Clock skew between Ceph monitors"
+component: ceph
+course: fault
 headline:
   subject: "Ceph"
-  says: "warns of a clock that differs from the others'[[: that of {skew.fields.who}]]"
+  says: "reported clock skew[[ on {skew.fields.who}]]"
+  since: "has reported clock skew[[ on {skew.fields.who}]]"
+  now: "reports clock skew[[ on {skew.fields.who}]]"
+  consequence: "A larger skew can cost the Ceph monitors their quorum."
 criticality: medium
+severity_reason: "Ceph monitors need synchronized clocks to keep their quorum"
 confidence: 0.95
 per: node
 merge: {within: 1d, on: any, edges: gap}

@@ -1,14 +1,23 @@
 id: ceph-packets-too-large
 class: misconfiguration
-title: "The network between {mtu.node} and other nodes does not pass the large packets (MTU {mtu.fields.mtu}) of Ceph"
-summary: "{mtu.node} sends packets of {mtu.fields.mtu} bytes, and the way to {mtu.fields.peers} does not pass them, as corosync said[[ at {mtu.start}]]. The OSDs there answered those of {mtu.node} no more[[ from {silent.start}]]: small packets arrive, large ones vanish."
+title: "The Ceph network of {mtu.node} does not pass packets of MTU {mtu.fields.mtu}"
+summary: "Corosync reported[[ at {mtu.start}]] that the network path from {mtu.node} to {mtu.fields.peers} does not pass packets of {mtu.fields.mtu} bytes. OSD heartbeats on that path went unanswered[[ at {silent.start}]]."
+check: "MTU of the Ceph network"
+component: ceph
+course: fault
 headline:
-  says: "sends larger packets (MTU {mtu.fields.mtu}) than its network passes"
-  many: "send larger packets (MTU {mtu.fields.mtu}) than their network passes"
-  reason: "its network passes no packets of {mtu.fields.mtu} bytes (MTU)"
+  says: "exceeded the network's MTU with {mtu.fields.mtu}-byte packets"
+  since: "has exceeded the network's MTU with {mtu.fields.mtu}-byte packets"
+  since_many: "have exceeded the network's MTU with {mtu.fields.mtu}-byte packets"
+  now: "exceeds the network's MTU with {mtu.fields.mtu}-byte packets"
+  now_many: "exceed the network's MTU with {mtu.fields.mtu}-byte packets"
+  consequence: "Ceph traffic between the affected nodes can stall."
+  reason: "the network[[ of {elsewhere}]] dropped packets of MTU {mtu.fields.mtu}"
+proof: [mtu, silent]
 criticality: medium
+severity_reason: "OSDs cannot communicate reliably across an MTU mismatch"
 criticality_when:
-  - {to: high, because: "Ceph could not reach part of its data", when: {state: ceph.unhealthy, where: {how: [inactive, slow]}, on: any, between: [silent.start - 10m, silent.end + 10m]}}
+  - {to: high, because: "Ceph had inactive placement groups or slow requests", when: {state: ceph.unhealthy, where: {how: [inactive, slow]}, on: any, between: [silent.start - 10m, silent.end + 10m]}}
 confidence: 0.95
 per: node
 merge: 30m

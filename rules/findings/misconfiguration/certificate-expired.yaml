@@ -1,8 +1,17 @@
 id: certificate-expired
 class: misconfiguration
-title: "The certificate of {node} has run out"
-summary: "The certificate {cert.fields.file} of {node} was good until {cert.fields.until}, {cert.fields.days} days before this bundle was made."
+title: "The certificate of {node} has expired"
+summary: "The certificate {cert.fields.file} of {node} expired on {cert.fields.until}, {cert.fields.days} days before the end of the collected data."
+check: "Expiry of node certificates"
+course: fault
+headline:
+  subject: "The certificate[[ of {node}]]"
+  says: "expired"
+  since: "has been expired"
+  now: "has expired"
+  consequence: "Browsers and API clients that verify the certificate reject it."
 criticality: medium
+severity_reason: "clients that verify the certificate refuse to connect"
 confidence: 0.95
 per: node
 find:

@@ -1,11 +1,18 @@
 id: cluster-file-system-local
 class: misconfiguration
-title: "The cluster file system of {node} was started in local mode"
-summary: "Somebody started pmxcfs on {node} in local mode[[ at {local.start}]]: it takes changes without asking the other nodes, and what is changed there is in nobody else's configuration."
+title: "pmxcfs[[ on {node}]] was started in local mode"
+summary: "pmxcfs (/etc/pve)[[ on {node}]] was started in local mode[[ at {local.start}]]. In this mode it accepts changes without quorum and does not replicate them to the other nodes."
+check: "Local mode of pmxcfs"
+component: cluster
+course: fault
 headline:
-  subject: "The cluster file system of {node}"
-  says: "was started in local mode, apart from the cluster"
+  subject: "pmxcfs[[ on {node}]]"
+  says: "was started in local mode"
+  since: "has been running in local mode"
+  now: "is running in local mode"
+  consequence: "Changes to /etc/pve in this mode do not reach the other nodes."
 criticality: medium
+severity_reason: "the node's configuration can diverge from the cluster's"
 confidence: 0.95
 per: node
 merge: 1h

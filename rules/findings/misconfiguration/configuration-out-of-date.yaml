@@ -1,11 +1,19 @@
 id: configuration-out-of-date
 class: misconfiguration
-title: "The configuration of {node} is out of date: its /etc/pve is older than that of {bomb.fields.other}"
-summary: "The config.db of {node} is at version {bomb.fields.version}, that of {bomb.fields.other} at {bomb.fields.newer}[[, {bomb.fields.behind} ahead]].[[ {node} lacks the last changes of {bomb.fields.missing}.]] It was cut off while the others went on, and what its files say of guests, storages and HA may no longer be true."
+title: "The copy of /etc/pve on {node} is out of date"
+summary: "config.db is at version {bomb.fields.version} on {node} and at version {bomb.fields.newer} on {bomb.fields.other}[[, which is {bomb.fields.behind} ahead]].[[ {node} lacks the latest changes to {bomb.fields.missing}.]] Its guest, storage and HA configuration may be outdated."
+check: "Consistency of /etc/pve across nodes"
+component: cluster
+course: fault
 headline:
-  subject: "{node}"
-  says: "works by an old copy of /etc/pve"
+  says: "had an outdated copy of /etc/pve"
+  since: "has had an outdated copy of /etc/pve"
+  since_many: "have had outdated copies of /etc/pve"
+  now: "has an outdated copy of /etc/pve"
+  now_many: "have outdated copies of /etc/pve"
+  consequence: "Guest, storage and HA settings there may differ from those on {bomb.fields.other}."
 criticality: medium
+severity_reason: "the node works with an outdated cluster configuration"
 confidence: 0.9
 per: node
 find:
@@ -20,7 +28,7 @@ hold:
     forbids: ["pvecm expected 1"]
 press: []
 later:
-  - text: "Mend what keeps {node} out of the cluster; it then takes the newer configuration by itself"
+  - text: "Restore the corosync connection of {node}; it then receives the newer configuration automatically"
 why: |
   Without quorum a node's copy of /etc/pve is frozen. Guests that were moved meanwhile still stand there, and one that is started by it
   runs twice.

@@ -1,15 +1,26 @@
 id: corosync-beside-migration
 class: misconfiguration
-title: "Corosync shares the network of migrations on {nodes}"
-summary: "{bomb.fields.what} of corosync on {bomb.node} ({bomb.fields.addresses}) and {bomb.fields.user} share the network {bomb.fields.network}."
+title: "Corosync shares a network with {bomb.fields.user} traffic on {nodes}"
+summary: "{bomb.fields.what} on {bomb.node} ({bomb.fields.addresses}) is in {bomb.fields.network}, which is also the {bomb.fields.user} network."
+check: "Separation of corosync and migration traffic"
+component: cluster
+course: fault
+headline:
+  subject: "Corosync"
+  says: "shared a network with {bomb.fields.user} traffic"
+  since: "has shared a network with {bomb.fields.user} traffic"
+  now: "shares a network with {bomb.fields.user} traffic"
+  nodes_after: "on"
+  consequence: "A large transfer can delay corosync packets on that network."
+phrases:
+  bomb.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
 criticality: low
+severity_reason: "corosync has another link outside this network"
 criticality_when:
-  - {to: medium, because: "no link of corosync lies elsewhere", when: {state: config.migration, where: {what: all_links}, on: same}}
+  - {to: medium, because: "corosync has no link outside this network", when: {state: config.migration, where: {what: all_links}, on: same}}
 confidence: 0.85
 per: node
 merge: {within: 0s, on: any}
-phrases:
-  bomb.fields.what: {all_links: "All links", one_of_several: "A link"}
 find:
   - {as: bomb, state: config.migration, on: same}
 look:

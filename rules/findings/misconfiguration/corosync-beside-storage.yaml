@@ -1,15 +1,26 @@
 id: corosync-beside-storage
 class: misconfiguration
-title: "Corosync shares the network of storage on {nodes}"
-summary: "{bomb.fields.what} of corosync on {bomb.node} ({bomb.fields.addresses}) and {bomb.fields.user} share the network {bomb.fields.network}."
+title: "Corosync shares a network with storage traffic on {nodes}"
+summary: "{bomb.fields.what} on {bomb.node} ({bomb.fields.addresses}) is in {bomb.fields.network}, which is also used by {bomb.fields.user}."
+check: "Separation of corosync and storage traffic"
+component: cluster
+course: fault
+headline:
+  subject: "Corosync"
+  says: "shared a network with storage traffic"
+  since: "has shared a network with storage traffic"
+  now: "shares a network with storage traffic"
+  nodes_after: "on"
+  consequence: "Heavy storage traffic can delay corosync packets on that network."
+phrases:
+  bomb.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
 criticality: low
+severity_reason: "corosync has another link outside this network"
 criticality_when:
-  - {to: medium, because: "no link of corosync lies elsewhere", when: {state: [config.network, config.ceph], where: {what: all_links}, on: same}}
+  - {to: medium, because: "corosync has no link outside this network", when: {state: [config.network, config.ceph], where: {what: all_links}, on: same}}
 confidence: 0.8
 per: node
 merge: {within: 0s, on: any}
-phrases:
-  bomb.fields.what: {all_links: "All links", one_of_several: "A link"}
 find:
   - {as: bomb, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
 look:

@@ -1,8 +1,19 @@
 id: corosync-conf-differs
 class: misconfiguration
-title: "corosync.conf of {nodes} is an older one: version {bomb.fields.version}"
-summary: "{bomb.fields.path} has config_version {bomb.fields.version}, {bomb.fields.newer_path} has {bomb.fields.newer}. Corosync refuses members of another version, and after a restart this node may stay outside."
+title: "corosync.conf[[ on {nodes}]] is outdated (version {bomb.fields.version})"
+summary: "{bomb.fields.path} has config_version {bomb.fields.version}, but {bomb.fields.newer_path} has {bomb.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version."
+check: "Consistency of corosync.conf across nodes"
+component: cluster
+course: fault
+headline:
+  subject: "corosync.conf"
+  says: "was outdated"
+  since: "has been outdated"
+  now: "is outdated"
+  nodes_after: "on"
+  consequence: "A node that starts corosync with the older file may fail to rejoin the cluster."
 criticality: medium
+severity_reason: "a node with an outdated corosync.conf may fail to rejoin the cluster"
 confidence: 0.85
 per: node
 merge: {within: 0s, on: any}

@@ -1,15 +1,23 @@
 id: corosync-configuration-refused
 class: misconfiguration
-title: "Corosync on {node} did not take its configuration"
-summary: "Corosync on {node} refused its configuration, or was not told about a new one[[, at {refused.start}]]: \"{refused.quote}\".[[ The new file has another address for link {address.fields.link}: {address.fields.after} in place of {address.fields.before}. From its next start on corosync looks for that one.]]"
+title: "The corosync configuration[[ on {node}]] was not applied"
+summary: "The corosync configuration[[ on {node}]] was not applied[[ at {refused.start}]]: \"{refused.quote}\".[[ The new file changes the address of link {address.fields.link} from {address.fields.before} to {address.fields.after}. Corosync will use the new address after its next start.]]"
+check: "Corosync configuration errors"
+component: cluster
+course: fault
 headline:
-  subject: "Corosync on {node}"
-  says: "did not take its configuration"
+  subject: "Corosync[[ on {node}]]"
+  says: "did not apply its configuration"
+  since: "has not applied its configuration"
+  now: "has an unapplied configuration"
+  consequence: "The node may fail to join the cluster when corosync next starts."
   detail: "{refused.quote}"
-  reason: "its corosync did not take the configuration"
+  reason: "corosync[[ on {elsewhere}]] did not apply the configuration"
+proof: [refused, address]
 criticality: medium
+severity_reason: "the running and the stored corosync configuration can differ"
 criticality_when:
-  - {to: high, because: "it has no quorum since", when: {state: node.inquorate, on: same, between: [refused.start, refused.end + 5m]}}
+  - {to: high, because: "the node had no quorum at that time or shortly afterward", when: {state: node.inquorate, on: same, between: [refused.start, refused.end + 5m]}}
 confidence: 0.9
 per: node
 merge: 1h
@@ -25,7 +33,7 @@ look:
 hold:
   - text: "Do not restart corosync on other nodes before both files agree: it would refuse to start there too"
 press:
-  - text: "On a node with quorum, mend /etc/pve/corosync.conf and raise its `config_version` by one: all nodes that can be reached take it over"
+  - text: "On a node with quorum, correct /etc/pve/corosync.conf and raise its `config_version` by one: all nodes that can be reached take it over"
     caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
 why: |
   Corosync goes on with its old configuration for as long as it runs. At the next start it stays away, or outside the cluster.

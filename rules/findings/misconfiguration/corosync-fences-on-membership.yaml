@@ -1,10 +1,21 @@
 id: corosync-fences-on-membership
 class: misconfiguration
-title: "corosync {own.fields.version} on {node} can bring the whole cluster down at any change of members"
-summary: "{node} has corosync {own.fields.version}. With versions before 3.1.5-pve2 a node that comes or goes can block the cluster file system of all nodes, and every node that HA has armed then resets itself though it has quorum."
+title: "corosync {own.fields.version} on {node} has a known bug that can fence the whole cluster"
+summary: "{node} has corosync {own.fields.version}. Before 3.1.5-pve2, a node that joins or leaves can block pmxcfs (/etc/pve) on all nodes. Every node with an armed HA watchdog then resets despite having quorum."
+check: "Corosync version (cluster-wide fencing bug)"
+component: cluster
+course: fault
+headline:
+  says: "had the faulty corosync version {own.fields.version}"
+  since: "has had the faulty corosync version {own.fields.version}"
+  since_many: "have had the faulty corosync version {own.fields.version}"
+  now: "has the faulty corosync version {own.fields.version}"
+  now_many: "have the faulty corosync version {own.fields.version}"
+  consequence: "Before 3.1.5-pve2, a node that joins or leaves can cause all HA nodes to reset."
 criticality: medium
+severity_reason: "a membership change can reset every node with active HA"
 criticality_when:
-  - {to: high, because: "the cluster file system of a node stood still although corosync ran", when: {state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: any}}
+  - {to: high, because: "pmxcfs was blocked on a node", when: {state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: any}}
 confidence: 0.9
 per: node
 find:

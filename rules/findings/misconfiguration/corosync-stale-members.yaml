@@ -1,8 +1,13 @@
 id: corosync-stale-members
 class: misconfiguration
-title: "corosync {own.fields.version} on {node} can leave the cluster file system hanging after a join that failed"
-summary: "The cluster file system of {trouble.node} stood still although corosync ran, and {node} has corosync {own.fields.version}. With versions before 3.1.10-pve3 a node that joins and leaves in one round leaves stale members behind, on which pmxcfs of all nodes waits."
+title: "corosync {own.fields.version} on {node} has a known bug that can block pmxcfs after a failed join"
+summary: "pmxcfs (/etc/pve) was blocked on {trouble.node}, and {node} has corosync {own.fields.version}. Before 3.1.10-pve3, a node that joins and immediately leaves can remain as a stale member, for which pmxcfs on all nodes waits."
+check: "Corosync version (stale member bug)"
+component: cluster
+course: fault
+proof: [own, trouble, mismatch]
 criticality: low
+severity_reason: "the bug only occurs after a failed join"
 confidence: 0.6
 per: node
 find:
@@ -12,7 +17,7 @@ find:
 look:
   - text: "See who joined and left at that time"
     on: "{trouble.node}"
-    command: "journalctl -u corosync --until {trouble.end} -n 500 --no-pager | grep -E 'Sync (joined|left)|config version'"
+    command: "journalctl -u corosync[[ --until {trouble.end}]] -n 500 --no-pager | grep -E 'Sync (joined|left)|config version'"
 hold: []
 press: []
 later:

@@ -1,8 +1,11 @@
 id: directory-not-marked-as-mount
 class: misconfiguration
-title: "Storage {bomb.fields.storage} would be written to also when its disk is not mounted"
-summary: "Storage {bomb.fields.storage} lies on {bomb.fields.path}, a file system of its own on {node}, and is not marked `is_mountpoint`: when that is not mounted, PVE writes into the empty folder on the root file system."
+title: "Storage {bomb.fields.storage} is not marked as a mount point"
+summary: "Storage {bomb.fields.storage} uses {bomb.fields.path}, a separate file system on {node}, but `is_mountpoint` is not set. If that file system is not mounted, Proxmox VE writes to the empty directory below it."
+check: "Mount points of directory storages"
+course: fault
 criticality: low
+severity_reason: "it only matters when the file system is not mounted"
 confidence: 0.85
 per: node
 find:
@@ -16,7 +19,8 @@ look:
 hold: []
 press: []
 later:
-  - text: "If it is mounted, tell Proxmox VE to use the storage only then (`pvesm set` with `--is_mountpoint yes`)"
+  - text: "If the file system is mounted, mark the storage as a mount point (`pvesm set` with `--is_mountpoint yes`)"
+    follows_check: true
 why: |
   After a boot without that disk the folder is there and empty. The nightly backup then fills the root file system; with a full root pmxcfs
   cannot write, the HA lock is not renewed, and the node is fenced.

@@ -1,8 +1,12 @@
 id: even-number-of-votes
 class: misconfiguration
-title: "An even number of votes: {bomb.fields.votes}"
-summary: "The cluster has {bomb.fields.votes} votes and no tie-breaker: a split into halves leaves no side with quorum."
+title: "The cluster has an even number of votes ({bomb.fields.votes})"
+summary: "The cluster has {bomb.fields.votes} votes and no tie-breaker. If it splits into two equal partitions, neither has quorum."
+check: "Tie-breaker for an even number of votes"
+component: cluster
+course: fault
 criticality: low
+severity_reason: "it only matters when the cluster splits into equal partitions"
 confidence: 0.97
 per: node
 merge: {within: 0s, on: any}

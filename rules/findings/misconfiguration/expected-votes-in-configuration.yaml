@@ -1,8 +1,18 @@
 id: expected-votes-in-configuration
 class: misconfiguration
-title: "corosync.conf sets expected_votes by hand"
-summary: "corosync.conf sets expected_votes to {bomb.fields.expected}, but its nodes have {bomb.fields.votes} votes."
+title: "expected_votes in corosync.conf does not match the configured votes"
+summary: "corosync.conf sets expected_votes to {bomb.fields.expected}, but the configured votes add up to {bomb.fields.votes}."
+check: "expected_votes in corosync.conf"
+component: cluster
+course: fault
+headline:
+  subject: "corosync.conf"
+  says: "set expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
+  since: "has set expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
+  now: "sets expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
+  consequence: "Quorum may be calculated from the wrong number of votes."
 criticality: medium
+severity_reason: "quorum may be calculated from the wrong number of votes"
 confidence: 0.95
 per: node
 merge: {within: 0s, on: any}

@@ -1,13 +1,26 @@
 id: expected-votes-override
 class: misconfiguration
-title: "The votes that {node} expects were forced down"
-summary: "A status dump of {node} shows {told.fields.shown} as expected votes; corosync.conf of the same version makes it {told.fields.computed}. Somebody lowered it at run time (`pvecm expected`), and it stays so until the missing nodes are back or corosync is restarted."
+title: "The expected votes[[ on {node}]] were lowered manually"
+summary: "The quorum status[[ of {node}]] shows {told.fields.shown} as expected votes, but corosync.conf of the same version results in {told.fields.computed}. The value was lowered at run time, as `pvecm expected` does. It stays lowered until the missing nodes return or corosync restarts."
+check: "Manual override of expected votes"
+component: cluster
+course: fault
+headline:
+  says: "had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  since: "has had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  since_many: "have had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  now: "has expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  now_many: "have expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  consequence: "A minority of the nodes can be quorate, which risks a split-brain."
+proof: [lowered]
 criticality: medium
+severity_reason: "a minority of the nodes can be quorate"
 confidence: 0.85
 per: node
 merge: 1h
 find:
   - {as: told, state: node.quorum_contradiction, where: {by: corosync.conf}, on: same}
+  - {as: lowered, state: config.expected, where: {shown: "{told.fields.shown}"}, on: same, optional: true}
 look:
   - text: "See the votes that {node} expects now, and the members it has"
     on: "{node}"

@@ -1,11 +1,17 @@
 id: guest-configured-twice
 class: misconfiguration
-title: "Guest {twice.fields.vmid} is configured on two nodes"
-summary: "The cluster file system of {node} found two configurations of guest {twice.fields.vmid}[[ at {twice.start}]]: both nodes may start it, and both would write to its disks."
+title: "Guest {twice.fields.vmid} has two configuration files"
+summary: "pmxcfs[[ on {node}]] found two configurations with the ID {twice.fields.vmid}[[ at {twice.start}]]. If both are started and use the same disks, the data can be corrupted."
+check: "Duplicate guest IDs"
+course: fault
 headline:
   subject: "Guest {twice.fields.vmid}"
-  says: "is configured on two nodes"
+  says: "was found configured twice"
+  since: "has been configured twice"
+  now: "is configured twice"
+  consequence: "Starting the guest twice can corrupt its disks."
 criticality: medium
+severity_reason: "the guest could be started twice"
 confidence: 0.95
 per: node
 merge: {within: 1d, on: any}

@@ -1,8 +1,12 @@
 id: guest-setting-ignored
 class: misconfiguration
 title: "A line in the configuration of guest {line.fields.vmid} is ignored[[ ({line.fields.key})]]"
-summary: "[[{line.fields.key} in the]] configuration of guest {line.fields.vmid} is not valid[[ ({line.fields.reason})]], so the guest runs without what it says."
+summary: "A line[[ for `{line.fields.key}`]] in the configuration of guest {line.fields.vmid} is not valid[[ ({line.fields.reason})]], so Proxmox VE ignores it."
+check: "Syntax of guest configurations"
+course: fault
+impact: {effect: unknown, text: "Setting ignored"}
 criticality: low
+severity_reason: "only the invalid setting is ignored"
 confidence: 0.95
 per: node
 merge: 7d

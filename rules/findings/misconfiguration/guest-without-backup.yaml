@@ -1,8 +1,13 @@
 id: guest-without-backup
 class: misconfiguration
-title: "Guests of {nodes} that no backup job covers: {bomb.fields.count}"
-summary: "No backup job covers {bomb.fields.guests}."
+title: "No backup job covers {bomb.fields.count} of the guests on {nodes}"
+summary: "No enabled backup job in jobs.cfg covers {bomb.fields.guests}."
+check: "Backup coverage of guests"
+course: fault
+phrases:
+  bomb.fields.count: {"1": "one"}
 criticality: low
+severity_reason: "it only matters when a guest has to be restored"
 confidence: 0.75
 per: node
 find:

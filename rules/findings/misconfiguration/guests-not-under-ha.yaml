@@ -1,8 +1,14 @@
 id: guests-not-under-ha
 class: misconfiguration
-title: "Guests of {nodes} that are not under HA, while others are: {bomb.fields.count}"
-summary: "Not under HA: {bomb.fields.guests}. When {nodes} is lost they stay down until it is back."
+title: "HA does not manage {bomb.fields.count} of the guests on {nodes}"
+summary: "HA manages other guests, but not {bomb.fields.guests}. If {nodes} fails, guests without HA are not restarted on another node."
+check: "HA coverage of guests that start at boot"
+component: ha
+course: fault
+phrases:
+  bomb.fields.count: {"1": "one"}
 criticality: info
+severity_reason: "leaving guests out of HA is often intended"
 confidence: 0.95
 per: node
 find:

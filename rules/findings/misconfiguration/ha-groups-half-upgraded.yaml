@@ -1,8 +1,12 @@
 id: ha-groups-half-upgraded
 class: misconfiguration
-title: "The step from HA groups to rules was not finished"
-summary: "/etc/pve/ha holds both groups.cfg and rules.cfg."
+title: "The migration from HA groups to HA rules is incomplete"
+summary: "/etc/pve/ha contains both groups.cfg and rules.cfg."
+check: "Migration of HA groups to rules"
+component: ha
+course: fault
 criticality: low
+severity_reason: "HA completes the migration once all nodes are upgraded"
 confidence: 0.85
 per: node
 find:

@@ -1,11 +1,19 @@
 id: ha-hears-nothing
 class: misconfiguration
-title: "HA hears nothing of {node}"
-summary: "The last status that the HA agent of {node} wrote is old: `{silent.quote}`. Either {node} itself is away, or its agent is switched off. HA starts no guest there."
+title: "The HA status of {node} is stale"
+summary: "The last status that the LRM of {node} wrote is outdated: `{silent.quote}`. Either the node is unreachable or its LRM is not running."
+check: "Status updates of the HA LRM"
+component: ha
+course: fault
 headline:
-  says: "is silent to HA"
-  many: "are silent to HA"
+  says: "stopped reporting to HA"
+  since: "has not reported to HA"
+  since_many: "have not reported to HA"
+  now: "is not reporting to HA"
+  now_many: "are not reporting to HA"
+  consequence: "HA cannot start guests on a node that does not report."
 criticality: medium
+severity_reason: "HA cannot start guests on the node"
 confidence: 0.9
 per: node
 merge: 1d
@@ -20,7 +28,8 @@ look:
 hold: []
 press: []
 later:
-  - text: "If {node} is to run guests of HA, enable and start its two services, `pve-ha-lrm` and `pve-ha-crm`"
+  - text: "If the HA services of {node} are disabled and it should run HA guests, enable and start `pve-ha-lrm` and `pve-ha-crm`"
+    follows_check: true
 why: |
   The agent (LRM) of each node writes its state every few seconds, also where HA has no guest there. HA doubts a node after 30 s, and chooses
   it for no guest.

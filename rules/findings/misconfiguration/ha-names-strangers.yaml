@@ -1,8 +1,18 @@
 id: ha-names-strangers
 class: misconfiguration
-title: "HA group or rule {bomb.fields.what} names nodes that are no members"
-summary: "{bomb.fields.what} names {bomb.fields.strangers}, which corosync.conf does not know. HA passes over them without a word."
+title: "HA group or rule {bomb.fields.what} lists nodes that are not in the cluster"
+summary: "HA group or rule {bomb.fields.what} lists {bomb.fields.strangers}, which corosync.conf does not contain. HA silently skips such nodes."
+check: "Node names in HA groups and rules"
+component: ha
+course: fault
+headline:
+  subject: "HA group or rule {bomb.fields.what}"
+  says: "listed nodes outside the cluster ({bomb.fields.strangers})"
+  since: "has listed nodes outside the cluster ({bomb.fields.strangers})"
+  now: "lists nodes outside the cluster ({bomb.fields.strangers})"
+  consequence: "HA has fewer failover targets than its configuration suggests."
 criticality: medium
+severity_reason: "HA has fewer failover targets than its configuration suggests"
 confidence: 0.9
 per: node
 find:

@@ -1,8 +1,19 @@
 id: ha-rule-ignored
 class: misconfiguration
-title: "HA ignores a rule: {bomb.fields.what}"
-summary: "HA ignores rule {bomb.fields.what}: {bomb.fields.reason}."
+title: "HA ignores rule {bomb.fields.what}"
+summary: "HA ignores rule {bomb.fields.what} because {bomb.fields.reason}."
+check: "Conflicts between HA rules"
+component: ha
+course: fault
+headline:
+  subject: "HA"
+  says: "ignored rule {bomb.fields.what}"
+  since: "has ignored rule {bomb.fields.what}"
+  now: "ignores rule {bomb.fields.what}"
+  because: "{bomb.fields.reason}"
+  consequence: "HA can place guests contrary to this rule."
 criticality: medium
+severity_reason: "HA can place guests contrary to the rule"
 confidence: 0.85
 per: node
 find:

@@ -1,8 +1,21 @@
 id: ha-without-another-node
 class: misconfiguration
-title: "HA may start {guests} on {place.fields.home} only"
-summary: "{place.fields.why}."
+title: "HA can start {guests} only on {place.fields.home}"
+summary: "HA has no failover node for {guests}, because {place.fields.why}."
+check: "Failover nodes of HA guests"
+component: ha
+course: fault
+headline:
+  subject: "{guests}"
+  says: "had no failover node"
+  since: "has had no failover node"
+  since_many: "have had no failover node"
+  now: "has no failover node"
+  now_many: "have no failover node"
+  consequence: "If {place.fields.home} fails, HA cannot recover {guests} on another node."
+impact: {effect: unknown, text: "No failover node"}
 criticality: medium
+severity_reason: "HA cannot recover the guest on another node"
 confidence: 0.95
 per: node
 merge: 0s

@@ -1,8 +1,13 @@
 id: knet-checks-interface
 class: misconfiguration
-title: "corosync's \"Received packet\" lines are a known fault of libknet1 {own.fields.version}, fixed in 1.30-pve2"
-summary: "corosync on {node} complains of packets that come in on {seen.fields.iface} instead of {seen.fields.expected}. The cluster is well: where one address lies on several interfaces (a full mesh), libknet1 {own.fields.version} checks that too strictly. 1.30-pve2 left the check out."
+title: "Corosync's \"Received packet\" messages are a known bug of libknet1 {own.fields.version}, fixed in 1.30-pve2"
+summary: "Corosync on {node} reported packets that arrived on {seen.fields.iface} instead of {seen.fields.expected}. libknet1 {own.fields.version} checks this too strictly where one address is on several interfaces, as in a full mesh. Version 1.30-pve2 removed the check."
+check: "libknet version (interface check bug)"
+component: cluster
+course: fault
+proof: [seen, own]
 criticality: low
+severity_reason: "the messages do not indicate a network fault"
 confidence: 0.95
 per: node
 merge: {within: 30d, on: any}

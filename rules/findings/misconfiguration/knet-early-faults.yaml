@@ -1,8 +1,20 @@
 id: knet-early-faults
 class: misconfiguration
-title: "libknet {own.fields.version} on {node} has known faults of its first releases"
-summary: "{node} has {own.fields.package} {own.fields.version}. Before 1.12-pve2 knet took impossible packet sizes from overloaded links, could put packets together from wrong pieces, and before 1.11-pve2 damaged its memory of links."
+title: "libknet {own.fields.version} on {node} has known bugs"
+summary: "{node} has {own.fields.package} {own.fields.version}. Before 1.12-pve2, knet could detect a wrong MTU on overloaded links and reassemble packets from the wrong fragments. Before 1.11-pve2, it could also corrupt its link data in memory."
+check: "libknet version (bugs of early releases)"
+component: cluster
+course: fault
+headline:
+  says: "had the faulty libknet version {own.fields.version}"
+  since: "has had the faulty libknet version {own.fields.version}"
+  since_many: "have had the faulty libknet version {own.fields.version}"
+  now: "has the faulty libknet version {own.fields.version}"
+  now_many: "have the faulty libknet version {own.fields.version}"
+  consequence: "Versions before 1.12-pve2 can crash corosync or drop its links."
+proof: [own, trouble]
 criticality: medium
+severity_reason: "this version can crash corosync or drop its links"
 confidence: 0.9
 per: node
 find:

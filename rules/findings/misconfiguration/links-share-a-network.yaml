@@ -1,8 +1,19 @@
 id: links-share-a-network
 class: misconfiguration
-title: "Corosync's links of {nodes} share one network"
-summary: "Several links of corosync on {bomb.node} ({bomb.fields.addresses}) are in one network, {bomb.fields.network}, on {bomb.fields.interface}: what breaks one breaks the others."
+title: "Several corosync links of {nodes} share one network"
+summary: "Several corosync links on {bomb.node} ({bomb.fields.addresses}) are in the same network, {bomb.fields.network} on {bomb.fields.interface}. A failure of that network affects all of them."
+check: "Independence of corosync links"
+component: cluster
+course: fault
+headline:
+  subject: "Several corosync links"
+  says: "shared one network"
+  since: "have shared one network"
+  now: "share one network"
+  nodes_after: "on"
+  consequence: "One network failure can take these links down together."
 criticality: medium
+severity_reason: "links in one network fail together"
 confidence: 0.9
 per: node
 merge: {within: 0s, on: any}

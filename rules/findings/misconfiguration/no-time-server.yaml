@@ -1,11 +1,18 @@
 id: no-time-server
 class: misconfiguration
-title: "{node} reaches no time server"
-summary: "No time server answered {node}[[ from {silence.start}]][[ to {silence.end}]], and no later line says that one did: nobody sets its clock."
+title: "Time servers did not respond to {node}"
+summary: "Requests to time servers[[ from {node}]] failed repeatedly[[ from {silence.start}]][[ to {silence.end}]]. No successful synchronization is logged in the following 24 hours."
+check: "Reachability of time servers"
+course: fault
 headline:
-  subject: "No time server"
-  says: "answers {node}"
+  says: "could not reach a time server"
+  since: "has not reached a time server"
+  since_many: "have not reached a time server"
+  now: "cannot reach a time server"
+  consequence: "Without a time server, the clock drifts."
+intermittent: true
 criticality: medium
+severity_reason: "an unsynchronized clock drifts"
 confidence: 0.85
 per: node
 merge: 1d

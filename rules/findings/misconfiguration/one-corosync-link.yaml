@@ -1,8 +1,18 @@
 id: one-corosync-link
 class: misconfiguration
-title: "Corosync has one link only"
-summary: "The quorum rests on one cable, one card and one switch."
+title: "Corosync has only one link"
+summary: "corosync.conf defines only one link, so cluster communication has no fallback if that network fails."
+check: "Redundancy of corosync links"
+component: cluster
+course: fault
+headline:
+  subject: "Corosync"
+  says: "had only one link"
+  since: "has had only one link"
+  now: "has only one link"
+  consequence: "A single network failure can cost a node its quorum."
 criticality: medium
+severity_reason: "a single network failure can cost a node its quorum"
 confidence: 0.95
 per: node
 merge: {within: 0s, on: any}

@@ -1,8 +1,19 @@
 id: one-node-decides
 class: misconfiguration
-title: "Without {bomb.node} the cluster has no quorum: it has {bomb.fields.votes} votes"
-summary: "{bomb.node} has {bomb.fields.votes} of {bomb.fields.total} votes: without it the other {bomb.fields.others} nodes have no quorum."
+title: "The cluster has no quorum without {bomb.node}"
+summary: "{bomb.node} has {bomb.fields.votes} of {bomb.fields.total} votes. Without it, the other {bomb.fields.others} nodes have no quorum."
+check: "Distribution of quorum votes"
+component: cluster
+course: fault
+headline:
+  subject: "Quorum"
+  says: "depended on {bomb.node}"
+  since: "has depended on {bomb.node}"
+  now: "depends on {bomb.node}"
+  because: "that node has {bomb.fields.votes} of {bomb.fields.total} votes"
+  consequence: "If {bomb.node} fails or reboots, all other nodes lose quorum."
 criticality: medium
+severity_reason: "the loss of this one node costs the whole cluster its quorum"
 confidence: 0.97
 per: node
 find:

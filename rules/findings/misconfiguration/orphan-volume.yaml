@@ -1,8 +1,13 @@
 id: orphan-volume
 class: misconfiguration
-title: "{lost.fields.target} keeps a forgotten copy of a disk of {lost.fields.guest}"
-summary: "{lost.fields.target} has a volume {lost.fields.volume}, named like {lost.fields.disk} of the guest on {lost.fields.source}, and no job keeps it."
+title: "{lost.fields.target} has an orphaned copy of a disk of {lost.fields.guest}"
+summary: "{lost.fields.target} has the volume {lost.fields.volume}, which is named like {lost.fields.disk} of the guest on {lost.fields.source}. No replication job updates it."
+check: "Orphaned guest volumes"
+component: zfs
+course: fault
+impact: {effect: unknown, text: "Orphaned disk copy"}
 criticality: low
+severity_reason: "HA does not manage the guest, so it is not started from this copy automatically"
 confidence: 0.9
 per: node
 merge: 0s
@@ -16,7 +21,8 @@ look:
 hold: []
 press: []
 later:
-  - text: "If nobody needs it, rename it on {lost.fields.target}, with `old-` in front of its name, and destroy it some weeks later"
+  - text: "If the volume is not needed, rename it on {lost.fields.target} with the prefix `old-`, and destroy it a few weeks later"
+    follows_check: true
     caution: "Only on {lost.fields.target}, where the guest does not run."
 why: |
   A copy that a migration, a removed job or a restore left behind stands in the way of the next migration or first replication, and would be

@@ -1,8 +1,18 @@
 id: package-missing
 class: misconfiguration
-title: "Packages that {node} needs are not installed as they should be"
-summary: "`pveversion -v` of {node} shows {lack.fields.packages} as not correctly installed."
+title: "Required packages[[ on {node}]] are not correctly installed"
+summary: "`pveversion -v`[[ on {node}]] shows {lack.fields.packages} as not correctly installed."
+check: "Installation state of required packages"
+course: fault
+headline:
+  subject: "Required packages[[ on {node}]]"
+  says: "were not correctly installed"
+  since: "have not been correctly installed"
+  now: "are not correctly installed"
+  consequence: "Proxmox VE services may not start after the next reboot."
+  detail: "{lack.fields.packages}"
 criticality: medium
+severity_reason: "Proxmox VE needs these packages to work"
 confidence: 0.95
 per: node
 find:

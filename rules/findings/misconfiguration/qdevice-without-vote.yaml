@@ -1,14 +1,20 @@
 id: qdevice-without-vote
 class: misconfiguration
-title: "The QDevice gives {node} no vote"
-summary: "`pvecm status` on {node} shows the QDevice as registered and not voting (NV): the cluster counts one vote less than it was set up with, so the next loss of a node may cost quorum."
+title: "The QDevice does not vote for {node}"
+summary: "`pvecm status`[[ on {node}]] shows the QDevice as registered but not voting (NV). Without its vote, the loss of a node can cost the cluster its quorum."
+check: "Vote of the QDevice"
+component: qdevice
+course: fault
 headline:
-  subject: "The QDevice of {node}"
-  says: "gives no vote[[, as corosync-{server.fields.server} does not run on its host]]"
-  many: "give no vote"
-  detail: "the loss of one more node may cost quorum"
-  reason: "its QDevice gave no vote"
+  subject: "The QDevice"
+  says: "cast no vote[[ (corosync-{server.fields.server} is not running)]]"
+  since: "has cast no vote[[ (corosync-{server.fields.server} is not running)]]"
+  now: "casts no vote[[ (corosync-{server.fields.server} is not running)]]"
+  consequence: "The loss of one more node can cost the cluster its quorum."
+  reason: "the QDevice cast no vote[[ for {elsewhere}]]"
+proof: [bomb, server]
 criticality: medium
+severity_reason: "the cluster tolerates fewer node failures without the QDevice's vote"
 confidence: 0.95
 per: node
 find:

@@ -1,8 +1,13 @@
 id: replication-switched-off
 class: misconfiguration
 title: "Replication job {bomb.fields.what}[[ of {bomb.fields.guest}]] is disabled"
-summary: "The copy on {bomb.fields.target} stays as old as the job's last run.[[ Another job copies the guest to {bomb.fields.others}.]]"
+summary: "Replication job {bomb.fields.what} is disabled, so it does not update the replica on {bomb.fields.target}.[[ The guest is still replicated to {bomb.fields.others}.]]"
+check: "Disabled replication jobs"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replication disabled"}
 criticality: low
+severity_reason: "it only matters when the guest is started from the replica"
 confidence: 0.95
 per: node
 merge: 0s
@@ -17,7 +22,8 @@ look:
     expect: "`LastSync`: the copy is from then."
 hold: []
 press:
-  - text: "If nobody switched it off to save data, compare the newest snapshots on both nodes, then switch it on again"
+  - text: "If the job was not disabled to protect data, compare the newest snapshots on both nodes, then enable it again"
+    follows_check: true
     on: "any node"
     caution: "Its first run takes back whatever was written to the copy."
     command: "pvesr enable {bomb.fields.what}"

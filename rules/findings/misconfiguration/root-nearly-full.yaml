@@ -1,16 +1,24 @@
 id: root-nearly-full
 class: misconfiguration
-title: "The root file system of {node} is nearly full"
-summary: "`df` of {node} shows its root file system at 95 % or more."
+title: "The root file system[[ of {node}]] is nearly full"
+summary: "`df`[[ on {node}]] shows the root file system at 95% or more[[ ({row.fields.percent}% used)]]."
+check: "Free space on the root file system"
+course: fault
 headline:
-  subject: "The disk of {node}"
-  says: "is nearly full"
-  reason: "its disk was nearly full"
+  subject: "The root file system[[ of {node}]]"
+  says: "was nearly full"
+  since: "has been nearly full"
+  now: "is nearly full"
+  consequence: "If it fills up, pmxcfs and other services can no longer write."
+  reason: "the root file system[[ of {elsewhere}]] was nearly full"
+proof: [row]
 criticality: medium
+severity_reason: "a full root file system stops pmxcfs and logging"
 confidence: 0.95
 per: node
 find:
   - {as: bomb, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
+  - {as: row, state: config.root, on: same, optional: true}
 look:
   - text: "Find what fills the disk, also below mount points"
     on: "{node}"

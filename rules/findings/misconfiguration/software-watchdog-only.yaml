@@ -1,8 +1,12 @@
 id: software-watchdog-only
 class: misconfiguration
-title: "Only the software watchdog guards {node}"
-summary: "The watchdog of {node} is the kernel's own software timer[[ (seen at {bomb.at})]], and HA uses it."
+title: "HA on {node} uses the software watchdog"
+summary: "HA on {node} uses the kernel's software watchdog (softdog)[[, as logged at {bomb.at}]]."
+check: "Type of the HA watchdog"
+component: ha
+course: fault
 criticality: info
+severity_reason: "softdog is the default and works unless the kernel itself hangs"
 confidence: 0.9
 per: node
 merge: {within: 3650d, on: any}

@@ -1,11 +1,17 @@
 id: storage-nearly-full
 class: misconfiguration
-title: "Storage {bomb.fields.storage} of {bomb.node} is nearly full"
-summary: "{bomb.fields.storage} is {bomb.fields.percent} % full[[, its metadata {bomb.fields.metadata} %]].[[ Guests of {bomb.node} with disks on it: {bomb.fields.guests}.]]"
+title: "Storage {bomb.fields.storage} on {bomb.node} is nearly full"
+summary: "Storage {bomb.fields.storage} is {bomb.fields.percent}% full[[, and its metadata is {bomb.fields.metadata}% full]].[[ It holds disks of {bomb.fields.guests} of the guests on {bomb.node}.]]"
+check: "Free space on storages"
+course: fault
 headline:
-  subject: "Storage {bomb.fields.storage}[[ of {bomb.node}]]"
-  says: "is {bomb.fields.percent} % full"
+  subject: "Storage {bomb.fields.storage}[[ on {node}]]"
+  says: "was {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
+  since: "has been {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
+  now: "is {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
+  consequence: "Writes that need new space fail once it fills up."
 criticality: medium
+severity_reason: "writes fail once the storage is full"
 confidence: 0.95
 per: node
 merge: 0s

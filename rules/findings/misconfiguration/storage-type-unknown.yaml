@@ -1,8 +1,18 @@
 id: storage-type-unknown
 class: misconfiguration
-title: "Storage {skipped.fields.storage} is ignored[[ on {node}]]: its type {skipped.fields.type} is not known"
-summary: "Programs[[ on {node}]] skip storage {skipped.fields.storage}: they do not know the type {skipped.fields.type}, as its plugin is not installed or they run since before it was. Guests with disks on it do not start."
+title: "Storage {skipped.fields.storage} is ignored[[ on {node}]] because its type {skipped.fields.type} is unsupported"
+summary: "A Proxmox VE process[[ on {node}]] skipped storage {skipped.fields.storage} because it does not support the type {skipped.fields.type}. Either the plugin is not installed, or the process started before it was installed."
+check: "Storage plugins"
+course: fault
+headline:
+  subject: "Storage {skipped.fields.storage}[[ on {node}]]"
+  says: "was ignored"
+  since: "has been ignored"
+  now: "is ignored"
+  because: "the plugin for type {skipped.fields.type} was not loaded"
+  consequence: "A process without the plugin cannot start guests on this storage."
 criticality: medium
+severity_reason: "a process without the plugin cannot start guests on this storage"
 confidence: 0.95
 per: node
 merge: 7d

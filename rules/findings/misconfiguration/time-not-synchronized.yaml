@@ -1,8 +1,18 @@
 id: time-not-synchronized
 class: misconfiguration
-title: "The clock of {node} is not synchronized"
-summary: "`timedatectl` of {node} says that no NTP service is active and that its clock is not synchronized."
+title: "The clock[[ of {node}]] is not synchronized"
+summary: "`timedatectl`[[ on {node}]] shows that the clock is not synchronized and that no NTP service is active."
+check: "Time synchronization"
+course: fault
+headline:
+  subject: "The clock[[ of {node}]]"
+  says: "was not synchronized"
+  since: "has not been synchronized"
+  now: "is not synchronized"
+  because: "no NTP service is active"
+  consequence: "Clock drift can disrupt Ceph, scheduled jobs and logins across nodes."
 criticality: medium
+severity_reason: "an unsynchronized clock drifts"
 confidence: 0.9
 per: node
 find:

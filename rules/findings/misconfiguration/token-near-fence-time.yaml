@@ -1,8 +1,18 @@
 id: token-near-fence-time
 class: misconfiguration
-title: "Corosync takes nearly as long to see a loss as HA to fence"
-summary: "With {bomb.fields.nodes} nodes corosync takes about {bomb.fields.seconds} s to see a loss (token {bomb.fields.runtime} ms and consensus), near the time after which HA fences."
+title: "The corosync token timeout is too long for HA fencing"
+summary: "With {bomb.fields.nodes} nodes, corosync needs about {bomb.fields.seconds} s to form a new membership after it loses a node (token {bomb.fields.runtime} ms, plus consensus). The HA watchdog expires after 60 s."
+check: "Upper limit of the corosync token timeout"
+component: cluster
+course: fault
+headline:
+  subject: "Corosync"
+  says: "needed about {bomb.fields.seconds} s to handle a node failure"
+  since: "has needed about {bomb.fields.seconds} s to handle a node failure"
+  now: "needs about {bomb.fields.seconds} s to handle a node failure"
+  consequence: "With HA active, the loss of one node can cause healthy nodes to be fenced."
 criticality: medium
+severity_reason: "the loss of one node can cause healthy HA nodes to be fenced"
 confidence: 0.85
 per: node
 merge: {within: 0s, on: any}

@@ -1,8 +1,18 @@
 id: token-too-small
 class: misconfiguration
-title: "The token timeout is set very short: {bomb.fields.runtime} ms"
-summary: "With {bomb.fields.nodes} nodes the token is {bomb.fields.runtime} ms (totem.token {bomb.fields.token}, coefficient {bomb.fields.coefficient}): a short pause of one node or switch already costs the membership."
+title: "The corosync token timeout is very short ({bomb.fields.runtime} ms)"
+summary: "With {bomb.fields.nodes} nodes, the token timeout is {bomb.fields.runtime} ms (totem.token {bomb.fields.token}, coefficient {bomb.fields.coefficient}). A short pause of a node or switch can break the membership."
+check: "Lower limit of the corosync token timeout"
+component: cluster
+course: fault
+headline:
+  subject: "The corosync token timeout"
+  says: "was only {bomb.fields.runtime} ms"
+  since: "has been only {bomb.fields.runtime} ms"
+  now: "is only {bomb.fields.runtime} ms"
+  consequence: "A short pause of a node or switch can break the cluster membership."
 criticality: medium
+severity_reason: "a short pause can break the cluster membership"
 confidence: 0.85
 per: node
 merge: {within: 0s, on: any}

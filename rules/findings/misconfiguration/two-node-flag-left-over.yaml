@@ -1,8 +1,18 @@
 id: two-node-flag-left-over
 class: misconfiguration
-title: "two_node is set in a larger cluster: {nodes}"
-summary: "The flag is meant for two nodes, and the cluster has {bomb.fields.nodes}."
+title: "two_node is set in a cluster of {bomb.fields.nodes} nodes"
+summary: "The two_node flag is meant for clusters of two nodes, but this cluster has {bomb.fields.nodes}."
+check: "two_node flag in larger clusters"
+component: cluster
+course: fault
+headline:
+  subject: "The two_node flag"
+  says: "was set in a cluster of {bomb.fields.nodes} nodes"
+  since: "has been set in a cluster of {bomb.fields.nodes} nodes"
+  now: "is set in a cluster of {bomb.fields.nodes} nodes"
+  consequence: "Where corosync applies the flag, a single node can stay quorate, which risks a split-brain."
 criticality: medium
+severity_reason: "the flag can let a minority of the nodes stay quorate"
 confidence: 0.9
 per: node
 merge: {within: 0s, on: any}

@@ -1,17 +1,28 @@
 id: two-nodes-without-qdevice
 class: misconfiguration
-title: "Two nodes without a tie-breaker: {nodes}"
-summary: "{bomb.fields.what}."
+title: "The two-node cluster has no QDevice"
+summary: "The cluster has two nodes and no QDevice as a tie-breaker. {bomb.fields.what}."
+check: "Tie-breaker of a two-node cluster"
+component: cluster
+course: fault
+headline:
+  subject: "The two-node cluster"
+  says: "had no QDevice"
+  since: "has had no QDevice"
+  now: "has no QDevice"
+  consequence: "{bomb.fields.what}."
+phrases:
+  bomb.fields.what:
+    two_nodes: "If either node fails, the other loses quorum"
+    two_nodes_one_decides: "If {bomb.fields.decisive} fails, the other node loses quorum"
+    two_node_flag: "The two_node flag lets each node stay quorate alone, so a link failure causes a split-brain"
 criticality: medium
+severity_reason: "two nodes alone cannot safely survive every node or link failure"
 confidence: 0.97
 per: node
 merge: {within: 0s, on: any}
-phrases:
-  bomb.fields.what:
-    two_nodes: "The cluster has two votes and needs both: the loss of either node takes quorum from the other"
-    two_node_flag: "The flag two_node lets each of the two nodes go on alone: a broken link makes two clusters of one"
 find:
-  - {as: bomb, state: config.votes, where: {what: [two_nodes, two_node_flag]}, on: same}
+  - {as: bomb, state: config.votes, where: {what: [two_nodes, two_nodes_one_decides, two_node_flag]}, on: same}
 look:
   - text: "See the votes"
     on: "any node"

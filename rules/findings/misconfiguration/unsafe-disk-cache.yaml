@@ -1,8 +1,20 @@
 id: unsafe-disk-cache
 class: misconfiguration
-title: "{bomb.fields.guest} throws its flushes away (cache=unsafe)"
-summary: "cache=unsafe is set for {bomb.fields.disks}: what the guest believes to be on disk is in the memory of {bomb.node}, and lost when that is reset."
+title: "{bomb.fields.guest} uses cache=unsafe"
+summary: "cache=unsafe is set for {bomb.fields.disks} of {bomb.fields.guest}, so QEMU ignores the guest's flush requests. Data that is still in the memory of {bomb.node} is lost if the node resets."
+check: "Cache mode of guest disks"
+course: fault
+headline:
+  subject: "{guests}"
+  says: "used cache=unsafe"
+  since: "has used cache=unsafe"
+  since_many: "have used cache=unsafe"
+  now: "uses cache=unsafe"
+  now_many: "use cache=unsafe"
+  consequence: "A node reset can lose data that the guest considers written."
+impact: {effect: unknown, text: "Unsafe disk cache"}
 criticality: medium
+severity_reason: "a node reset can lose data that the guest considers written"
 confidence: 0.95
 per: node
 merge: 0s

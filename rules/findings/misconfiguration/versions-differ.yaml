@@ -1,8 +1,12 @@
 id: versions-differ
 class: misconfiguration
-title: "The cluster stack is not the same on all nodes: {bomb.fields.what}"
-summary: "Installed are {bomb.fields.installed}."
+title: "Cluster package versions differ between nodes ({bomb.fields.what})"
+summary: "The installed versions are {bomb.fields.installed}."
+check: "Versions of the cluster packages"
+component: cluster
+course: fault
 criticality: low
+severity_reason: "mixed versions are normal during a rolling upgrade"
 confidence: 0.95
 per: node
 merge: {within: 0s, on: any}

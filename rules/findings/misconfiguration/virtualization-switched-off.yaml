@@ -1,12 +1,19 @@
 id: virtualization-switched-off
 class: misconfiguration
-title: "The processor of {node} may not run virtual machines: {off.fields.what}"
-summary: "The kernel of {node} could not use what virtual machines need of the processor[[, at {off.start}]]: \"{off.quote}\". Guests do not start, or run very slowly without it."
+title: "Hardware virtualization is not available[[ on {node}]]"
+summary: "The kernel[[ of {node}]] could not enable KVM[[ at {off.start}]]: \"{off.quote}\". Virtualization is disabled in the firmware or not supported by the CPU."
+check: "Hardware virtualization support"
+course: fault
 headline:
-  subject: "The firmware of {node}"
-  says: "has virtualization switched off, so no virtual machine starts"
-  reason: "virtualization was switched off in its firmware"
+  subject: "Hardware virtualization[[ on {node}]]"
+  says: "was unavailable"
+  since: "has been unavailable"
+  now: "is unavailable"
+  consequence: "VMs that use KVM cannot start without it."
+  detail: "{off.fields.what}"
+  reason: "hardware virtualization was unavailable[[ on {elsewhere}]]"
 criticality: medium
+severity_reason: "VMs that use KVM cannot start on the node"
 confidence: 0.9
 per: node
 merge: 7d

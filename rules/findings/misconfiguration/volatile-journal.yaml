@@ -1,8 +1,17 @@
 id: volatile-journal
 class: misconfiguration
-title: "The journal of {node} is kept in memory"
-summary: "What {node} logs before a reset is lost with it[[ (journald.conf sets Storage={bomb.fields.setting})]]."
+title: "The journal of {node} is not stored on disk"
+summary: "The journal of {node} is not persistent[[ (journald.conf sets Storage={bomb.fields.setting})]], so its messages are lost at every reboot or reset."
+check: "Persistence of the journal"
+course: fault
+headline:
+  subject: "The journal[[ of {node}]]"
+  says: "was not stored on disk"
+  since: "has not been stored on disk"
+  now: "is not stored on disk"
+  consequence: "The messages that would explain a reset are lost with it."
 criticality: medium
+severity_reason: "the messages that would explain a reset are lost with it"
 confidence: 0.9
 per: node
 find:

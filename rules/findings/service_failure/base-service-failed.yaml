@@ -1,20 +1,26 @@
 id: base-service-failed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
-summary: '{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: "{svc.quote}"]].[[ {svc.fields.closed_by}]]'
+summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ {svc.fields.closed_by}]]"
+check: "Failures of system services"
+course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
   says: "{svc.fields.ended}"
+  since: "{svc.fields.ended} and has not been restarted"
+  now: "is in a failed state"
+  recovered: "was running again"
   detail: "[[{svc.fields.reason}]]"
-  reason: "{svc.fields.unit} failed on it"
+  reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
-  svc.fields.ended: {crash: crashed, hang: did not start or stop in time and was killed, unknown: was killed}
+  svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed}
   svc.fields.closed_by:
-    started: "It was back[[ at {svc.end}]]."
-    alive: "It was back[[ at {svc.end}]]."
-    again: "It ran again later, and failed once more."
-    boot_end: "It did not run again before the node went down."
+    started: "It was started again[[ at {svc.end}]]."
+    alive: "It was running again[[ by {svc.end}]]."
+    again: "It ran again later and failed once more."
+    boot_end: "No restart is logged before the end of that boot."
 criticality: low
+severity_reason: "the service is not one of the core Proxmox VE daemons"
 confidence: 0.9
 per: node
 merge: 2m
@@ -23,15 +29,15 @@ find:
 look:
   - text: "See how the service ended, and whether it runs again"
     on: "{node}"
-    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit} --until {svc.start} -n 100 --no-pager"
+    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
 press:
-  - text: "Mend what it names, then start it"
+  - text: "Fix the error in the journal of {svc.fields.unit}, then start the service"
     on: "{node}"
     command: "systemctl start {svc.fields.unit}"
     where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}
     while: lasting
-  - text: "Mend what it names, then apply the network settings with `ifreload -a`, from the console: your own connection may be cut"
+  - text: "Correct /etc/network/interfaces, then apply it with `ifreload -a` from the console, because your own connection may drop"
     where: {unit: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}
     while: lasting
 why: |

@@ -1,17 +1,24 @@
 id: broken-upgrade
 class: service_failure
-title: "A change of packages on {node} was not finished"
-summary: "On {node} packages are not as they should be[[, since a run that began at {run.start}]]: {run.fields.how}[[ {run.fields.died}]] ({run.fields.packages})."
+title: "A package upgrade[[ on {node}]] did not finish"
+summary: "A package installation or upgrade[[ on {node}]][[ at {run.start}]] did not finish. {run.fields.how}.[[ {run.fields.died}.]][[ Affected packages: {run.fields.packages}.]]"
+check: "Unfinished package upgrades"
+course: fault
 headline:
-  says: "has an upgrade that was not finished"
-  many: "have upgrades that were not finished"
-  reason: "an upgrade was not finished on it"
+  subject: "A package upgrade[[ on {node}]]"
+  says: "was left unfinished"
+  since: "has been unfinished"
+  now: "is unfinished"
+  consequence: "Partly installed packages can keep services or the node from starting."
+  detail: "[[{run.fields.error}]]"
+  reason: "a package upgrade[[ on {elsewhere}]] was left unfinished"
 phrases:
-  run.fields.how: {cut: "a run of apt broke off", half: "dpkg left them half set up", failed: "dpkg could not set them up[[: {run.fields.error}]]"}
-  run.fields.died: {"yes": "when the node went down"}
+  run.fields.how: {cut: "The apt run was interrupted", half: "dpkg left packages partly installed", failed: "dpkg reported an error[[: {run.fields.error}]]"}
+  run.fields.died: {"yes": "The node went down before it was completed"}
 criticality: medium
+severity_reason: "partly installed packages can keep services or the node from starting"
 criticality_when:
-  - {to: high, because: "a daemon of the node failed afterwards", when: {state: service.down, on: same, between: [run.start, run.start + 1d]}}
+  - {to: high, because: "a service on the node was down within a day of the upgrade", when: {state: service.down, on: same, between: [run.start, run.start + 1d]}}
 confidence: 0.9
 per: node
 merge: 1h

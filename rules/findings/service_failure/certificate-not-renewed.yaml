@@ -1,10 +1,19 @@
 id: certificate-not-renewed
 class: service_failure
-title: "The certificate of {node} could not be renewed"
-summary: "The daily update of {node} failed to check or renew its certificate [[at {error.start}]] ({times} times): \"{error.quote}\"."
+title: "The certificate[[ of {node}]] could not be renewed"
+summary: "The daily update[[ on {node}]] failed to check or renew the certificate[[ at {error.start}]] ({times} times): \"{error.quote}\"."
+check: "Certificate renewal"
+course: fault
+headline:
+  subject: "Certificate renewal[[ on {node}]]"
+  says: "failed"
+  since: "has been failing"
+  now: "is failing"
+  detail: "[[{error.fields.reason}]]"
 criticality: low
+severity_reason: "a failed renewal has no effect until the certificate expires"
 criticality_when:
-  - {to: medium, because: "the certificate in use has run out", when: {state: certificate.expired, on: same}}
+  - {to: medium, because: "the certificate in use has expired", when: {state: certificate.expired, on: same}}
 confidence: 0.95
 per: node
 merge: 7d
@@ -16,7 +25,7 @@ look:
     command: "openssl x509 -in /etc/pve/local/pve-ssl.pem -noout -dates; pvenode cert info"
 hold: []
 press:
-  - text: "Mend what the message names, then make the certificate anew"
+  - text: "Fix the cause in the quoted error, then renew the certificate"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
 why: |

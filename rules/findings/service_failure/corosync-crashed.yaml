@@ -1,41 +1,52 @@
 id: corosync-crashed
 class: service_failure
-title: "corosync on {node} ended without being stopped"
-summary: "corosync on {node} died at {stop.start}[[ and was back at {stop.end}]]. Without it the node has no quorum, whatever its network does."
+title: "Corosync[[ on {node}]] exited unexpectedly"
+summary: "Corosync[[ on {node}]] exited unexpectedly[[ at {stop.start}]][[ and was running again at {stop.end}]].[[ It reported: \"{refused.quote}\".]] A node has no quorum while corosync is not running."
+check: "Unexpected exits of corosync"
+component: cluster
+course: outage
 headline:
-  says: "lost corosync, the cluster service (it ended by itself),"
-  many: "lost corosync, the cluster service (it ended by itself),"
-  reason: "corosync failed on it"
+  subject: "Corosync[[ on {node}]]"
+  says: "failed"
+  since: "failed and has been down"
+  now: "is not running"
+  recovered: "was running again"
+  consequence: "A node has no quorum without corosync."
+  detail: "[[{refused.quote}]]"
+  reason: "corosync[[ on {elsewhere}]] failed"
+proof: [stop, refused]
 criticality: high
+severity_reason: "a node has no quorum without corosync"
 criticality_when:
   - {to: catastrophic, because: "HA was armed on the node", when: {state: ha.armed, on: same, between: [stop.start, stop.start]}}
 confidence: 0.93
 per: node
 find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: crash}, on: same}
+  - {as: refused, event: [corosync_config_error, corosync_config_version_mismatch], on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
 causes:
   - name: out-of-memory
     cause: out_of_memory
     prior: -1.5
     for:
-      - {weight: 5.0, because: "the kernel killed it for lack of memory", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
+      - {weight: 5.0, because: "the OOM killer terminated corosync", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
     decided_by: "the kernel log of that minute"
   - name: daemon-crash
     cause: daemon_crash
     prior: 0.5
     for:
-      - {weight: 2.0, because: "systemd reports how its main process ended", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
+      - {weight: 2.0, because: "systemd reported a failed service at that time", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
     decided_by: "`coredumpctl info corosync`"
   - name: configuration
     cause: configuration
     prior: -1.0
     for:
-      - {weight: 4.0, because: "it exited because of its configuration", event: [corosync_config_error, corosync_config_version_mismatch, corosync_fatal_exit], on: same, between: [stop.start - 30s, stop.start + 10s]}
+      - {weight: 4.0, because: "corosync logged a configuration error or a fatal exit at that time", event: [corosync_config_error, corosync_config_version_mismatch, corosync_fatal_exit], on: same, between: [stop.start - 30s, stop.start + 10s]}
     decided_by: "corosync.conf of all nodes"
 look:
   - text: "See how it ended"
     on: "{node}"
-    command: "journalctl -u corosync --until {stop.start} -n 100 --no-pager"
+    command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
 hold: []
 press:
   - text: "Start it again: within 40 s of its end this also keeps an armed node from being reset"

@@ -1,12 +1,17 @@
 id: corosync-paused
 class: service_failure
-title: "corosync on {node} stood still for {pause.duration}"
-summary: "The corosync process of {node} got no processor time around {pause.start}: the others lost its token and formed a membership anew. That is an overloaded or paused host, not the network."
+title: "Corosync[[ on {node}]] was not scheduled[[ for {pause.duration}]]"
+summary: "The corosync process[[ on {node}]] got no CPU time[[ for {pause.duration}]][[, starting at {pause.start}]]. This indicates an overloaded or paused host rather than a network fault."
+check: "Scheduling pauses of corosync"
+component: cluster
+course: event
 headline:
-  says: "stood still"
-  many: "stood still"
-  reason: "it stood still"
+  subject: "Corosync[[ on {node}]]"
+  says: "stalled"
+  consequence: "The process got no CPU time, which indicates an overloaded or paused host."
+  reason: "corosync[[ on {elsewhere}]] stalled without CPU time"
 criticality: medium
+severity_reason: "a pause longer than the token timeout drops the node from the cluster"
 confidence: 0.92
 per: node
 merge: 30s
@@ -17,19 +22,19 @@ causes:
     cause: starved_host
     prior: 1.0
     for:
-      - {weight: 2.0, because: "the kernel reports lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
+      - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
     decided_by: "load, memory pressure and steal time of the node at that second"
   - name: storage-stall
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 2.5, because: "storage failed or stalled at that time", event: [disk_io_error, zfs_pool_suspended, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
+      - {weight: 2.5, because: "the kernel reported I/O errors, a suspended pool or hung tasks at that time", event: [disk_io_error, zfs_pool_suspended, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
     decided_by: "the kernel log of that minute"
   - name: hypervisor
     cause: hypervisor_reset
     prior: -2.5
     for:
-      - {weight: 2.5, because: "the node is itself a virtual machine that may have been paused or snapshotted", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same, between: [pause.start - 30d, pause.end + 30s]}
+      - {weight: 2.5, because: "the node is a virtual machine or logged a clock jump, so it may have been paused", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same, between: [pause.start - 30d, pause.end + 30s]}
     decided_by: "the log of the hypervisor under this node"
 look:
   - text: "See what kept {node} busy in that minute; its graphs in the web interface show load and memory"

@@ -1,23 +1,29 @@
 id: daemon-crashed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
-summary: '{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: "{svc.quote}"]].[[ It said: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]'
+summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
+check: "Failures of Proxmox VE daemons"
+course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
   says: "{svc.fields.ended}"
+  since: "{svc.fields.ended} and has been down"
+  now: "is not running"
+  recovered: "was running again"
   detail: "[[{svc.fields.reason}]]"
-  reason: "{svc.fields.unit} failed on it"
+  reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
-  svc.fields.ended: {crash: crashed, hang: did not start or stop in time and was killed, unknown: was killed, silent: does not run}
+  svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed, silent: was not running}
   svc.fields.closed_by:
-    started: "It was back[[ at {svc.end}]]."
-    alive: "It was back[[ at {svc.end}]]."
-    again: "It ran again later, and failed once more."
-    boot_end: "It did not run again before the node went down."
+    started: "It was started again[[ at {svc.end}]]."
+    alive: "It was running again[[ by {svc.end}]]."
+    again: "It ran again later and failed once more."
+    boot_end: "No restart is logged before the end of that boot."
 criticality: medium
+severity_reason: "a Proxmox VE service was not running"
 criticality_when:
-  - {to: catastrophic, because: "without it HA's lock is not renewed, and HA was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
-  - {to: high, because: "the configuration of the cluster is not there without it", when: {state: service.down, where: {unit: pve-cluster}, on: same, between: [svc.start, svc.start]}}
+  - {to: catastrophic, because: "a service that keeps the HA watchdog updated was down while the watchdog was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
+  - {to: high, because: "/etc/pve is unavailable while pve-cluster is down", when: {state: service.down, where: {unit: pve-cluster}, on: same, between: [svc.start, svc.start]}}
 confidence: 0.93
 per: node
 merge: 2m
@@ -28,13 +34,13 @@ causes:
     cause: out_of_memory
     prior: -1.5
     for:
-      - {weight: 4.0, because: "the kernel killed a process for lack of memory just before", state: memory.exhausted, on: same, between: [svc.start - 2m, svc.start + 10s]}
+      - {weight: 4.0, because: "the node ran out of memory just before", state: memory.exhausted, on: same, between: [svc.start - 2m, svc.start + 10s]}
     decided_by: "the kernel log of that minute"
   - name: stalled
     cause: storage_stall
     prior: -1.0
     for:
-      - {weight: 2.0, because: "storage of the node was gone or stalled", state: storage.offline, on: same, between: [svc.start - 5m, svc.start + 10s]}
+      - {weight: 2.0, because: "a storage of the node was offline or stalled", state: storage.offline, on: same, between: [svc.start - 5m, svc.start + 10s]}
     decided_by: "what the daemon waited for (`cat /proc/<pid>/stack`)"
   - name: disk-full
     cause: configuration
@@ -55,7 +61,7 @@ causes:
 look:
   - text: "See how the service ended, and whether it runs again"
     on: "{node}"
-    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit} --until {svc.start} -n 100 --no-pager"
+    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
 press:
   - text: "Start it again"

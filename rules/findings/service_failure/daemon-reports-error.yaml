@@ -1,12 +1,15 @@
 id: daemon-reports-error
 class: service_failure
-title: "A service of Proxmox VE[[ on {node}]] reported an error: {error.quote}"
-summary: "A service of Proxmox VE[[ on {node}]] reported an error[[ at {error.start}]] ({times} times): \"{error.quote}\"."
+title: "A Proxmox VE service[[ on {node}]] reported an error: {error.quote}"
+summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]] ({times} times): \"{error.quote}\"."
+check: "Errors of Proxmox VE services"
+course: event
 headline:
-  subject: "A service of Proxmox VE[[ on {node}]]"
+  subject: "A Proxmox VE service[[ on {node}]]"
   says: "reported an error"
   detail: "{error.quote}"
 criticality: low
+severity_reason: "the logs show no service failure at that time"
 confidence: 0.85
 per: node
 merge: 1h
@@ -21,7 +24,7 @@ look:
     command: "systemctl status pvedaemon pveproxy pvestatd pvescheduler --no-pager"
 hold: []
 press:
-  - text: "Mend what the message names"
+  - text: "Fix the file, setting or resource that the quoted error refers to"
 why: |
   The service goes on, but what it was asked for was not done.
 not_to_confuse:

@@ -1,25 +1,41 @@
 id: daemon-start-limit
 class: service_failure
-title: "{svc.fields.unit}[[ on {node}]] failed again and again, and was given up"
-summary: "{svc.fields.unit}[[ on {node}]] could not run: systemd gave up restarting it[[ at {svc.start}]]. It stays down until somebody mends the cause and starts it."
+title: "{svc.fields.unit}[[ on {node}]] failed repeatedly and reached its start limit"
+summary: "{svc.fields.unit}[[ on {node}]] failed repeatedly[[, first at {svc.start}]], and systemd stopped restarting it.[[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
+check: "Start limits of services"
+course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
-  says: "failed again and again and was given up"
-  reason: "{svc.fields.unit} failed on it"
+  says: "failed to start"
+  since: "has failed to start"
+  now: "fails to start"
+  recovered: "was running again"
+  consequence: "systemd gave up restarting it after repeated failures."
+  detail: "[[{svc.fields.reason}]]"
+  reason: "{svc.fields.unit}[[ on {elsewhere}]] failed to start"
+proof: [limit, svc]
+phrases:
+  svc.fields.closed_by:
+    started: "It was started again[[ at {svc.end}]]."
+    alive: "It was running again[[ by {svc.end}]]."
+    again: "It ran again later and failed once more."
+    boot_end: "No restart is logged before the end of that boot."
 criticality: high
+severity_reason: "systemd no longer restarts a service that has reached its start limit"
 criticality_when:
-  - {to: catastrophic, because: "without it HA's lock is not renewed, and HA was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
+  - {to: catastrophic, because: "a service that keeps the HA watchdog updated was down while the watchdog was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
 confidence: 0.97
 per: node
 merge: 10m
 find:
   - {as: svc, state: service.down, where: {ended: start_limit}, on: same}
+  - {as: limit, event: service.restart_gave_up, where: {unit: ["{svc.fields.unit}", "{svc.fields.unit}.service"]}, on: same, between: [svc.start, svc.end], pick: first, optional: true}
 causes:
   - name: name
     cause: configuration
     prior: 0.0
     for:
-      - {weight: 3.0, because: "pmxcfs could not resolve the node's own name or could not start", event: pmxcfs_start_failed, on: same}
+      - {weight: 3.0, because: "pmxcfs logged a startup error", event: pmxcfs_start_failed, on: same}
       - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same}
     decided_by: "the daemon's own last line before each end; for pve-cluster: the host name beside /etc/hosts, space on /var, then config.db"
   - name: database
@@ -32,7 +48,7 @@ causes:
 look:
   - text: "See why it ended each time"
     on: "{node}"
-    command: "journalctl -u {svc.fields.unit} --until {svc.start} -n 100 --no-pager"
+    command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
   - text: "See whether the name of {node} leads to its address, and whether there is room"
     on: "{node}"
     command: "getent hosts {node}; df -h /var/lib/pve-cluster"
@@ -42,7 +58,7 @@ hold:
   - text: "Do not delete or replace config.db on suspicion: a wrong host name gives the same picture"
     where: {unit: [pve-cluster, pve-cluster.service]}
 press:
-  - text: "Mend the cause, then start it"
+  - text: "Fix the error in the journal of {svc.fields.unit}, then start the service"
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
     while: lasting

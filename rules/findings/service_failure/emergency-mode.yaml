@@ -1,12 +1,19 @@
 id: emergency-mode
 class: service_failure
-title: "{node} did not start: it waits in emergency mode"
-summary: "{node} stopped in the middle of its start [[at {halt.start}]] and waited for somebody at its console: no network, no cluster, no guests."
+title: "{node} booted into emergency mode"
+summary: "The boot of {node} stopped in emergency mode[[ at {halt.start}]]. In this mode, the node waits for input at its console and starts neither cluster services nor guests."
+check: "Boots into emergency mode"
+course: fault
 headline:
-  says: "did not start and waits in emergency mode"
-  many: "did not start and wait in emergency mode"
-  reason: "it waits in emergency mode"
+  says: "booted into emergency mode"
+  since: "has been in emergency mode"
+  since_many: "have been in emergency mode"
+  now: "is in emergency mode"
+  now_many: "are in emergency mode"
+  consequence: "No guests start until the boot is continued at the console."
+  reason: "the node[[ {elsewhere}]] booted into emergency mode"
 criticality: high
+severity_reason: "a node in emergency mode starts neither cluster services nor guests"
 confidence: 0.95
 per: node
 merge: 10m
@@ -17,13 +24,13 @@ causes:
     cause: configuration
     prior: 0.3
     for:
-      - {weight: 2.0, because: "a file system that /etc/fstab demands, or what it stands on, did not come up", event: service.dependency_failed, on: same, between: [halt.start - 5m, halt.start + 10s]}
+      - {weight: 2.0, because: "a dependency failed during the boot, as it does for a missing mount in /etc/fstab", event: service.dependency_failed, on: same, between: [halt.start - 5m, halt.start + 10s]}
     decided_by: "the failed mount before it, beside /etc/fstab"
   - name: disk
     cause: hardware
     prior: -0.5
     for:
-      - {weight: 2.5, because: "a disk failed I/O at that time", state: [disk.failing, filesystem.damaged], on: same, between: [halt.start - 5m, halt.start + 1m]}
+      - {weight: 2.5, because: "a disk or file system reported errors at that time", state: [disk.failing, filesystem.damaged], on: same, between: [halt.start - 5m, halt.start + 1m]}
     decided_by: "the kernel log of that start"
 look:
   - text: "See what failed first"
@@ -32,7 +39,7 @@ look:
     expect: "Mostly a mount of /etc/fstab whose disk or server is not there."
 hold: []
 press:
-  - text: "Take that mount out of /etc/fstab, or mend it, then go on with the start"
+  - text: "Correct the failed mount in /etc/fstab or remove it, then continue the boot"
     on: "the console of {node}"
     command: "mount -o remount,rw / && systemctl daemon-reload && systemctl default"
 later:

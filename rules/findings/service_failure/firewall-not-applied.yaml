@@ -1,11 +1,17 @@
 id: firewall-not-applied
 class: service_failure
-title: "The firewall of {node} could not load its rules"
-summary: "The firewall of {node} could not load its rules[[ at {error.start}]] ({times} times): {error.fields.reason}"
+title: "The firewall[[ on {node}]] could not load its rules"
+summary: "The firewall[[ on {node}]] could not load its rules[[ at {error.start}]] ({times} times): \"{error.fields.reason}\"."
+check: "Loading of firewall rules"
+course: fault
 headline:
-  subject: "The firewall of {node}"
-  says: "could not load its rules, so the old ones stay in force"
+  subject: "The firewall[[ on {node}]]"
+  says: "could not load its rules"
+  since: "has been unable to load its rules"
+  now: "cannot load its rules"
+  consequence: "The previous rules stay active until the new ones load."
 criticality: medium
+severity_reason: "the active firewall rules can differ from the configured ones"
 confidence: 0.9
 per: node
 merge: 1d
@@ -17,7 +23,7 @@ look:
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
 hold: []
 press:
-  - text: "Mend or delete the rule that it names"
+  - text: "Correct or delete the firewall rule that the error refers to"
 why: |
   Changes since then protect nobody, and new guests may have no network.
 not_to_confuse:

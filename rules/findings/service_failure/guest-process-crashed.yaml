@@ -1,12 +1,15 @@
 id: guest-process-crashed
 class: service_failure
-title: "The process of a virtual machine on {node} crashed"
-summary: "QEMU crashed on {node}[[ at {crash.start}]], and with it the virtual machine that ran in it: \"{crash.quote}\"."
+title: "A QEMU process[[ on {node}]] crashed"
+summary: "A QEMU process[[ on {node}]] crashed[[ at {crash.start}]], which stops the VM that runs in it: \"{crash.quote}\"."
+check: "Crashes of QEMU processes"
+course: event
 headline:
-  subject: "The QEMU process of a virtual machine on {node}"
+  subject: "The QEMU process of a VM[[ on {node}]]"
   says: "crashed"
-  reason: "its QEMU process crashed"
+  reason: "a QEMU process[[ on {elsewhere}]] crashed"
 criticality: high
+severity_reason: "a VM stops without a shutdown when its QEMU process crashes"
 confidence: 0.93
 per: node
 merge: 1m

@@ -1,13 +1,20 @@
 id: guests-under-former-name
 class: service_failure
-title: "{node} was renamed, and the configurations of its guests still lie under its old name {renamed.fields.former}"
-summary: "The host that is now called {node} was called {renamed.fields.former}. Since its restart[[ at {renamed.start}]] it looks into /etc/pve/nodes/{node}, but the configurations of {renamed.fields.guests} still lie in /etc/pve/nodes/{renamed.fields.former}: it shows and starts none of these guests. Their disks are not touched by that."
+title: "{node} was renamed, but its guest configurations remain under the old name {renamed.fields.former}"
+summary: "Node {renamed.fields.former} was renamed to {node}[[ and started under that name at {renamed.start}]]. It reads /etc/pve/nodes/{node}, but the configurations of {renamed.fields.guests} are still in /etc/pve/nodes/{renamed.fields.former}, so it cannot start these guests. The rename does not affect their disks."
+check: "Guest configurations after a node rename"
+course: fault
 headline:
   subject: "{node}"
-  says: "does not see guests {renamed.fields.guests}, whose configurations lie under its old name {renamed.fields.former}"
-  reason: "it was renamed from {renamed.fields.former}"
+  says: "lost access to its guests"
+  since: "has had no access to its guests"
+  now: "has no access to its guests"
+  because: "their configurations remain under its old name {renamed.fields.former}"
+  reason: "node {renamed.fields.former} was renamed to {node}"
   weight: 20
+impact: {effect: down, text: "Cannot be started"}
 criticality: catastrophic
+severity_reason: "the node cannot start the guests that are configured under its old name"
 confidence: 0.97
 per: node
 guests: "{renamed.fields.sids}"

@@ -1,11 +1,16 @@
 id: node-name-unresolved
 class: service_failure
-title: "{node} cannot resolve the name {name.fields.name}"
-summary: "{node} finds no address for the name {name.fields.name}[[ since {name.start}]]: {name.fields.reason}"
+title: "{node} could not resolve the name {name.fields.name}"
+summary: "A lookup of the name {name.fields.name}[[ on {node}]] failed[[ at {name.start}]]: \"{name.fields.reason}\"."
+check: "Resolution of host names"
+course: fault
 headline:
-  says: "finds no address for the name {name.fields.name}"
-  many: "find no address for the name {name.fields.name}"
+  says: "could not resolve the name {name.fields.name}"
+  since: "has been unable to resolve the name {name.fields.name}"
+  since_many: "have been unable to resolve the name {name.fields.name}"
+  now: "cannot resolve the name {name.fields.name}"
 criticality: low
+severity_reason: "only operations that need this name are affected"
 confidence: 0.9
 per: node
 merge: 1d

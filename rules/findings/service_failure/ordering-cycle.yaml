@@ -1,14 +1,20 @@
 id: ordering-cycle
 class: service_failure
-title: "{cycle.fields.unit} was left out at the boot[[ of {node}]]"
-summary: "systemd[[ on {node}]] did not start {cycle.fields.unit}[[ at {cycle.start}]]: it waits for units that wait for it[[ (a circle around {cycle.fields.first})]]."
+title: "{cycle.fields.unit}[[ on {node}]] was not started because of an ordering cycle"
+summary: "systemd[[ on {node}]] dropped the start of {cycle.fields.unit}[[ at {cycle.start}]] to break an ordering cycle[[ involving {cycle.fields.first}]]."
+check: "systemd ordering cycles"
+course: fault
 headline:
   subject: "{cycle.fields.unit}[[ on {node}]]"
-  says: "was not started at the boot, as units wait for each other (ordering cycle)"
-  reason: "{cycle.fields.unit} was not started at its boot"
+  says: "was not started"
+  since: "has not been started"
+  now: "is not started"
+  because: "systemd found an ordering cycle"
+  reason: "systemd[[ on {elsewhere}]] skipped {cycle.fields.unit} in an ordering cycle"
 criticality: medium
+severity_reason: "systemd skips a unit at every boot that has the cycle"
 criticality_when:
-  - {to: high, because: "the node has no storage, network or cluster without it", when: {event: service.ordering_cycle, where: {unit: [dbus.socket, dbus.service, zfs-mount.service, zfs-import-cache.service, zfs-import-scan.service, local-fs.target, remote-fs.target, networking.service, network.target, network-online.target, pve-cluster.service, corosync.service, lvm2-monitor.service, pve-storage.target, pve-guests.service]}, on: same, between: [cycle.start, cycle.end]}}
+  - {to: high, because: "systemd skipped a unit that storage, networking, cluster services or guests depend on", when: {event: service.ordering_cycle, where: {unit: [dbus.socket, dbus.service, zfs-mount.service, zfs-import-cache.service, zfs-import-scan.service, local-fs.target, remote-fs.target, networking.service, network.target, network-online.target, pve-cluster.service, corosync.service, lvm2-monitor.service, pve-storage.target, pve-guests.service]}, on: same, between: [cycle.start, cycle.end]}}
 confidence: 0.95
 per: node
 merge: 2m

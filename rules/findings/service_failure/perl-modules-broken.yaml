@@ -1,15 +1,21 @@
 id: perl-modules-broken
 class: service_failure
-title: "{broken.fields.program}[[ on {node}]] cannot load its Perl modules"
-summary: "{broken.fields.program}[[ on {node}]] cannot load its Perl modules[[ since {broken.start}]]: {broken.fields.file} does not compile[[ ({broken.fields.why})]]. Its packages do not fit together, mostly after an upgrade that was not finished."
+title: "{broken.fields.program}[[ on {node}]] could not load its Perl modules"
+summary: "{broken.fields.program}[[ on {node}]] could not load its Perl modules[[ at {broken.start}]].[[ Compilation failed in {broken.fields.file}.]][[ Perl reported: {broken.fields.why}.]] Common causes are mismatched packages and manually edited files."
+check: "Perl modules of Proxmox VE"
+course: fault
 headline:
   subject: "{broken.fields.program}[[ on {node}]]"
-  says: "cannot start or reload, as its Perl modules do not compile (upgrade not finished)"
-  reason: "its packages do not fit together"
+  says: "could not load its Perl modules"
+  since: "has been unable to load its Perl modules"
+  now: "cannot load its Perl modules"
+  consequence: "It cannot start or reload until the module[[ {broken.fields.file}]] compiles."
+  reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:
-  broken.fields.program: {"": "A program of Proxmox VE"}
+  broken.fields.program: {"": "A Proxmox VE program"}
 criticality: high
+severity_reason: "a program that cannot load its modules cannot start or reload"
 confidence: 0.95
 per: node
 merge: 1h
@@ -24,9 +30,10 @@ look:
     on: "{node}"
     command: "dpkg -S {broken.fields.file}; dpkg --verify"
 hold:
-  - text: "Do not reboot {node} before it is mended: guests run on, but nothing could be started afterwards"
+  - text: "Do not reboot {node} before the modules are repaired: guests run on, but nothing could be started afterwards"
 press:
-  - text: "Finish the upgrade"
+  - text: "If packages are partly installed or come from different releases, finish the upgrade"
+    follows_check: true
     on: "{node}"
     caution: "This restarts corosync and the HA services; an armed node without them for a minute is reset."
     command: "dpkg --configure -a && apt-get install -f && apt-get dist-upgrade"

@@ -1,23 +1,35 @@
 id: pmxcfs-blocked
 class: service_failure
-title: "The cluster file system of {node} was stuck"
-summary: "pmxcfs on {node} did not work[[ from {trouble.start}]][[ to {trouble.end}]] though corosync ran: {trouble.fields.sign} ({trouble.fields.count} lines)."
+title: "pmxcfs (/etc/pve)[[ on {node}]] was blocked"
+summary: "pmxcfs (/etc/pve)[[ on {node}]] was blocked[[ at {trouble.start}]]. {trouble.fields.sign} ({trouble.fields.count} lines).[[ {trouble.fields.closed_by}]]"
+check: "Blocked pmxcfs (/etc/pve)"
+course: outage
 headline:
-  subject: "The cluster file system (pve-cluster) of {node}"
-  says: "was stuck"
-  reason: "its cluster file system was stuck"
+  subject: "pmxcfs (/etc/pve)[[ on {node}]]"
+  says: "was blocked"
+  since: "has been blocked"
+  now: "is blocked"
+  recovered: "was working again"
+  consequence: "{trouble.fields.sign}."
+  reason: "pmxcfs[[ on {elsewhere}]] was blocked"
 phrases:
   trouble.fields.sign:
-    pmxcfs_cpg_failed: "it could not send to its peers"
-    pmxcfs_internal_error: "it gave up its cluster connection after an internal error"
-    pmxcfs_version_error: "a peer speaks a newer protocol"
-    pmxcfs_data_divergence: "its data differed from its peers'"
-    pmxcfs_db_error: "its database could not be used"
-    ha_cluster_fs_unavailable: "the HA daemons could not update from it"
-    ha_round_skipped: "the HA daemons met an inconsistent cluster state"
+    pmxcfs_cpg_failed: "It could not send messages to its peers"
+    pmxcfs_internal_error: "It closed its cluster connection after an internal error"
+    pmxcfs_version_error: "A peer used a newer protocol version"
+    pmxcfs_data_divergence: "Its data differed from that of its peers"
+    pmxcfs_db_error: "It could not use its database (config.db)"
+    ha_cluster_fs_unavailable: "The HA services could not read the cluster state from it"
+    ha_round_skipped: "The HA services found an inconsistent cluster state"
+  trouble.fields.closed_by:
+    synced: "It restarted or resynchronized[[ at {trouble.end}]]."
+    quiet: "The errors stopped[[ at {trouble.end}]]."
+    last_message: "No recovery is logged."
+    boot_end: "No recovery is logged before the end of that boot."
 criticality: medium
+severity_reason: "the cluster configuration cannot be changed while pmxcfs is blocked"
 criticality_when:
-  - {to: high, because: "HA was armed: its lock lies there", when: {state: ha.armed, on: same, between: [trouble.start, trouble.start]}}
+  - {to: high, because: "the HA watchdog was armed, and HA needs pmxcfs to renew its lock", when: {state: ha.armed, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.85
 per: node
 merge: 30m
@@ -31,19 +43,19 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.0, because: "the ring was formed anew just before", event: [totem_membership_changed, totem_token_lost, totem_retransmit], on: same, between: [trouble.start - 2m, trouble.end + 10s]}
+      - {weight: 2.0, because: "corosync logged a membership change, token loss or retransmits at that time", event: [totem_membership_changed, totem_token_lost, totem_retransmit], on: same, between: [trouble.start - 2m, trouble.end + 10s]}
     decided_by: "corosync's lines of that minute on all nodes"
   - name: database
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "its database could not be written", event: pmxcfs_db_error, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
+      - {weight: 3.0, because: "pmxcfs reported a database error", event: pmxcfs_db_error, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
     decided_by: "space and I/O of /var/lib/pve-cluster"
   - name: room
     cause: disk_full
     prior: -0.5
     for:
-      - {weight: 6.5, because: "there was no room for its database", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
+      - {weight: 6.5, because: "pmxcfs reported that its database or disk was full", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
     decided_by: "space of /var/lib/pve-cluster in the minutes before"
   - {name: daemon, cause: daemon_crash, prior: 0.0, decided_by: "whether pve-cluster was restarted in that minute, and its own lines"}
 look:
@@ -53,7 +65,8 @@ look:
 hold:
   - text: "Do not restart pve-cluster on several nodes at once"
 press:
-  - text: "If it still hangs (`timeout -k 5 10 ls /etc/pve` does not end), restart it"
+  - text: "If pmxcfs still hangs (`timeout -k 5 10 ls /etc/pve` times out), restart pve-cluster"
+    follows_check: true
     on: "{node}"
     caution: "An armed node that stays without it for 60 s is reset by its watchdog."
     command: "systemctl restart pve-cluster"

@@ -1,14 +1,20 @@
 id: pmxcfs-not-running
 class: service_failure
-title: "The cluster file system did not run on {node}"
-summary: "Programs on {node} found nobody who serves /etc/pve[[ from {trouble.start}]][[ to {trouble.end}]][[ ({trouble.fields.count} refusals)]]: \"{trouble.quote}\"."
+title: "pmxcfs (/etc/pve) was not running[[ on {node}]]"
+summary: "Programs[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, first at {trouble.start}]][[ ({trouble.fields.count} messages)]]: \"{trouble.quote}\"."
+check: "Availability of pmxcfs (/etc/pve)"
+course: outage
 headline:
-  subject: "The cluster file system (pve-cluster) of {node}"
-  says: "did not run"
-  reason: "its cluster file system did not run"
+  subject: "pmxcfs (/etc/pve)[[ on {node}]]"
+  says: "was not running"
+  since: "has not been running"
+  now: "is not running"
+  consequence: "Guests on a node cannot be managed without /etc/pve."
+  reason: "pmxcfs[[ on {elsewhere}]] was not running"
 criticality: high
+severity_reason: "guests cannot be managed without /etc/pve"
 criticality_when:
-  - {to: catastrophic, because: "HA was armed: its lock lies there", when: {state: ha.armed, on: same, between: [trouble.start, trouble.start]}}
+  - {to: catastrophic, because: "the HA watchdog was armed, and HA needs pmxcfs to renew its lock", when: {state: ha.armed, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.85
 per: node
 merge: 2m

@@ -1,12 +1,19 @@
 id: pmxcfs-without-corosync
 class: service_failure
-title: "The cluster file system of {node} lost corosync"
-summary: "pmxcfs on {node} could not talk to corosync[[ from {lost.start}]][[ to {lost.end}]]: \"{lost.quote}\"."
+title: "A cluster service[[ on {node}]] lost its connection to corosync"
+summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, first at {lost.start}]]: \"{lost.quote}\"."
+check: "Connection between pmxcfs and corosync"
+component: cluster
+course: fault
 headline:
-  subject: "The cluster file system of {node}"
+  subject: "A cluster service[[ on {node}]]"
   says: "lost its connection to corosync"
-  reason: "its cluster file system lost corosync"
+  since: "has had no connection to corosync"
+  now: "has no connection to corosync"
+  detail: "{lost.quote}"
+  reason: "a cluster service[[ on {elsewhere}]] lost the connection to corosync"
 criticality: high
+severity_reason: "cluster services cannot maintain quorum without corosync"
 confidence: 0.8
 per: node
 merge: 10m

@@ -1,8 +1,17 @@
 id: proxy-without-certificate
 class: service_failure
-title: "pveproxy on {node} could not load its certificate"
-summary: "{node}'s web interface and API refused connections[[ from {error.start}]]: {error.fields.file} could not be used."
+title: "pveproxy[[ on {node}]] could not load its certificate"
+summary: "pveproxy[[ on {node}]] could not load {error.fields.file}[[ at {error.start}]]. The web interface and API cannot accept connections without a usable certificate and key."
+check: "Certificate and key of pveproxy"
+course: fault
+headline:
+  subject: "pveproxy[[ on {node}]]"
+  says: "could not load its certificate"
+  since: "has been unable to load its certificate"
+  now: "cannot load its certificate"
+  consequence: "The web interface and API cannot accept connections without it."
 criticality: medium
+severity_reason: "the web interface and API need the certificate"
 confidence: 0.92
 per: node
 merge: 1h

@@ -1,11 +1,18 @@
 id: pvestatd-degraded
 class: service_failure
-title: "pvestatd on {node} could not finish its rounds"
-summary: "pvestatd on {node} reported errors in its status updates[[ from {error.start}]][[ to {error.end}]] ({times} times): {error.fields.reason}"
+title: "pvestatd[[ on {node}]] reported status update errors"
+summary: "pvestatd[[ on {node}]] repeatedly reported errors in its status updates[[ from {error.start}]][[ to {error.end}]]: \"{error.fields.reason}\"."
+check: "Status updates of pvestatd"
+course: fault
 headline:
-  subject: "pvestatd, the status service, on {node}"
-  says: "could not finish its work"
+  subject: "pvestatd[[ on {node}]]"
+  says: "reported status update errors"
+  since: "has reported status update errors"
+  now: "reports status update errors"
+  detail: "{error.fields.reason}"
+intermittent: true
 criticality: low
+severity_reason: "the errors affect status reporting, not running guests"
 confidence: 0.9
 per: node
 merge: 10m
@@ -21,7 +28,7 @@ look:
     expect: "No error in the last minutes: it is well again. It tries every 10 s, so it needs no restart."
 hold: []
 press:
-  - text: "Mend what the error names: a metric server, a guest, or a storage"
+  - text: "Fix the metric server, guest or storage that the quoted error refers to"
 why: |
   What pvestatd does not report shows as unknown in the web interface and in metrics; guests run on.
 not_to_confuse:

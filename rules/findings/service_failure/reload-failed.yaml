@@ -1,11 +1,14 @@
 id: reload-failed
 class: service_failure
-title: "A command of {error.fields.unit} on {node} failed"
+title: "A control command of {error.fields.unit}[[ on {node}]] failed"
+summary: "The reload, start or stop command of {error.fields.unit}[[ on {node}]] failed[[ at {error.start}]] (status {error.fields.status}). The service itself may still be running."
+check: "Reload, start and stop commands of services"
+course: event
 headline:
   subject: "{error.fields.unit}[[ on {node}]]"
-  says: "could not reload, start or stop in order"
-summary: "The reload, start or stop command of {error.fields.unit} on {node} failed [[at {error.start}]] (status {error.fields.status}); the service itself may run on as before."
+  says: "failed to reload, start or stop"
 criticality: low
+severity_reason: "the logs do not show that the service itself failed"
 confidence: 0.8
 per: node
 merge: 2m
@@ -20,14 +23,14 @@ find:
 look:
   - text: "See what the command said"
     on: "{node}"
-    command: "journalctl -u {error.fields.unit} --until {error.end} -n 50 --no-pager"
+    command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
 hold: []
 press:
-  - text: "Mend what it names, then let the service read its settings again"
+  - text: "Fix the error in the journal of {error.fields.unit}, then reload the service"
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
-  - text: "Mend what it names in /etc/network/interfaces, then apply it with `ifreload -a` from the console: your own connection may be cut"
+  - text: "Correct /etc/network/interfaces, then apply it with `ifreload -a` from the console, because your own connection may drop"
     where: {unit: networking.service}
   - text: "See which guests are missing, and start those by hand"
     where: {unit: pve-guests.service}

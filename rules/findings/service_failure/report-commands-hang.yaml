@@ -1,8 +1,17 @@
 id: report-commands-hang
 class: service_failure
-title: "`{failure.fields.command}` did not end on {node}"
-summary: "While the system report of {node} was made[[ at {failure.start}]], `{failure.fields.command}` did not end within its 10 seconds."
+title: "`{failure.fields.command}` timed out[[ on {node}]]"
+summary: "`{failure.fields.command}` did not finish within 10 seconds while the system report[[ of {node}]] was generated[[ at {failure.start}]]."
+check: "Timeouts in the system report"
+course: fault
+headline:
+  subject: "`{failure.fields.command}`[[ on {node}]]"
+  says: "timed out"
+  since: "has been timing out"
+  now: "times out"
+  consequence: "This indicates an unresponsive storage or cluster service."
 criticality: medium
+severity_reason: "a status command that hangs indicates an unresponsive storage or service"
 confidence: 0.9
 per: node
 merge: 1m
@@ -13,13 +22,13 @@ causes:
     cause: storage_stall
     prior: 0.0
     for:
-      - {weight: 2.0, because: "it asks the storages, and one that does not answer holds it up", snapshot: report_failure, where: {command: [pvesm status, zpool status, zpool list -v, zfs list, pvs, vgs, lvs, df --human -T, findmnt --ascii], error: {contains: got timeout}}, on: same}
+      - {weight: 2.0, because: "a command that queries the storages timed out", snapshot: report_failure, where: {command: [pvesm status, zpool status, zpool list -v, zfs list, pvs, vgs, lvs, df --human -T, findmnt --ascii], error: {contains: got timeout}}, on: same}
     decided_by: "which storage does not answer (`pvesm status --storage <id>` one by one)"
   - name: cluster
     cause: daemon_crash
     prior: -0.3
     for:
-      - {weight: 2.0, because: "it asks the cluster file system or corosync", snapshot: report_failure, where: {command: [pvecm status, pvecm nodes, ha-manager status, qm list, pct list], error: {contains: got timeout}}, on: same}
+      - {weight: 2.0, because: "a command that queries pmxcfs or corosync timed out", snapshot: report_failure, where: {command: [pvecm status, pvecm nodes, ha-manager status, qm list, pct list], error: {contains: got timeout}}, on: same}
     decided_by: "`systemctl status pve-cluster corosync`, and whether `ls /etc/pve` ends"
 look:
   - text: "See which processes wait for a disk or a share, and where in the kernel"
@@ -28,7 +37,7 @@ look:
     expect: "Names such as `nfs_...` or `rpc_...`: a share. `zio_...` or `txg_...`: a ZFS pool. Nothing: it is well again."
 hold: []
 press:
-  - text: "Mend the storage or service that does not answer"
+  - text: "Reconnect the storage or restart the service that the blocked processes are waiting for"
 why: |
   What hangs in the report hangs in pvestatd, backups and the web interface as well; the report lacks that part.
 not_to_confuse:

@@ -1,12 +1,19 @@
 id: rescue-mode
 class: service_failure
-title: "{node} came up in rescue mode"
-summary: "{node} was started into rescue mode[[ at {rescue.start}]], which somebody asks for on the kernel's command line: one shell at the console, no network, no cluster, no guests."
+title: "{node} entered rescue mode"
+summary: "{node} entered rescue mode[[ at {rescue.start}]], which an administrator normally requests. This mode provides a shell at the console, without cluster services or guests."
+check: "Boots into rescue mode"
+course: fault
 headline:
-  says: "came up in rescue mode, without cluster and guests,"
-  many: "came up in rescue mode, without cluster and guests,"
-  reason: "it was in rescue mode"
+  says: "entered rescue mode"
+  since: "has been in rescue mode"
+  since_many: "have been in rescue mode"
+  now: "is in rescue mode"
+  now_many: "are in rescue mode"
+  consequence: "Neither cluster services nor guests run in this mode."
+  reason: "the node[[ {elsewhere}]] entered rescue mode"
 criticality: medium
+severity_reason: "a node in rescue mode runs neither cluster services nor guests"
 confidence: 0.95
 per: node
 merge: 10m

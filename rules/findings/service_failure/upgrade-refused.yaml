@@ -1,11 +1,15 @@
 id: upgrade-refused
 class: service_failure
-title: "An upgrade of {node} was refused: its packages do not fit together"
-summary: "apt on {node} stopped before it changed anything[[ at {refused.start}]]: {refused.fields.reason}."
+title: "apt refused a package change[[ on {node}]]"
+summary: "apt[[ on {node}]] stopped before it changed any package[[ at {refused.start}]]: \"{refused.fields.reason}\"."
+check: "Package changes that apt refused"
+course: event
 headline:
-  says: "has an upgrade that apt refused, as packages do not fit together"
-  many: "have upgrades that apt refused, as packages do not fit together"
+  subject: "apt[[ on {node}]]"
+  says: "refused an upgrade or package change"
+  detail: "{refused.fields.reason}"
 criticality: low
+severity_reason: "apt stopped before it changed anything"
 confidence: 0.9
 per: node
 merge: 1d
@@ -18,7 +22,7 @@ look:
     expect: "One Debian release and the Proxmox release that belongs to it; nothing under `will be REMOVED`."
 hold: []
 press:
-  - text: "Mend the package sources, or finish what an earlier run left half done with `dpkg --configure -a`; then try the upgrade again"
+  - text: "Correct the package repositories, or finish the interrupted run with `dpkg --configure -a`; then try the upgrade again"
 why: |
   Nothing is broken yet. With force apt would remove Proxmox VE from the node.
 not_to_confuse:

@@ -1,18 +1,27 @@
 id: watchdog-not-available
 class: service_failure
-title: "HA cannot run on {node} without its watchdog"
-summary: "HA on {node} cannot run[[ since {open.start}]]: the watchdog {open.fields.error}. Its guests stay in `queued` and are not started."
+title: "HA[[ on {node}]] could not use its watchdog"
+summary: "HA[[ on {node}]] could not use its watchdog[[ at {open.start}]]: \"{open.quote}\". Without the watchdog, HA cannot start guests on the node."
+check: "Availability of the HA watchdog"
+component: ha
+course: fault
 headline:
-  subject: "HA on {node}"
-  says: "does not run, as the watchdog {open.fields.error}"
-  reason: "HA could not run on it"
+  subject: "HA[[ on {node}]]"
+  says: "could not use its watchdog"
+  since: "has been unable to use its watchdog"
+  now: "cannot use its watchdog"
+  because: "{open.fields.error}"
+  consequence: "HA cannot start guests on a node without a watchdog."
+  reason: "HA[[ on {elsewhere}]] could not use the watchdog"
   weight: 8
 phrases:
   open.fields.error:
-    "": is not available
-    Device or resource busy: device is busy (something else holds it)
-    No such file or directory: device is missing
+    "": the watchdog was not available
+    Device or resource busy: the device was busy (held by another process)
+    No such file or directory: the device was missing
+    Invalid argument: the driver rejected the request
 criticality: high
+severity_reason: "HA cannot run guests on a node without a watchdog"
 confidence: 0.95
 per: node
 merge: 1h

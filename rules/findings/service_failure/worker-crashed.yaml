@@ -1,11 +1,14 @@
 id: worker-crashed
 class: service_failure
-title: "A worker of {node} crashed ({crash.fields.process})"
-summary: "{crash.fields.process} on {node} crashed[[ at {crash.start}]]: \"{crash.quote}\". Its daemon starts another one; what it was doing was broken off."
+title: "A worker process[[ on {node}]] crashed ({crash.fields.process})"
+summary: "{crash.fields.process}[[ on {node}]] crashed[[ at {crash.start}]]: \"{crash.quote}\". Any request or task that it was handling was aborted."
+check: "Crashes of worker processes"
+course: event
 headline:
-  subject: "A worker of the daemons of {node}"
-  says: "crashed[[ ({crash.fields.process})]]"
+  subject: "A worker process[[ ({crash.fields.process})]][[ on {node}]]"
+  says: "crashed"
 criticality: low
+severity_reason: "only the request or task of that worker is affected"
 confidence: 0.9
 per: node
 merge: 1d

@@ -1,12 +1,19 @@
 id: zfs-not-loaded
 class: service_failure
-title: "The kernel of {node} could not load ZFS"
-summary: "{node} has no ZFS[[ since {missing.start}]]: \"{missing.quote}\". Its pools and all guests on them are away."
+title: "The ZFS kernel module[[ on {node}]] was not loaded"
+summary: "The ZFS kernel module[[ on {node}]] was not loaded[[ at {missing.start}]]: \"{missing.quote}\". ZFS pools and the guests stored on them are unavailable without it."
+check: "ZFS kernel module"
+component: zfs
+course: fault
 headline:
-  subject: "ZFS on {node}"
-  says: "could not be loaded by the kernel"
-  reason: "its kernel had no ZFS"
+  subject: "The ZFS kernel module[[ on {node}]]"
+  says: "could not be loaded"
+  since: "has not been loaded"
+  now: "is not loaded"
+  consequence: "ZFS pools and the guests stored on them are unavailable without it."
+  reason: "the ZFS module[[ on {elsewhere}]] could not be loaded"
 criticality: high
+severity_reason: "ZFS pools are unavailable without the kernel module"
 confidence: 0.9
 per: node
 merge: 1d

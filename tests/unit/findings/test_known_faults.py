@@ -41,13 +41,13 @@ def installed(package, version):
 
 def test_version_and_symptom_make_a_known_fault(findings):
     (finding,) = findings(HUNG, RESET, installed("kernel", "6.5.11-7-pve"))
-    assert finding.headline.known == "a known fault, fixed in kernel 6.5.11-8"
+    assert finding.headline.known == "This is a known bug, fixed in kernel 6.5.11-8."
     assert (
-        "This is a known fault of kernel 6.5.11-7: the driver abc resets its card. It is fixed in 6.5.11-8."
+        "This matches a known bug of kernel 6.5.11-7: the driver abc resets its card. It is fixed in 6.5.11-8."
         in finding.summary
     )
     assert [remedy.text for remedy in finding.remedies[-2:]] == [
-        "Update kernel to 6.5.11-8 or newer and reboot alpha: this fault is known and fixed there",
+        "Update kernel to 6.5.11-8 or later and reboot alpha to fix this known bug",
         "Boot an older kernel",
     ]
     assert "https://bugs.example.org/1" in finding.references

@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
@@ -74,12 +74,19 @@ def read_bonds(page: DocumentPage) -> DocumentReading:
             port = ""
         if output.dumps and (found := _PORT.match(text)):
             port = found["port"]
-            ports[-1][port] = {}
+            ports[-1][port] = output.line_and_text()
         elif output.dumps and (found := _VALUE.match(text)):
             ports[-1][port].setdefault(found["key"], found["value"])
     for dump, of_bond in zip(output.dumps, ports, strict=True):
         dump.fields |= _use_of_ports(of_bond.pop(""), of_bond)
+        _quote_idle_port(dump, of_bond)
     return output.reading("bonding")
+
+
+def _quote_idle_port(dump: DumpDraft, ports: dict[str, dict[str, str]]) -> None:
+    """Make the line of the first idle port the one that a finding quotes."""
+    if idle := ports.get(dump.fields["idle"].partition(" ")[0]):
+        dump.line, dump.text = int(idle["line"]), idle["text"]
 
 
 def _bond_of(text: str) -> str:

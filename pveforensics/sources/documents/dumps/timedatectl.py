@@ -28,6 +28,11 @@ def _printed_lines(page: DocumentPage) -> list[tuple[int, str]]:
     return [(output.number, text) for text in output.printed()]
 
 
+def _line_to_quote(pairs: list[tuple[int, str, str]], default: int) -> int:
+    """Return the number of the line that says that the clock is not synchronized, or the default."""
+    return next((number for number, *pair in pairs if pair == ["system clock synchronized", "no"]), default)
+
+
 def read_timedatectl(page: DocumentPage) -> DocumentReading:
     """The zone, and the local and universal time as one exact hint."""
     found = [
@@ -42,9 +47,10 @@ def read_timedatectl(page: DocumentPage) -> DocumentReading:
     epoch = universal._replace(zone="UTC").epoch_us if universal else None
     at = next((number for number, key, _ in found if key == "local time"), 1)
     word = (zone["offset"] or local.zone) if zone and local else ""
-    text = page.lines[at - 1].strip()[:200]
+    shown = _line_to_quote(found, at)
+    text = page.lines[shown - 1].strip()[:200]
     snapshot = UndatedSnapshot(
-        "timedatectl", at, text, local=local.local if local else "", zone=word, epoch_us=epoch, fields=fields
+        "timedatectl", shown, text, local=local.local if local else "", zone=word, epoch_us=epoch, fields=fields
     )
     hints = (
         (TimeHint(at, "timedatectl", None, epoch, local.local, word, exact=True),)

@@ -107,8 +107,7 @@ def read_interfaces(page: DocumentPage) -> DocumentReading:
             now = None
             sources.append(text.partition(" ")[2].strip())
         elif (found := _OPTION.match(line)) and now is not None:
-            key = found["key"].replace("_", "-")
-            now[key] = f"{now[key]} {found['value']}"[:1000] if key in now else found["value"]
+            _add_option(now, found["key"].replace("_", "-"), found["value"], number, text)
         elif not text.startswith("#"):
             now = None
     for row in rows.values():
@@ -122,6 +121,13 @@ def read_interfaces(page: DocumentPage) -> DocumentReading:
         rows=tuple(rows.values()),
     )
     return DocumentReading(snapshots=(snapshot,))
+
+
+def _add_option(row: dict[str, str], key: str, value: str, number: int, text: str) -> None:
+    """Add an option to an interface, and remember the line of its first address as `_address_line` and `_address_text`."""
+    if key == "address" and key not in row:
+        row |= {"_address_line": str(number), "_address_text": text}
+    row[key] = f"{row[key]} {value}"[:1000] if key in row else value
 
 
 def _networks(row: dict[str, str]) -> list[str]:
@@ -158,6 +164,15 @@ def score_assignments(page: DocumentPage) -> float:
     return 0.9 if page.lines and known == len(content) else 0.0
 
 
+def _first_default(page: DocumentPage) -> Setting:
+    """Return the line that shows that a file sets nothing: its first commented-out assignment, else its first line."""
+    for number, line in page.filled():
+        found = _ASSIGNMENT.match(line.lstrip("#; "))
+        if found and not _SECRET.search(found["key"].replace(" ", "_")):
+            return Setting("", "", number, line.strip()[:200])
+    return Setting("", "", 1, page.lines[0].strip()[:200] if page.lines else "")
+
+
 def read_assignments(page: DocumentPage) -> DocumentReading:
     """One snapshot of its kind with the pairs as fields, each a setting `<kind>.<key>` too; what is commented out is not set, no key is kept."""
     kind = next((kind for kind, pattern in _ASSIGNMENT_FILES if pattern.search(page.path)), "")
@@ -167,7 +182,7 @@ def read_assignments(page: DocumentPage) -> DocumentReading:
             key = found["key"].replace(" ", "_")
             value = "(not kept)" if _SECRET.search(key) else found["value"].strip("\"'")
             settings.append(Setting(f"{kind}.{key}", value, number, f"{found['key']} = {value}"[:300]))
-    first = settings[0] if settings else Setting("", "", 1, page.lines[0].strip()[:200] if page.lines else "")
+    first = settings[0] if settings else _first_default(page)
     fields = {each.key.removeprefix(f"{kind}."): each.value for each in settings}
     snapshot = UndatedSnapshot(kind, first.line, first.text, fields=fields)
     return DocumentReading(settings=tuple(settings), snapshots=(snapshot,) if kind else ())
