@@ -5,12 +5,7 @@ summary: "{bomb.fields.what} on {bomb.node} ({bomb.fields.addresses}) is in {bom
 check: "Separation of corosync and migration traffic"
 component: cluster
 course: fault
-headline:
-  subject: "Corosync"
-  says: "shared a network with {bomb.fields.user} traffic"
-  since: "has shared a network with {bomb.fields.user} traffic"
-  now: "shares a network with {bomb.fields.user} traffic"
-  nodes_after: "on"
+headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "A large transfer can delay corosync packets on that network."
 phrases:
   bomb.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}

@@ -5,12 +5,7 @@ summary: "Several corosync links on {bomb.node} ({bomb.fields.addresses}) are in
 check: "Independence of corosync links"
 component: cluster
 course: fault
-headline:
-  subject: "Several corosync links"
-  says: "shared one network"
-  since: "have shared one network"
-  now: "share one network"
-  nodes_after: "on"
+headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "One network failure can take these links down together."
 criticality: medium
 severity_reason: "links in one network fail together"

@@ -5,11 +5,7 @@ summary: "corosync.conf defines only one link, so cluster communication has no f
 check: "Redundancy of corosync links"
 component: cluster
 course: fault
-headline:
-  subject: "Corosync"
-  says: "had only one link"
-  since: "has had only one link"
-  now: "has only one link"
+headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "A single network failure can cost a node its quorum."
 criticality: medium
 severity_reason: "a single network failure can cost a node its quorum"

@@ -5,11 +5,7 @@ summary: "The cluster has two nodes and no QDevice as a tie-breaker. {bomb.field
 check: "Tie-breaker of a two-node cluster"
 component: cluster
 course: fault
-headline:
-  subject: "The two-node cluster"
-  says: "had no QDevice"
-  since: "has had no QDevice"
-  now: "has no QDevice"
+headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "{bomb.fields.what}."
 phrases:
   bomb.fields.what:

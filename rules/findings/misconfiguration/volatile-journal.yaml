@@ -4,11 +4,7 @@ title: "The journal of {node} is not stored on disk"
 summary: "The journal of {node} is not persistent[[ (journald.conf sets Storage={bomb.fields.setting})]], so its messages are lost at every reboot or reset."
 check: "Persistence of the journal"
 course: fault
-headline:
-  subject: "The journal[[ of {node}]]"
-  says: "was not stored on disk"
-  since: "has not been stored on disk"
-  now: "is not stored on disk"
+headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "The messages that would explain a reset are lost with it."
 criticality: medium
 severity_reason: "the messages that would explain a reset are lost with it"

@@ -4,10 +4,13 @@ title: "Corosync[[ on {node}]] was not scheduled[[ for {pause.duration}]]"
 summary: "The corosync process[[ on {node}]] got no CPU time[[ for {pause.duration}]][[, starting at {pause.start}]]. This indicates an overloaded or paused host rather than a network fault."
 check: "Scheduling pauses of corosync"
 component: cluster
-course: event
+course: outage
 headline:
   subject: "Corosync[[ on {node}]]"
   says: "stalled"
+  since: "has been stalled"
+  now: "is stalled"
+  recovered: "resumed"
   consequence: "The process got no CPU time, which indicates an overloaded or paused host."
   reason: "corosync[[ on {elsewhere}]] stalled without CPU time"
 criticality: medium
