@@ -8,7 +8,19 @@ confidence: 0.7      # how sure it is if all steps hold, from 0 to 1
 title: "TODO what happened, in one clause, on {node}"
 summary: "TODO what {node} did at {it.at}, and how that is known."
 why: "TODO what is lost or at risk if nobody acts."
-# headline: {says: "lost its quorum"}  # what follows the node's name in the report's first sentence; without it the title is told
+course: event  # event (at one time), outage (lasts, and the logs show its end) or fault (lasts until it is repaired)
+severity_reason: "TODO what is at stake"  # completes "Severity: medium, because ..."
+check: "TODO Name of the check"  # a noun phrase for "Checks passed" and "Checks not run"
+# component: ceph  # The check applies only if the bundle shows this component.
+# headline:  # Without it, the report uses the title.
+#   says: "lost quorum"  # follows the node's name
+#   since: "has had no quorum"  # for an outage or fault that is ongoing
+#   now: "has no quorum"
+#   recovered: "regained quorum"
+#   reason: "the node[[ {elsewhere}]] lost quorum"  # follows "because" in the headline of another finding
+# impact: {effect: down, text: "Failed to start"}  # what happens to the guests that the finding names
+# intermittent: true  # The span of the finding holds several occurrences.
+# proof: [it]  # the steps whose lines are quoted first
 find:  # the first step is tried for each such event; the others must hold, too
   - {as: it, event: $event}
   # - {as: it, state: config.cache}  # in its place: a state that a tracker makes, or a status dump
@@ -19,7 +31,7 @@ merge: 60s  # occurrences closer than this are one finding
 look:
   - {on: "{node}", text: "TODO what to look at first", command: "pvecm status", expect: "TODO what its output means"}
 press:
-  - {text: "TODO what to do"}
+  - {text: "TODO what to do"}  # `follows_check: true` if it depends on the look; `reaches: "{node}"` for ssh {node}
 examples:  # each is a small bundle: logs by node, files by path, or the files of a `base`
   - name: it happens
     lines:

@@ -238,6 +238,13 @@ def _check_placeholders(pack: LintedPack) -> Iterator[LintProblem]:
                 )
 
 
+def _check_names(pack: LintedPack) -> Iterator[LintProblem]:
+    """The name of a check is shown when the rule matched nothing, so it cannot have a placeholder."""
+    for rule in pack.rules:
+        if clauses.PLACEHOLDER.search(rule.check):
+            yield LintProblem(rule.path, rule.line, "check: expected a name without placeholders")
+
+
 def _texts_of(part: object) -> Iterator[str]:
     """All texts of a rule or of a part of it, but for its examples."""
     if isinstance(part, str):
@@ -378,6 +385,7 @@ CHECKS: tuple[Check, ...] = (
     _check_examples,
     _check_clauses,
     _check_placeholders,
+    _check_names,
     _check_remedies,
     _check_todo,
 )

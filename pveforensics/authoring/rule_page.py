@@ -4,7 +4,11 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
+from msgspec.structs import asdict
+
 from pveforensics.errors import UsageError
+from pveforensics.findings.manual import manual_section
+from pveforensics.model import Course, GuestEffect
 from pveforensics.rulepack import RulePack, clauses, load_pack
 from pveforensics.rulepack.clauses import (
     Clause,
@@ -24,13 +28,19 @@ _WEIGHTS = """\
 Weights are log-odds. What an answer starts with, plus what speaks for it, minus what speaks against it, is its score; the scores of
 all answers that nothing excludes are turned into probabilities that add up to one. What the logs cannot tell weighs nothing."""
 
+_COURSES = {
+    Course.EVENT: "It happens at one time.",
+    Course.OUTAGE: "It lasts, and the logs show its end.",
+    Course.FAULT: "It lasts until it is repaired.",
+}
+
 _STEPS = {"look": "Look", "hold": "Hold: do not do this yet", "press": "Press", "later": "Later"}
 
 
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     """A rule, question, benign line or signature with its place as first line: in words, if it has steps or weights, then as it is written.
 
-    `name` is an id, or what findings carry in `docs` (`docs/rules/ID.md`); a finding goes before a signature of its name. Raises UsageError if there is none.
+    `name` is an id, or the `docs` of a finding in an older report (`docs/rules/ID.md`); a finding goes before a signature of its name. Raises UsageError if there is none.
     """
     pack = load_pack(extra)
     found = re.fullmatch(r"docs/rules/(?:question-)?(.+)\.md", name)
@@ -68,6 +78,7 @@ def _rule_page(rule: Rule, pack: RulePack) -> str:
         f"Rule `{rule.id}`, class `{rule.class_}`, criticality **{rule.criticality.value}**, confidence {sure}.",
         f"> {_plain(rule.summary)}",
         "## What it means\n\n" + _plain(rule.why),
+        _section("How it is reported", [*_reporting(rule), *_headline_parts(rule)]),
         "## How it is proven\n\n" + "\n".join(_proof(rule, pack)),
         _section("What changes how sure or how grave it is", _conditions(rule)),
         _section("Causes", _causes(rule, pack)),
@@ -76,6 +87,31 @@ def _rule_page(rule: Rule, pack: RulePack) -> str:
         _section("References", [f"- {text}" for text in rule.references]),
     ]
     return "\n\n".join(filter(None, parts))
+
+
+def _reporting(rule: Rule) -> Iterator[str]:
+    """Yield the keys from which the report builds status, severity, impact and the list of checks."""
+    if rule.course:
+        yield f"- Course: `{rule.course}`. {_COURSES[rule.course]}"
+    if rule.intermittent is not None:
+        yield f"- Intermittent: {f'for a match{_where(rule.intermittent)}' if rule.intermittent else 'always'}"
+    if rule.severity_reason:
+        yield f"- Severity: {rule.criticality.value}, because {_plain(rule.severity_reason)}"
+    if rule.impact != GuestEffect():
+        yield f"- Impact on guests: `{rule.impact.effect}` {_plain(rule.impact.text)}".rstrip()
+    if rule.proof:
+        yield f"- Quoted first: the lines of {', '.join(f'*{name}*' for name in rule.proof)}"
+    if rule.check:
+        yield f"- Name as a check: {rule.check}"
+    if rule.component:
+        yield f"- Applies only if the bundle shows the component `{rule.component}`"
+    yield f"- Manual: {manual_section(rule)}"
+
+
+def _headline_parts(rule: Rule) -> Iterator[str]:
+    for name, text in asdict(rule.headline).items():
+        if isinstance(text, str) and text and name != "about":
+            yield f"- Headline, `{name}`: {_plain(text)}"
 
 
 def _section(title: str, lines: Iterable[str]) -> str:
@@ -164,9 +200,17 @@ def _remedies(rule: Rule) -> Iterator[str]:
             yield f"**{title}**\n"
             for each in chosen:
                 yield f"- {_plain(each.text)}" + (f": `{_command(each.command)}`" if each.command else "")
-                if each.caution:
-                    yield f"  - Caution: {_plain(each.caution)}"
+                yield from _remedy_notes(each)
             yield ""
+
+
+def _remedy_notes(remedy: clauses.RemedyTemplate) -> Iterator[str]:
+    if remedy.caution:
+        yield f"  - Caution: {_plain(remedy.caution)}"
+    if remedy.follows_check:
+        yield "  - This step depends on the result of the check."
+    if remedy.reaches:
+        yield f"  - This step needs {_plain(remedy.reaches)} to be online."
 
 
 def _question_page(question: Question, pack: RulePack) -> str:

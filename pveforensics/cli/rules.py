@@ -48,7 +48,7 @@ def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
 @rules_app.command("show")
 def rules_show(
     identity: Annotated[
-        str, typer.Argument(metavar="ID", help="An id, or the `docs` of a finding.", show_default=False)
+        str, typer.Argument(metavar="ID", help="The ID of a rule, question or signature.", show_default=False)
     ],
     rules: arguments.RuleFolders = None,
 ) -> None:

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from pveforensics.authoring.new_rule import write_skeleton
 from pveforensics.authoring.rule_page import show_entry
 from pveforensics.errors import UsageError
 from pveforensics.rulepack import load_pack
@@ -42,3 +43,15 @@ def test_a_signature_is_shown_alone():
     assert f"id: {second.id}" not in text
     with pytest.raises(UsageError, match="no rule, question or signature is called 'no-such'"):
         show_entry("no-such")
+
+
+def test_the_page_shows_how_a_rule_is_reported(tmp_path):
+    write_skeleton("my-rule", "quorum_loss", str(tmp_path), "corosync_quorum_lost", load_pack())
+    page = show_entry("my-rule", [str(tmp_path)]).partition("## As it is written")[0]
+    for part in (
+        "Course: `event`",
+        "Severity: medium, because",
+        "Name as a check:",
+        "Manual: https://pve.proxmox.com/",
+    ):
+        assert part in page
