@@ -36,8 +36,8 @@ files:  # by the kind of dump, or the section of settings, that is read from the
   ceph_conf: /etc/pve/ceph.conf
   ha_defaults: /etc/default/pve-ha-manager
   certificate: certificate of a node (pve-ssl.pem)
-  apt_history: apt's history.log
-  apt_term: apt's term.log
+  apt_history: /var/log/apt/history.log
+  apt_term: /var/log/apt/term.log
   dpkg_log: dpkg.log
   interface_counters: 'output of `ip -s link`'
 

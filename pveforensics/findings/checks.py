@@ -17,7 +17,7 @@ from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Rule
 from pveforensics.wording import sort_names
 
-_OPPOSITES = read_table(__file__, "checks.toml")
+_TABLES = read_table(__file__, "checks.toml")
 _GENERAL_COMPONENTS = ("", "cluster")
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
@@ -66,6 +66,8 @@ def qualify_checks(
 
 def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> tuple[list[Check], dict[str, str]]:
     """Return the row of a passed check, if any, and the reason for each node whose log could not have shown the fault."""
+    if missing := _missing_second_input(rule, index):
+        return [], {"": f"the bundle has no {missing}"}
     clause = rule.find[0].clause
     needs_full_log = _needs_log(clause) and _is_qualified(rule)
     proven = [node for node in nodes if not needs_full_log or node in index.fully_logged]
@@ -76,6 +78,15 @@ def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> 
     return [passed], {} if _is_seen_by_peers(clause) else unproven
 
 
+def _missing_second_input(rule: Rule, index: FactIndex) -> str:
+    """Return the name of an input that a comparison lacks, or an empty string."""
+    needed = _TABLES["second_input"].get(rule.id)
+    if needed is None or not _is_qualified(rule):
+        return ""
+    nodes = index.snapshots.by_node(needed["kind"]).keys() | index.configured(needed["kind"])
+    return "" if len(nodes) >= needed.get("nodes", 1) else str(needed["name"])
+
+
 def _is_qualified(rule: Rule) -> bool:
     return bool(rule.check or rule.component)
 
@@ -84,15 +95,15 @@ def _find_opposite(rule: Rule, findings: Sequence[Finding], rules: Mapping[str, 
     """Return the finding that a passed check would seem to deny. One of the rule's own class is preferred."""
     if not _is_qualified(rule):
         return None
-    groups = [group for group in _OPPOSITES["overlapping_classes"] if rule.class_ in group]
-    overlapping = set(_OPPOSITES["risks"].get(rule.id, ())).union(*groups) - {rule.class_}
+    groups = [group for group in _TABLES["overlapping_classes"] if rule.class_ in group]
+    overlapping = set(_TABLES["risks"].get(rule.id, ())).union(*groups) - {rule.class_}
     opposites = [finding for finding in findings if _is_same_kind(rule, rules[finding.rule])]
     opposites += (finding for finding in findings if finding.class_ in overlapping)
     return next(iter(opposites), None)
 
 
 def _is_same_kind(rule: Rule, other: Rule) -> bool:
-    if rule.class_ != other.class_ or rule.class_ in _OPPOSITES["independent_classes"]:
+    if rule.class_ != other.class_ or rule.class_ in _TABLES["independent_classes"]:
         return False
     is_general = rule.component in _GENERAL_COMPONENTS or other.component in _GENERAL_COMPONENTS
     return is_general or rule.component == other.component
@@ -108,12 +119,14 @@ def _clear_reason(nodes: Sequence[str], clause: Clause, index: FactIndex) -> str
     if _needs_log(clause):
         return f"Not found in the logs of {join_names(sort_names(nodes), most=None)}"
     shown_by = clause.shown_by if isinstance(clause, clauses.StateClause) else {}
-    names = [_with_article(name) for kind, name in shown_by.items() if index.holds(kind)]
+    names = [_describe_file(kind, name) for kind, name in shown_by.items() if index.holds(kind)]
     return f"Not found in {join_names(names, most=None) or 'the configuration and command output provided'}"
 
 
-def _with_article(name: str) -> str:
+def _describe_file(kind: str, name: str) -> str:
     """A description such as `output of ...` takes an article, and a file name does not."""
+    if kind == "guest_config":
+        return "the guest configuration files provided"
     return f"the {name}" if " of " in name else name
 
 

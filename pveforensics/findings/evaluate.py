@@ -107,7 +107,7 @@ def _facts_of_kinds(
 def _evaluate_snapshot(clause: clauses.SnapshotClause, window: TimeWindow, context: RuleContext) -> Result:
     facts_of_nodes = _facts_of_kinds(context.facts.snapshots, clause.kinds, clause.on, context)
     if not facts_of_nodes:
-        return CannotTell(f"the bundle has no {' and no '.join(map(_describe_dump, clause.kinds))}", context.node)
+        return CannotTell(f"the bundle has no {' or '.join(map(_describe_dump, clause.kinds))}", context.node)
     where, rows = (fill_tests(tests, context.sentence_words) for tests in (clause.where, clause.rows))
 
     def passing(match: FactMatch) -> bool:
@@ -179,7 +179,7 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
     if doubts:
         return doubts[0]
     if clause.shown_by:
-        names = " and no ".join(sorted(clause.shown_by.values()))
+        names = " or ".join(sorted(clause.shown_by.values()))
         if not context.facts.cut_lists.isdisjoint(clause.shown_by):
             return CannotTell(f"the bundle has only a truncated copy of the {names}", context.node)
         return (

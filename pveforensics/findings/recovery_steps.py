@@ -89,7 +89,7 @@ def _reasons_to_restore(
 def _node_text(node: NodeAtEnd) -> str:
     if node.state is NodeState.SHUT_DOWN:
         return f"Power on {node.name}, which was shut down, unless it is still under maintenance"
-    return f"Check the power state and console of {node.name}, through its BMC if it has one, and bring it back online"
+    return f"Check the power state, console and network of {node.name} through its BMC or on site, and bring it back online"
 
 
 def _guest_steps(

@@ -86,3 +86,10 @@ def test_every_finding_links_to_the_manual():
     assert manual_section(replace(PLAIN, references=("https://example.org", own))) == own
     for rule in load_pack((), examples=False).rules:
         assert re.fullmatch(r"https://pve\.proxmox\.com/[\w./#-]+", manual_section(rule))
+
+
+def test_a_comparison_does_not_pass_with_one_of_its_two_inputs():
+    rule = replace(NAMED, id="versions-differ")
+    dumps = [Snapshot("pveversion", node, None) for node in ("alpha", "beta")]
+    assert outcomes(rule, facts(snapshots=dumps[:1])) == [Outcome.COULD_NOT_CHECK]
+    assert outcomes(rule, facts(snapshots=dumps)) == [Outcome.CLEAR]
