@@ -135,3 +135,9 @@ def test_refusals_of_a_restart_are_none_and_those_of_a_minute_are():
         services.track(log(*((when, refused) for when in (100, 110, 120, 160)))), PMXCFS, "blocked"
     )
     assert (start, fields["how"]) == (100, "refused")
+
+
+def test_silence_after_a_database_error_is_no_recovery():
+    error = "pmxcfs: [database] crit: commit transaction failed: database or disk is full#010"
+    [(_, _, fields)] = told(services.track(log((100, error))), PMXCFS, "blocked")
+    assert fields["closed_by"] == "last_message"
