@@ -5,8 +5,7 @@ from pathlib import Path
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.model import Case
-from pveforensics.report.answers.headline import plain_text
-from pveforensics.report.answers.summary import summarize
+from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 
@@ -16,11 +15,11 @@ class AnalyzedCase(Case, frozen=True):
 
     def to_html(self, path: str | PathLike[str] | None = None) -> str | None:
         """The report: one page that needs no other file."""
-        return _give(report_html(summarize(make_document(self))), path)
+        return _give(report_html(make_document(self)), path)
 
     def to_markdown(self, path: str | PathLike[str] | None = None) -> str | None:
         """The summary for a ticket."""
-        return _give(markdown_summary(summarize(make_document(self))), path)
+        return _give(markdown_summary(make_document(self)), path)
 
     def to_json(self, path: str | PathLike[str] | None = None) -> str | None:
         """The case document, which `pveforensics render` draws again."""
@@ -28,7 +27,7 @@ class AnalyzedCase(Case, frozen=True):
 
     def __repr__(self) -> str:
         """Say in one line what happened; the whole case would fill a screen a thousand times."""
-        sentence = plain_text(summarize(make_document(self)).sentence)
+        sentence = ReportContent(make_document(self)).summary.headline
         return (
             f"<Case of {len(self.nodes)} nodes, {len(self.events)} events, {len(self.findings)} findings: {sentence}>"
         )

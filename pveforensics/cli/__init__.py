@@ -22,7 +22,7 @@ from pveforensics.version import __version__
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, Event
-    from pveforensics.report.answers.summary import ReportSummary
+    from pveforensics.report.content import ReportContent
     from pveforensics.rulepack import RulePack
 
 EXIT_FOUND, EXIT_USAGE, EXIT_NOTHING, EXIT_INTERRUPTED = 1, 2, 3, 130
@@ -104,7 +104,7 @@ def analyze(
     from pveforensics.case.document import document_pieces, drop_events, make_document
     from pveforensics.model import Options
     from pveforensics.pipeline import analyze as run
-    from pveforensics.report.answers.summary import summarize
+    from pveforensics.report.content import ReportContent
     from pveforensics.rulepack import load_pack
     from pveforensics.sources.workers import cores
 
@@ -121,12 +121,12 @@ def analyze(
     case = case if timeline or verbose else drop_events(case)
     if json:  # first, as the report can be drawn from it again
         outputs.write(json, document_pieces(document))
-    story = summarize(document)
-    html = _draw(story, report, markdown, follow=output is not None)
+    content = ReportContent(document)
+    html = _draw(content, report, markdown, follow=output is not None)
     if timeline:
         _write_events(timeline, case.events)
     if not quiet and outputs.STDOUT not in (output, json, markdown, timeline):
-        _print_summary(story, report)
+        _print_summary(content, report)
     if show and report != outputs.STDOUT:
         _show(report)
     if verbose:
@@ -156,7 +156,7 @@ def render(
 ) -> None:
     """Draw the report again from the case document, without the bundle."""
     from pveforensics.case.document import load_document
-    from pveforensics.report.answers.summary import summarize
+    from pveforensics.report.content import ReportContent
 
     output, markdown = map(outputs.home_of, _sort_by_name(output, markdown))
     try:
@@ -167,19 +167,19 @@ def render(
         raise UsageError(f"{case}: is a bundle, no case document; for its report: pveforensics analyze {case}")
     report = output or default_output(case.removesuffix(".gz").removesuffix(".json"))
     outputs.check_outputs([output, markdown], [case], default=None if output else report)
-    story = summarize(load_document(data, case))
-    _draw(story, report, markdown, follow=output is not None)
+    content = ReportContent(load_document(data, case))
+    _draw(content, report, markdown, follow=output is not None)
     if not quiet and outputs.STDOUT not in (output, markdown):
-        _print_summary(story, report)
+        _print_summary(content, report)
 
 
-def _print_summary(story: "ReportSummary", report: str) -> None:
+def _print_summary(content: "ReportContent", report: str) -> None:
     import shutil
 
     from pveforensics.report.safe_text import show_whole_name
     from pveforensics.report.terminal import terminal_summary
 
-    summary = terminal_summary(story, shutil.get_terminal_size().columns, colour=outputs.wants_colour())
+    summary = terminal_summary(content, shutil.get_terminal_size().columns, colour=outputs.wants_colour())
     outputs.print_text(f"{summary}\nreport: {show_whole_name(report)}")
 
 
@@ -191,15 +191,15 @@ def _show(report: str) -> None:
         outputs.print_notices([f"pveforensics: no browser here to open {report}"])
 
 
-def _draw(story: "ReportSummary", report: str, markdown: str | None, *, follow: bool) -> bytes:
+def _draw(content: "ReportContent", report: str, markdown: str | None, *, follow: bool) -> bytes:
     """Write the report, and the ticket summary if it is asked for; gives the report. `follow` as of `open_output`."""
     from pveforensics.report.html import report_html
     from pveforensics.report.markdown import markdown_summary
 
-    html = report_html(story).encode("utf-8", "backslashreplace")
+    html = report_html(content).encode("utf-8", "backslashreplace")
     outputs.write(report, html, follow=follow)
     if markdown:
-        outputs.write(markdown, markdown_summary(story).encode("utf-8", "backslashreplace"))
+        outputs.write(markdown, markdown_summary(content).encode("utf-8", "backslashreplace"))
     return html
 
 

@@ -5,46 +5,55 @@ from __future__ import annotations
 import base64
 import functools
 import hashlib
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
-from pveforensics.case import schema
-from pveforensics.report.answers.present import span_of_logs
-from pveforensics.report.answers.summary import ReportSummary, summarize
-from pveforensics.report.drawing.incident import draw_incident
-from pveforensics.report.drawing.weeks import draw_strip, draw_weeks
+from pveforensics.account.root_cause import cause_name
+from pveforensics.report import details, labels
+from pveforensics.report.clock import ReportClock, timestamp
+from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.safe_text import escape_rule_text, show_hidden_characters
+from pveforensics.report.page import Page
+from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.prose import Piece, plain_prose, split_prose
+from pveforensics.report.safe_text import show_hidden_characters
 from pveforensics.resources import templates_folder
+from pveforensics.wording import count_words
 
 if TYPE_CHECKING:
     from jinja2 import Environment
 
 
-def report_html(document: Mapping[str, Any] | schema.Document | ReportSummary) -> str:
-    """The report of a case document; equal documents give equal bytes. Raises UsageError if the document is damaged."""
-    summary = summarize(document)
-    lead, clock, doc = summary.lead, summary.clock, summary.doc
-    span = span_of_logs(doc)
+def report_html(document: AnyDocument | ReportContent) -> str:
+    """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
+    report = read_report(document)
     style, script = _asset("report.css"), _asset("report.js")
+    sources = f"style-src '{_hash(style)}'; script-src '{_hash(script)}'; img-src data:"
     template = _environment().get_template("report.html.j2")
     return template.render(
-        r=summary,
-        utc=summary.in_utc(),
-        doc=doc,
-        clock=clock,
-        drawings=draw_incident(doc, clock, lead, summary.moments) if lead and summary.moments else [],
-        weeks=[draw_weeks(doc, clock, summary.views, lead, wide=wide) for wide in (True, False)]
-        if summary.kinds
-        else [],
-        strips=[draw_strip(kind, span, clock) for kind in summary.kinds] if span else [],
-        markdown=markdown_summary(summary),
+        report=report,
+        page=Page(report),
+        title=plain_prose(report.summary.headline, report.clock),
+        prose=functools.cache(functools.partial(prose_html, report.clock)),
+        markdown=markdown_summary(report),
         style=Markup(style),  # noqa: S704 - our own file
         script=Markup(script),  # noqa: S704 - our own file
-        policy=f"default-src 'none'; style-src '{_hash(style)}'; script-src '{_hash(script)}'; img-src data:; base-uri 'none'; form-action 'none'",
+        policy=f"default-src 'none'; {sources}; base-uri 'none'; form-action 'none'",
     )
+
+
+def prose_html(clock: ReportClock, text: str, near: int | None = None) -> Markup:
+    """Return a sentence as markup, with its code in `<code>` and its times ready for the Show UTC button."""
+    return Markup().join(map(_piece_html, split_prose(str(show_hidden_characters(text)), clock, near)))
+
+
+def _piece_html(piece: Piece) -> Markup:
+    if piece.is_code:
+        return Markup("<code>{}</code>").format(piece.text)
+    if piece.utc:
+        return Markup('<span data-utc="{}">{}</span>').format(piece.utc, piece.text)
+    return escape(piece.text)
 
 
 @functools.cache
@@ -60,7 +69,8 @@ def _environment() -> Environment:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.filters["prose"] = escape_rule_text
+    environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
+    environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS)
     return environment
 
 

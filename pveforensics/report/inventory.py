@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from pveforensics.inventory.stock import Inventory, NodeInventory
 from pveforensics.inventory.wanted import ALL_OF_A_NODE, collect_command
 from pveforensics.model import join_names
-from pveforensics.report.phrases import count_words, stamp_words
+from pveforensics.report.phrases import stamp_words
 from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.timebase import Instant, duration_words
+from pveforensics.wording import count_words
 
 WIDTH = 80
 MOST_GAPS = 5

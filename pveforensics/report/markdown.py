@@ -1,14 +1,17 @@
-"""The ticket summary: the page's answers as Markdown of at most 4,000 characters, safe wherever it is pasted."""
+"""The ticket summary: the first screen, timeline and evidence as Markdown that is safe wherever it is pasted."""
 
 import re
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from pveforensics.case import schema
-from pveforensics.report.answers.headline import Sentence
-from pveforensics.report.answers.rest import place_unexplained
-from pveforensics.report.answers.summary import ReportSummary, summarize
+from pveforensics.report.clock import timestamp
+from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
+from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import split_prose
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.wording import count_words
 
 LIMIT = 4_000
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
@@ -17,42 +20,148 @@ _COMES_ALIVE = re.compile(
 )
 """Where an address, a mention or a reference has to be parted: GitHub and GitLab look for them after the backslashes are gone."""
 
-_UNEXPLAINED = 3
+
+class _Extent(NamedTuple):
+    """How many guests, timeline rows, log lines and unrecognized errors a ticket shows."""
+
+    guests: int
+    has_timeline: bool
+    lines: int
+    errors: int
 
 
-def markdown_summary(document: Mapping[str, Any] | schema.Document | ReportSummary) -> str:
-    """The summary; whole blocks are left out at the end rather than cut in the middle. Raises UsageError if the document is damaged."""
-    summary = summarize(document)
-    name = summary.doc.cluster.name
-    answers = [f"| {answer.question} | **{_cell(answer.short)}** {_cell(answer.more)} |" for answer in summary.answers]
-    blocks = [
-        _sentence(summary.sentence),
-        f"{f'Cluster {_plain(name, 60)}, ' if name else ''}{summary.day_line}. The full report is attached.",
-        _now(summary),
-        _steps(summary),
-        "\n".join(("### In short", "", "| | |", "|---|---|", *answers)),
-        _moments(summary),
-        _lines(summary),
-        _unexplained(summary),
-    ]
-    fitting: list[str] = []
-    spare = LIMIT - 1
-    for block in filter(None, blocks):
-        if len(block) + 2 > spare:
+_EXTENTS = (
+    _Extent(guests=8, has_timeline=True, lines=5, errors=3),
+    _Extent(guests=3, has_timeline=True, lines=4, errors=1),
+    _Extent(guests=1, has_timeline=True, lines=2, errors=1),
+    _Extent(guests=3, has_timeline=False, lines=3, errors=1),
+    _Extent(guests=0, has_timeline=False, lines=1, errors=0),
+)
+
+
+def markdown_summary(document: AnyDocument | ReportContent) -> str:
+    """Return the summary in at most 4,000 characters. Raises UsageError if the report is damaged.
+
+    Lists get shorter until it fits. After that, whole blocks are left out at the end rather than cut in the middle.
+    """
+    ticket = _Ticket(read_report(document))
+    blocks: list[str] = []
+    for extent in _EXTENTS:
+        blocks = ticket.blocks(extent)
+        if _fits(blocks):
             break
-        fitting.append(block)
-        spare -= len(block) + 2
-    return "\n\n".join(fitting)[: LIMIT - 1].rstrip() + "\n"
+    while len(blocks) > 1 and not _fits(blocks):
+        blocks.pop()
+    return "\n\n".join(blocks)[: LIMIT - 1].rstrip() + "\n"
 
 
-def _sentence(sentence: Sentence) -> str:
-    """The strong parts in bold; the blank between two parts stays outside of the stars, where Markdown wants it."""
-    marked = ""
-    for part in sentence:
-        text = _plain(part.text)
-        lead, end = " " * part.text.startswith(" "), " " * part.text.endswith(" ")
-        marked += f"{lead}**{text}**{end}" if part.strong and text else f"{lead}{text}{end}"
-    return re.sub(r" {2,}", " ", marked).replace("****", "").strip()
+def _fits(blocks: Sequence[str]) -> bool:
+    return len("\n\n".join(blocks)) < LIMIT
+
+
+class _Ticket:
+    """Writes the blocks of one ticket."""
+
+    def __init__(self, report: ReportContent) -> None:
+        self.report = report
+
+    def blocks(self, extent: _Extent) -> list[str]:
+        """Return the blocks that have content, in order."""
+        report, clock = self.report, self.report.clock
+        severity = f"**Severity: {_plain(report.summary.severity, 20)}**{self._prose(report.severity_ending)}"
+        blocks = (
+            self._headline(),
+            f"**Status: {_plain(report.status, 20)}.** {severity}",
+            self._status_line(),
+            f"{_plain(''.join(report.subject), 120)}. {clock.day_line}. {clock.zone_line}.",
+            self._actions(),
+            self._facts(),
+            self._impact(extent.guests),
+            self._timeline() if extent.has_timeline else "",
+            self._evidence(extent.lines),
+            self._unrecognized_errors(extent.errors),
+        )
+        return [block for block in blocks if block]
+
+    def _prose(self, text: str, near: int | None = None) -> str:
+        """Return a sentence with its code as code spans; everything else is shown literally."""
+        pieces = split_prose(_shortened(text, 600), self.report.clock, near)
+        return "".join(_code(each.text) if each.is_code else _escape(each.text) for each in pieces)
+
+    def _headline(self) -> str:
+        """Return the strong parts in bold. The space between two parts stays outside the asterisks."""
+        marked = ""
+        for part in self.report.headline:
+            text = self._prose(part.text)
+            before, after = " " * part.text.startswith(" "), " " * part.text.endswith(" ")
+            marked += f"{before}**{text}**{after}" if part.strong and text else f"{before}{text}{after}"
+        return re.sub(r" {2,}", " ", marked).replace("****", "").replace("** **", " ").strip()
+
+    def _status_line(self) -> str:
+        at_end, end = self.report.doc.at_end, self.report.end_of_logs
+        when = "" if end is None else f", {self.report.clock.with_utc(end)}"
+        return f"**Status at end of logs**{when}: {self._prose(f'{at_end.statement} {at_end.detail}', end)}"
+
+    def _actions(self) -> str:
+        report = self.report
+        lines = ["### Immediate actions", ""]
+        for number, action in enumerate(report.immediate, 1):
+            text, caution = (self._prose(each, action.near) for each in (action.text, action.caution))
+            lines.append(f"{number}. **{text}** {caution}".rstrip())
+            if action.command:
+                where = f"On {_plain(action.node, 80)}: " if action.node else ""
+                lines.append(f"   {where}{_code(action.command, LIMIT)}")
+            if action.expected:
+                lines.append(f"   {self._prose(action.expected, action.near)}")
+        if not report.immediate:
+            lines.append(f"{report.without_actions} {report.pointer_to_actions}".rstrip())
+        for action in report.cautions:
+            lines += ["", f"**Caution:** {self._prose(f'{action.text} {action.caution}', action.near)}"]
+        return "\n".join(lines)
+
+    def _facts(self) -> str:
+        rows = [
+            f"- **{_plain(label_of(TOPICS, fact.topic))}:** "
+            + self._prose(f"{fact.answer} {fact.detail}", self.report.near(fact.findings))
+            for fact in self.report.summary.facts
+        ]
+        return _section("Summary", rows)
+
+    def _impact(self, most: int) -> str:
+        report = self.report
+        if not report.summary.impact:
+            return ""
+        guests = report.impacts[report.lead_id]
+        rows = [f"- {self._prose(impact_sentence(row))}" for row in guests[:most]]
+        if rows and len(guests) > most:
+            rows.append(f"- The full report lists {count_words(len(guests) - most, 'more guest')}.")
+        return _section("Impact", [self._prose(report.summary.impact), "", *rows])
+
+    def _timeline(self) -> str:
+        rows = []
+        for row in self.report.stories[self.report.lead_id]:
+            # A bar ends a table cell even inside a code span, so the cells have none.
+            text = self._prose(row.text.replace("`", ""), time_us(row.at))
+            mark = " (inferred)" if row.basis == "inferred" else ""
+            rows += [f"| {self._prose(timestamp(row.at))} | {text}{mark} |"] if row.key else []
+        return _section("Timeline", [f"| {self.report.clock.label} | Event |", "|---|---|", *rows]) if rows else ""
+
+    def _evidence(self, most: int) -> str:
+        lines = self.report.key_evidence()[:most]
+        quoted = [f"{_shortened(location_of(line), 160)}: {_shortened(line.text, 220)}" for line in lines]
+        fence = _fence(quoted, 3)
+        return _section("Evidence", [fence, *quoted, fence]) if quoted else ""
+
+    def _unrecognized_errors(self, most: int) -> str:
+        errors = self.report.doc.unexplained
+        rows = [f"- {_code(each.text)} {self._prose(describe_occurrences(each))}" for each in errors[:most]]
+        if rows and len(errors) > most:
+            rows.append(f"- The full report lists {count_words(len(errors) - most, 'more kind')}.")
+        return _section("Unrecognized errors", rows)
+
+
+def _section(title: str, lines: Sequence[str]) -> str:
+    return "\n".join((f"### {title}", "", *lines)).rstrip() if lines else ""
 
 
 def _shortened(text: str, most: int) -> str:
@@ -70,14 +179,6 @@ def _escape(line: str) -> str:
     return _SPECIAL.sub(r"\\\1", _COMES_ALIVE.sub("\u200b", line))
 
 
-def _prose(text: str) -> str:
-    """A sentence of a rule: what stands between backticks is a code span, all else is shown literally."""
-    parts = as_one_line(text).split("`")
-    if len(parts) % 2 == 0:
-        return _plain(text)
-    return "".join(_code(part) if k % 2 else _escape(part) for k, part in enumerate(parts))
-
-
 def _fence(texts: Sequence[str], least: int) -> str:
     """Backticks that no run of them in the texts can end."""
     return "`" * max([least, *(len(run) + 1 for text in texts for run in re.findall("`+", text))])
@@ -87,62 +188,3 @@ def _code(text: str, most: int = 200) -> str:
     line = _shortened(text, most)
     pad, fence = " " * ("`" in (line[:1], line[-1:])), _fence([line], 1)
     return f"{fence}{pad}{line}{pad}{fence}" if line else ""
-
-
-def _now(summary: ReportSummary) -> str:
-    at, clock = summary.now.at, summary.clock
-    when = (
-        "" if at is None else f" ({clock.time(at)}{'' if clock.is_utc else f', {clock.utc(at)} UTC'}, end of the logs)"
-    )
-    return f"**Now**{when}: {' '.join(_plain(part.text) for part in summary.now_words)}"
-
-
-def _steps(summary: ReportSummary) -> str:
-    if not summary.steps and summary.dont is None:
-        return "### Do this first\n\nNothing."
-    lines = ["### Do this first", ""]
-    for number, step in enumerate(summary.steps, 1):
-        remedy = step.remedy
-        lines.append(f"{number}. **{_prose(remedy.text)}.**{f' {_prose(remedy.caution)}' if remedy.caution else ''}")
-        if remedy.command:
-            lines.append(f"   {f'On {_plain(remedy.node, 80)}: ' if remedy.node else ''}{_code(remedy.command, 400)}")
-        if remedy.expect:
-            lines.append(f"   {_prose(remedy.expect)}")
-    if summary.dont:
-        lines += ["", f"**Mind:** {_prose(summary.dont.remedy.text)}."]
-    return "\n".join(lines)
-
-
-def _cell(text: str) -> str:
-    """A table's cell ends at a bar, also in a code span: there are none here."""
-    return _plain(text.replace("`", ""), 300)
-
-
-def _moments(summary: ReportSummary) -> str:
-    clock = summary.clock
-    rows = [f"| {clock.label} |{'' if clock.is_utc else ' UTC |'} |", f"|---|{'' if clock.is_utc else '---|'}---|"]
-    for each in summary.moments:
-        utc = "" if clock.is_utc else f" {clock.utc(each.at, seconds=True)} |"
-        day = (
-            ""
-            if clock.same_day(summary.moments[0].at, summary.moments[-1].at)
-            else f"{clock.day(each.at, year=False)}, "
-        )
-        rows.append(f"| {day}{clock.time(each.at, seconds=True)} |{utc} {_plain(each.long, 200)} |")
-    return "\n".join(("### What happened", "", *rows)) if summary.moments else ""
-
-
-def _lines(summary: ReportSummary) -> str:
-    lines = [line for card in summary.cards for line in card.lines[:1]][:4]
-    quoted = [
-        f"{as_one_line(line.location)}: {as_one_line(line.before + line.telling + line.after)[:220]}" for line in lines
-    ]
-    fence = _fence(quoted, 3)
-    return "\n".join(("The lines that prove it:", "", fence, *quoted, fence)) if lines else ""
-
-
-def _unexplained(summary: ReportSummary) -> str:
-    lines = summary.doc.unexplained
-    rows = [f"- {_code(line.text)}: {_plain(place_unexplained(line, summary.clock))}" for line in lines[:_UNEXPLAINED]]
-    more = [f"The first {_UNEXPLAINED} of {len(lines)} kinds:", ""] if len(lines) > _UNEXPLAINED else []
-    return "\n".join(("### Lines that sound like trouble and that no rule explains", "", *more, *rows)) if lines else ""

@@ -1,10 +1,9 @@
 """The one place where text from the evidence is made harmless for every output: what cannot be seen is written out."""
 
-import functools
 import re
 import textwrap
 
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 LONGEST = 4_096  # characters of one value that are shown; the rest is cut and its length told
 
@@ -22,14 +21,6 @@ def show_hidden_characters(value: object) -> object:
     if len(value) > LONGEST + 64:  # what `shorten` shortened has its note already
         value = shorten(value)
     return _HIDDEN.sub(_escape, value)
-
-
-@functools.lru_cache(maxsize=4096)
-def escape_rule_text(value: str) -> Markup:
-    """A sentence of a rule as markup: what stands between backticks is code, all else is escaped text. Many findings say the same."""
-    parts = str(show_hidden_characters(value)).split("`")
-    escaped = [str(escape(part)) for part in (parts if len(parts) % 2 else ["`".join(parts)])]
-    return Markup("".join(f"<code>{part}</code>" if k % 2 else part for k, part in enumerate(escaped)))  # noqa: S704 - each part is escaped
 
 
 def as_one_line(value: str) -> str:

@@ -1,70 +1,112 @@
-"""The terminal view: the page's answers as plain text of the terminal's width, in colour only where that is wanted."""
+"""The terminal summary: the content of the ticket as plain text of the terminal's width, in color only on request."""
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
-from pveforensics.case import schema
-from pveforensics.report.answers.headline import in_utc, plain_text
-from pveforensics.report.answers.rest import place_unexplained
-from pveforensics.report.answers.summary import ReportSummary, summarize
-from pveforensics.report.phrases import count_words
-from pveforensics.report.safe_text import as_one_line, wrap_lines
+from pveforensics.report.clock import timestamp
+from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
+from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
+from pveforensics.wording import count_words
 
 WIDTH = 80
-_UNEXPLAINED, _LONGEST = 3, 160
+_MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 4, 3
+_LONGEST_LINE = 220
+_VERBATIM = " " * 5  # The indentation of commands and log lines, which are never wrapped so that they can be copied.
 _BOLD, _RED, _PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
-def terminal_summary(
-    document: Mapping[str, Any] | schema.Document | ReportSummary, width: int = WIDTH, *, colour: bool = False
-) -> str:
-    """The first sentence, how it is now, what to do first, and the five answers."""
-    summary = summarize(document)
-    width = max(40, min(width, 100))
-    answers = zip(
-        ("Again tonight?", "Changed before?", "Who was hit?", "How sure?", "Missing?"), summary.answers, strict=True
-    )
-    at, clock = summary.now.at, summary.clock
-    end = "" if at is None else f", {clock.time(at)}{plain_text(in_utc(clock, at))}, end of the logs"
-    blocks = [
-        _wrap(plain_text(summary.sentence), width),
-        _wrap(f"Now{end}: {plain_text(summary.now_words)}", width),
-        "\n".join(_steps(summary, width)),
-        "\n".join(
-            _wrap(f"{each.short} {each.more}".replace("`", ""), width, f"{name:<17}", " " * 17)
-            for name, each in answers
-        ),
-        *(["\n".join(_unexplained(summary, width))] if summary.doc.unexplained else []),
-    ]
+def terminal_summary(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
+    """Return the summary. Its first paragraph is the headline alone, because scripts read it."""
+    report = read_report(document)
+    screen = _Screen(report, max(40, min(width, 100)))
+    headline, status = screen.wrap(report.summary.headline), "\n".join(screen.status())
     if colour:
-        blocks[0] = f"{_BOLD}{blocks[0]}{_PLAIN}"
-        blocks[1] = f"{_RED if summary.now.is_bad else _BOLD}{blocks[1]}{_PLAIN}"
-    return "\n\n".join(blocks)
+        headline = f"{_BOLD}{headline}{_PLAIN}"
+        status = f"{_RED if report.summary.status == 'ongoing' else _BOLD}{status}{_PLAIN}"
+    context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
+    sections = {
+        "IMMEDIATE ACTIONS": list(screen.actions()),
+        "SUMMARY": list(screen.facts()),
+        "IMPACT": list(screen.impact()),
+        "TIMELINE": list(screen.timeline()),
+        "EVIDENCE": list(screen.evidence()),
+        "UNRECOGNIZED ERRORS": list(screen.unrecognized_errors()),
+    }
+    blocks = ["\n".join((title, *lines)) for title, lines in sections.items() if lines]
+    return "\n\n".join((headline, f"{status}\n{context}", *blocks))
 
 
-def _wrap(text: str, width: int, first: str = "", rest: str = "") -> str:
-    return "\n".join(wrap_lines(text, width, first, rest))
+class _Screen:
+    """Writes the sections of one summary, each as wrapped paragraphs."""
+
+    def __init__(self, report: ReportContent, width: int) -> None:
+        self.report = report
+        self.width = width
+
+    def wrap(self, text: str, label: str = "", near: int | None = None) -> str:
+        """Return a sentence in lines, indented behind its label."""
+        plain = plain_prose(text, self.report.clock, near)
+        return "\n".join(wrap_lines(plain, self.width, label, " " * len(label)))
+
+    def status(self) -> Iterator[str]:
+        report, at_end, end = self.report, self.report.doc.at_end, self.report.end_of_logs
+        yield self.wrap(f"Status: {report.status}. Severity: {report.summary.severity}{report.severity_ending}")
+        when = "" if end is None else f", {report.clock.with_utc(end)}"
+        yield self.wrap(f"Status at end of logs{when}: {at_end.statement} {at_end.detail}", near=end)
+
+    def actions(self) -> Iterator[str]:
+        report = self.report
+        if not report.immediate:
+            yield self.wrap(f"{report.without_actions} {report.pointer_to_actions}")
+        for number, action in enumerate(report.immediate, 1):
+            yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
+            if action.command:
+                where = f"on {as_one_line(action.node)}:  " if action.node else ""
+                yield f"{_VERBATIM}{where}{as_one_line(action.command)}"
+            if action.expected:
+                yield self.wrap(action.expected, "   ", action.near)
+        for action in report.cautions:
+            yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+
+    def facts(self) -> Iterator[str]:
+        for fact in self.report.summary.facts:
+            label = f"{as_one_line(label_of(TOPICS, fact.topic))[:18]:<20}"
+            yield self.wrap(f"{fact.answer} {fact.detail}", label, self.report.near(fact.findings))
+
+    def impact(self) -> Iterator[str]:
+        report = self.report
+        if not report.summary.impact:
+            return
+        yield self.wrap(report.summary.impact)
+        guests = report.impacts[report.lead_id]
+        yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
+        if more := len(guests[_MOST_GUESTS:]):
+            yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")
+
+    def timeline(self) -> Iterator[str]:
+        rows = [row for row in self.report.stories[self.report.lead_id] if row.key]
+        times = [plain_prose(timestamp(row.at), self.report.clock) for row in rows]
+        column = max(map(len, times), default=0)
+        for time, row in zip(times, rows, strict=True):
+            mark = " (inferred)" if row.basis == "inferred" else ""
+            yield self.wrap(f"{row.text}{mark}", f"{time:<{column}}  ", time_us(row.at))
+
+    def evidence(self) -> Iterator[str]:
+        for line in self.report.key_evidence()[:_MOST_LINES]:
+            yield from wrap_lines(f"{location_of(line)}:", self.width)
+            yield _verbatim(line.text)
+
+    def unrecognized_errors(self) -> Iterator[str]:
+        errors = self.report.doc.unexplained
+        for error in errors[:_MOST_ERRORS]:
+            yield self.wrap(describe_occurrences(error))
+            yield _verbatim(error.text)
+        if more := len(errors[_MOST_ERRORS:]):
+            yield self.wrap(f"The full report lists {count_words(more, 'more kind')}.")
 
 
-def _steps(summary: ReportSummary, width: int) -> Iterator[str]:
-    yield "DO THIS FIRST"
-    if not summary.steps:
-        yield "Nothing."
-    for number, step in enumerate(summary.steps, 1):
-        remedy = step.remedy
-        yield _wrap(f"{remedy.text.replace('`', '')}.", width, f"{number}  ", "   ")
-        if remedy.caution:
-            yield _wrap(remedy.caution.replace("`", ""), width, "   ", "   ")
-        if remedy.command:  # whole, so that it can be copied
-            yield f"     {f'on {as_one_line(remedy.node)}:  ' if remedy.node else ''}{as_one_line(remedy.command)}"
-    if summary.dont:
-        yield _wrap(f"Mind: {summary.dont.remedy.text.replace('`', '')}.", width)
-
-
-def _unexplained(summary: ReportSummary, width: int) -> Iterator[str]:
-    lines = summary.doc.unexplained
-    yield "NO RULE EXPLAINS"
-    for line in lines[:_UNEXPLAINED]:
-        yield _wrap(f"{line.text[:_LONGEST]} ({place_unexplained(line, summary.clock)})", width, "-  ", "   ")
-    if len(lines) > _UNEXPLAINED:
-        yield f"and {count_words(len(lines) - _UNEXPLAINED, 'more kind')} of lines, in the report."
+def _verbatim(text: str) -> str:
+    return _VERBATIM + as_one_line(shorten(text, _LONGEST_LINE))

@@ -24,14 +24,12 @@
   });
   get("print").addEventListener("click", () => print());
   const zone = get("zone");
+  let isUtc = false;
   if (zone) zone.addEventListener("click", () => {
-    const utc = zone.getAttribute("aria-pressed") === "false";
-    for (const other of document.querySelectorAll("span.c + template")) {
-      const shown = other.previousElementSibling, here = [...shown.childNodes], there = [...other.content.childNodes];
-      shown.replaceChildren(...there);
-      other.content.replaceChildren(...here);
+    for (const time of document.querySelectorAll("[data-utc]")) {
+      [time.textContent, time.dataset.utc] = [time.dataset.utc, time.textContent];
     }
-    zone.setAttribute("aria-pressed", String(utc));
-    zone.textContent = utc ? "Show local time" : "Show UTC";
+    isUtc = !isUtc;
+    zone.textContent = isUtc ? "Show local time" : "Show UTC";
   });
 })();

@@ -60,11 +60,15 @@ def test_it_reads_under_the_harshest_policy(browser):
 
 def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_into(open_report):
     page = open_report(cases.many())
-    local = page.locator("h1").inner_text()
+    headline, local = page.locator("h1").inner_text(), page.locator("main").text_content()
+    time = page.locator(".story .t").first
+    hour = int(time.inner_text()[-8:-6])
     page.locator("#zone").click()
-    assert page.locator("h1").inner_text() != local
+    assert int(time.inner_text()[-8:-6]) == (hour - 1) % 24
+    assert "Times in UTC" in page.locator(".where").inner_text()
+    assert page.locator("h1").inner_text() == headline
     page.locator("#zone").click()
-    assert page.locator("h1").inner_text() == local
+    assert page.locator("main").text_content() == local
     folded = page.evaluate("document.querySelector('details [id]').id")
     page.evaluate("id => { location.hash = id; }", folded)
     assert page.evaluate("id => document.getElementById(id).getClientRects().length", folded) > 0
@@ -99,13 +103,15 @@ def test_the_page_never_scrolls_sideways(open_report, name):
 
 @pytest.mark.parametrize("name", golden_cases.GOLDEN)
 def test_the_first_screen_answers(open_report, name):
-    """The sentence, how it is now, what to do and the five answers stand above the fold."""
+    """Status, headline, status line and the first action are visible without scrolling, also on a phone."""
     page = open_report(golden_cases.GOLDEN[name](), script=False)
     assert page.locator("h1").inner_text().endswith(".")
-    assert page.locator(".qa dt").count() == 5
-    for part in ("h1", ".now", ".steps, .none"):
-        box = page.locator(part).first.bounding_box()
-        assert box["y"] < 900
+    assert page.locator(".qa dt").count() >= 3
+    for width in (1280, 390):
+        page.set_viewport_size({"width": width, "height": 800})
+        for part in (".state", "h1", ".now", ".steps .w, .none"):
+            box = page.locator(part).first.bounding_box()
+            assert box["y"] + box["height"] < 800
 
 
 def pdf_text(data: bytes) -> list[str]:
@@ -126,5 +132,5 @@ def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name)
     sentence = re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.locator("h1").inner_text()))
     pages = pdf_text(page.pdf(prefer_css_page_size=True))
     assert sentence in pages[0]
-    assert "Whatismissing?" in pages[0]
+    assert "Missingevidence" in pages[0]
     assert len(pages) <= 4

@@ -5,35 +5,15 @@ from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
 
-from pveforensics.report.phrases import WallClock, local_time
+from pveforensics.report.clock import ReportClock
+from pveforensics.timebase import DAY, MINUTE, SECOND
 
-WIDE, NARROW = 900.0, 358.0
+WIDE, NARROW = 1120.0, 358.0
 _STEPS_S = (
-    1,
-    2,
-    5,
-    10,
-    15,
-    30,
-    60,
-    120,
-    300,
-    600,
-    900,
-    1800,
-    3600,
-    7200,
-    10800,
-    21600,
-    43200,
-    86400,
-    172800,
-    604800,
-    1209600,
-    2592000,
-    7776000,
-    31536000,
-    315360000,
+    *(1, 2, 5, 10, 15, 30),
+    *(60 * minutes for minutes in (1, 2, 5, 10, 15, 30)),
+    *(3600 * hours for hours in (1, 2, 3, 6, 12)),
+    *(86400 * days for days in (1, 2, 7, 14, 30, 90, 365, 3650)),
 )
 
 # Thousandths of an em: of each character the wider one of Helvetica and DejaVu Sans, which stands in where there is no Helvetica.
@@ -62,95 +42,89 @@ def text_width(text: str, size: int = 12, *, bold: bool = False) -> float:
     return ems * size / 1000 * (1.14 if bold else 1.0)
 
 
+def fit_text(text: str, width: float, *, bold: bool = False) -> str:
+    """Return the text, or its beginning and an ellipsis, within so many pixels."""
+    if text_width(text, bold=bold) <= width:
+        return text
+    text = text[:200]
+    while text and text_width(f"{text}…", bold=bold) > width:
+        text = text[:-1]
+    return f"{text}…"
+
+
 class Shape(Struct, frozen=True):
-    """One element of a class; `link` is the id that it leads to, `name` what a screen reader says of it."""
+    """One SVG element; `kind` holds its classes."""
 
     tag: str
     kind: str
     attributes: Mapping[str, str]
     text: str = ""
-    link: str = ""
-    name: str = ""
 
 
 class Canvas:
-    """Shapes in painting order, and how far down they reach."""
+    """Shapes in painting order, with a margin on the left for the names of the lanes."""
 
-    def __init__(self, width: float, margin: float, span: tuple[int, int], clock: WallClock) -> None:
-        self.width, self.margin, self.clock = width, margin, clock
-        self.start, self.end = span[0], max(span[1], span[0] + 1_000_000)
-        self.wide = margin > 0  # names stand beside the lines, not above them
+    def __init__(self, width: float, names: Iterable[str], span: tuple[int, int], clock: ReportClock) -> None:
+        self.width, self.clock = width, clock
+        self.is_wide = width == WIDE
+        widest = max([48.0, *(text_width(name, bold=True) for name in names)])
+        self.margin = min(widest, 190.0 if self.is_wide else 92.0) + 10
+        self.start, self.end = span[0], max(span[1], span[0] + SECOND)
         self.height = 0.0
         self.shapes: list[Shape] = []
 
-    def x(self, us: int | None) -> float:
-        """The place of a moment, held inside the axis; of an end that is still open the right edge."""
-        if us is None:
-            return self.width
+    def x(self, us: int) -> float:
+        """Return the position of a time, kept within the axis."""
         share = (us - self.start) / (self.end - self.start)
         return self.margin + (self.width - self.margin) * min(1.0, max(0.0, share))
 
-    def add(self, tag: str, kind: str, text: str = "", link: str = "", name: str = "", **places: float | str) -> None:
-        """One element of a class; underscores in names of attributes become hyphens."""
+    def add(self, tag: str, kind: str, text: str = "", **attributes: float | str) -> None:
+        """Add an element. Underscores in the names of attributes become hyphens, and empty ones are left out."""
         written = {
-            key.replace("_", "-"): value if isinstance(value, str) else f"{value:.1f}".removesuffix(".0")
-            for key, value in places.items()
+            name.replace("_", "-"): value if isinstance(value, str) else f"{value:.1f}".removesuffix(".0")
+            for name, value in attributes.items()
+            if value != ""
         }
-        self.shapes.append(Shape(tag, kind, written, text, link, name))
+        self.shapes.append(Shape(tag, kind, written, text))
 
     def line(self, kind: str, x1: float, y1: float, x2: float, y2: float) -> None:
-        """A straight line."""
+        """Add a straight line."""
         self.add("line", kind, x1=x1, y1=y1, x2=x2, y2=y2)
 
-    def text(self, x: float, y: float, text: str, kind: str = "", anchor: str = "", link: str = "") -> None:
-        """A text with its base line at `y`."""
-        self.add("text", kind, text, link, x=x, y=y, **({"text_anchor": anchor} if anchor else {}))
+    def text(self, x: float, y: float, text: str, kind: str, anchor: str = "", utc: str = "") -> None:
+        """Add a text with its baseline at `y`. `utc` is what the Show UTC button turns it into."""
+        self.add("text", kind, text, x=x, y=y, text_anchor=anchor, data_utc="" if utc == text else utc)
 
-    def bar(self, kind: str, start: float, end: float, y: float, label: str = "") -> None:
-        """A bar between two places, solid (`off`, `planned`) or hatched (`cut`), with its label or the part up to a comma, as far as it fits."""
-        width = max(2.0, end - start)
-        if kind == "cut":
-            self.add("rect", "pale", x=start, y=y, width=width, height=18.0)
-            self.add("rect", "hatch", x=start, y=y, width=width, height=18.0, fill="url(#hatch)")
-        else:
-            self.add("rect", kind, x=start, y=y - 2, width=width, height=22.0)
-        bold = kind == "off"
-        caption = next(
-            (part for part in (label, label.partition(",")[0]) if text_width(part, 12, bold=bold) <= width - 12), ""
-        )
-        if caption:
-            self.text(start + 6, y + 13.2, caption, "ondown" if bold else "i hh")
+    def name_lane(self, name: str, y: float) -> None:
+        """Add the name of the lane whose middle is at `y`."""
+        self.text(0, y + 4, fit_text(name, self.margin - 9, bold=True), "b")
 
-    def axis(self, top: float, *, least: float) -> None:
-        """Ticks from `top` down to the last row at round moments of the wall clock, in local time and, where there is room, in UTC below it."""
-        pixels = (self.width - self.margin) / (self.end - self.start)
-        step = next((step for step in _STEPS_S if step * 1e6 * pixels >= least), _STEPS_S[-1]) * 1_000_000
-        offset = (local_time(self.start, self.clock.zone).utcoffset() or datetime.timedelta()) // datetime.timedelta(
-            microseconds=1
-        )
-        ticks = range(-(-(self.start + offset) // step) * step - offset, self.end + 1, step)
-        seconds, days = len(ticks) > 1 and step % 60_000_000 != 0, len(ticks) > 1 and step >= 86_400_000_000
-        with_utc = self.wide and not days and not self.clock.is_utc
-        base, last = self.height, -100.0
+    def axis(self, top: float, bottom: float) -> None:
+        """Add grid lines at round times of the wall clock, with their labels below, and set the height."""
+        ticks = self._ticks()
+        free = self.margin - 8
         for us in ticks:
             x = self.x(us)
-            self.line("grid", x, top, x, base)
-            label = self.clock.day(us, year=False) if days else self.clock.time(us, seconds=seconds)
-            half = text_width(label, 11) / 2
-            if x - half < last + 4 or x + half > self.width + 2 or x - half < (self.margin - 14 if self.wide else 0):
-                continue
-            last = x + half
-            self.text(x, base + 14, label, "s", "middle")
-            if with_utc:
-                self.text(x, base + 29, self.clock.utc(us, seconds=seconds), "s", "middle")
-        if self.wide:
-            self.text(0, base + 14, self.clock.label, "s")
-        if with_utc:
-            self.text(0, base + 29, "UTC", "s")
-        self.height = base + (34 if with_utc else 18)
+            self.line("grid", x, top, x, bottom)
+            local, utc = (_tick_label(clock, us, ticks.step) for clock in (self.clock, self.clock.utc))
+            half = max(text_width(local, 11), text_width(utc, 11)) / 2
+            if x - half >= free and x + half <= self.width + 2:
+                self.text(x, bottom + 14, local, "s", "middle", utc)
+                free = x + half + 6
+        self.text(0, bottom + 14, fit_text(self.clock.label, self.margin - 6), "s", utc="UTC")
+        self.height = bottom + 18
+
+    def _ticks(self) -> range:
+        pixels_per_second = (self.width - self.margin) / (self.end - self.start) * SECOND
+        least = 96 if self.is_wide else 56
+        step = next((each for each in _STEPS_S if each * pixels_per_second >= least), _STEPS_S[-1]) * SECOND
+        offset = (self.clock.local(self.start).utcoffset() or datetime.timedelta()) // datetime.timedelta.resolution
+        first = -(-(self.start + offset) // step) * step - offset
+        return range(first, self.end + 1, step)
 
 
-def open_canvas(names: Iterable[str], most: float, span: tuple[int, int], clock: WallClock, *, wide: bool) -> Canvas:
-    """A canvas with room for the names on its left, at the most so much; a narrow one has them above its lines."""
-    margin = min(most, max([58.0, *(text_width(name, 12, bold=True) + 12 for name in names)])) if wide else 0.0
-    return Canvas(WIDE if wide else NARROW, margin, span, clock)
+def _tick_label(clock: ReportClock, us: int, step: int) -> str:
+    if step >= DAY:
+        # A change to or from daylight saving time moves a midnight by an hour. Noon has the right date in any case.
+        return clock.date(us + DAY // 2)
+    return f"{clock.date_if_different(us)} {clock.time(us, seconds=step % MINUTE != 0)}".lstrip()

@@ -1,69 +1,47 @@
-"""Days or weeks with many incidents: a line for each node, a stroke for each time, and a strip for each kind."""
+"""The overview of a report with many incidents: a lane for each node, and a mark for each incident."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
-from pveforensics.case import schema
-from pveforensics.report.answers.importance import ENDS_OF_NODES, IncidentView
-from pveforensics.report.answers.kinds import IncidentKind
-from pveforensics.report.answers.present import span_of_logs
-from pveforensics.report.drawing.canvas import Canvas, open_canvas
-from pveforensics.report.phrases import WallClock, count_words
+from pveforensics.grouping import group_by_key
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas
+from pveforensics.report.phrases import time_us
+from pveforensics.wording import count_words, sort_names
 
-STRIP_WIDTH, STRIP_HEIGHT = 200.0, 14.0
+_LEAST_INCIDENTS = 5
+_MOST_LANES = 6
+_LANE_HEIGHT = 17.0
 
 
-def draw_weeks(
-    doc: schema.Document, clock: WallClock, views: Sequence[IncidentView], lead: IncidentView | None, *, wide: bool
-) -> Canvas | None:
-    """A line for each node that was hit most; the others share one, with all their strokes."""
-    span = span_of_logs(doc)
-    if span is None:
+def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
+    """Return the overview for a wide page and for a phone, or None if there are only a few incidents."""
+    incidents = report.summary.incidents
+    starts = group_by_key((node, us) for each in incidents if (us := time_us(each.start)) for node in each.nodes)
+    if len(incidents) < _LEAST_INCIDENTS or not starts:
         return None
-    hit: dict[str, list[IncidentView]] = {}
-    for view in views:
-        for node in view.head.nodes:
-            hit.setdefault(node, []).append(view)
-    led = set(lead.head.nodes) if lead is not None else set()
-    most = set(sorted(hit, key=lambda name: (name in led, len(hit[name])), reverse=True)[:16])
-    shown = [node.name for node in doc.nodes if node.name in most]
-    rows = [(name, hit[name]) for name in shown]
-    if others := len(doc.nodes) - len(shown):
-        name = count_words(others, "other" if shown else "node")
-        rows.append((name, [view for node in hit if node not in most for view in hit[node]]))
-    canvas = open_canvas(shown, 160.0, span, clock, wide=wide)
-    y = 14.0
-    for name, strokes in rows:
-        canvas.text(0, y + 4 if wide else y - 7, name, "b" if name in led else "s")
-        canvas.line("run hair", canvas.margin, y, canvas.width, y)
-        for view in strokes:
-            if view.start is not None:
-                x = canvas.x(view.start)
-                canvas.add(
-                    "rect",
-                    _paint(view),
-                    x=x - 2,
-                    y=y - 4.5,
-                    width=max(4.0, canvas.x(view.end or view.start) - x),
-                    height=9.0,
-                )
-        y += 13.0 if wide else 26.0
-    canvas.height = y
-    canvas.axis(8, least=90)
-    return canvas
+    times = [*(report.clock.span or ()), *(us for each in starts.values() for us in each)]
+    lanes = _share_lanes(starts)
+    wide, narrow = (Canvas(width, lanes, (min(times), max(times)), report.clock) for width in (WIDE, NARROW))
+    for canvas in (wide, narrow):
+        _draw(canvas, lanes)
+    return wide, narrow
 
 
-def _paint(view: IncidentView) -> str:
-    return "off" if view.head.class_ in ENDS_OF_NODES else "ct"
+def _share_lanes(starts: Mapping[str, list[int]]) -> dict[str, list[int]]:
+    """Return a lane for each of the nodes with the most incidents, and one for all the others."""
+    names = sorted(sort_names(starts), key=lambda name: -len(starts[name]))
+    own = names if len(names) <= _MOST_LANES else names[: _MOST_LANES - 1]
+    lanes = {name: starts[name] for name in sort_names(own)}
+    if others := names[len(own) :]:
+        lanes[count_words(len(others), "other")] = [us for name in others for us in starts[name]]
+    return lanes
 
 
-def draw_strip(kind: IncidentKind, span: tuple[int, int], clock: WallClock) -> Canvas:
-    """The times of one kind on a short line."""
-    canvas = Canvas(STRIP_WIDTH, 0, span, clock)
-    canvas.line("run hair", 0, 7, STRIP_WIDTH, 7)
-    for view in kind.views:
-        if view.start is not None:
-            canvas.add(
-                "rect", _paint(kind.views[0]), x=max(0.0, canvas.x(view.start) - 1.5), y=2.0, width=3.0, height=10.0
-            )
-    canvas.height = STRIP_HEIGHT
-    return canvas
+def _draw(canvas: Canvas, lanes: Mapping[str, Sequence[int]]) -> None:
+    canvas.axis(0, _LANE_HEIGHT * len(lanes))
+    for place, (name, times) in enumerate(lanes.items()):
+        y = _LANE_HEIGHT * (place + 0.5)
+        canvas.name_lane(name, y)
+        canvas.line("grid", canvas.margin, y, canvas.width, y)
+        for x in sorted({round(canvas.x(us)) for us in times}):
+            canvas.add("rect", "num", x=x - 2, y=y - 5, width=3, height=10)

@@ -11,6 +11,8 @@ _BEGINNINGS = re.compile(
 """A timeline as Parquet, the script that collects, documents, pages and tables, a timeline as JSON lines and as text."""
 
 _SECTIONS = (
+    ("**Status at end of logs**", "### Immediate actions"),
+    ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),
     ("### Do this first", "### In short"),
     ("## Post-mortem", "### Findings, cause first"),
     ("DO THIS FIRST", "Again tonight?"),

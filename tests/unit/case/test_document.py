@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
 from pveforensics.model import Event, Options
-from pveforensics.report.answers.summary import summarize
+from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
@@ -123,7 +123,7 @@ def test_a_document_read_back_draws_the_same_bytes(name):
 @pytest.mark.parametrize("name", cases.ALL)
 def test_a_summary_that_was_made_once_gives_every_output(name):
     whole = document.case_document(cases.ALL[name]())
-    summary = summarize(whole)
+    summary = ReportContent(whole)
     for _ in range(2):
         assert report_html(summary) == report_html(whole)
         assert markdown_summary(summary) == markdown_summary(whole)

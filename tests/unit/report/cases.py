@@ -35,14 +35,13 @@ from pveforensics.model import (
     RuledOut,
     SourceInfo,
 )
-from pveforensics.report.answers.headline import plain_text
-from pveforensics.report.answers.summary import summarize
+from pveforensics.report.content import ReportContent
 from pveforensics.timebase import Instant
 
 
 def first_sentence(document) -> str:
     """As every output begins."""
-    return plain_text(summarize(document).sentence)
+    return ReportContent(document).summary.headline
 
 
 T0 = datetime.datetime(2026, 3, 14, 2, 0, tzinfo=datetime.UTC)

@@ -10,8 +10,10 @@ import golden_cases
 import pytest
 
 from pveforensics.case import document
-from pveforensics.report.html import report_html
-from pveforensics.report.safe_text import LONGEST, escape_rule_text, show_hidden_characters, split_at_match
+from pveforensics.model import WallClock
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.html import prose_html, report_html
+from pveforensics.report.safe_text import LONGEST, show_hidden_characters, split_at_match
 
 VOID = {"meta", "br", "rect", "line", "path"}
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -65,7 +67,7 @@ def test_nothing_is_fetched_and_nothing_needs_an_unsafe_policy(name):
     for tag, attrs in parsed.tags:
         assert tag not in ("img", "link", "iframe", "object", "embed", "base", "form", "audio", "video")
         assert not any(key == "style" or key.startswith("on") or key == "src" for key in attrs)
-        assert attrs.get("href", "#").startswith("#")
+        assert attrs.get("href", "#").startswith(("#", "https://"))
     assert not re.search(r"url\((?!#)|@import", parsed.raw["style"])
 
 
@@ -130,9 +132,10 @@ def test_what_cannot_be_seen_is_written_out():
 
 
 def test_backticks_of_a_rule_are_code_and_nothing_more():
-    assert escape_rule_text("run `journalctl -b -1` <now>") == "run <code>journalctl -b -1</code> &lt;now&gt;"
-    assert escape_rule_text("`<b>`") == "<code>&lt;b&gt;</code>"
-    assert escape_rule_text("one ` only") == "one ` only"
+    clock = ReportClock(WallClock(), None)
+    assert prose_html(clock, "run `journalctl -b -1` <now>") == "run <code>journalctl -b -1</code> &lt;now&gt;"
+    assert prose_html(clock, "`<b>`") == "<code>&lt;b&gt;</code>"
+    assert prose_html(clock, "one ` only") == "one ` only"
 
 
 def test_a_long_line_is_cut_and_its_length_told():

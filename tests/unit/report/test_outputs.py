@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from pveforensics.case import document
 from pveforensics.model import AdvisedStep, Remedy
-from pveforensics.report.answers.summary import summarize
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
@@ -33,7 +32,7 @@ def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     assert " ".join(terminal_summary(whole).partition("\n\n")[0].split()) == sentence
     plain = re.sub(r"\\(.)", r"\1", markdown_summary(whole).partition("\n\n")[0].replace("**", ""))
     assert plain == sentence
-    heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)(?:<template>.*)?</h1>", report_html(whole), re.DOTALL)[1])
+    heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(whole), re.DOTALL)[1])
     assert " ".join(heading.split()) == " ".join(sentence.replace("&", "&amp;").split())
 
 
@@ -60,10 +59,10 @@ def test_hostile_text_renders_no_markup_in_markdown(payload):
 def test_nothing_of_the_evidence_is_a_link_or_mentions_somebody(text, parted):
     base = cases.fenced()
     remedy = Remedy(text, "look", caution=text)
-    steps = (AdvisedStep(remedy, "off", (base.findings[0].id,)),)
+    steps = (AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True),)
     ticket = markdown_summary(document.case_document(replace(base, steps=steps)))
     shown = parted.replace("|", "\u200b")
-    assert f"1. **{shown}.** {shown}\n" in ticket
+    assert f"1. **{shown}.** {shown}.\n" in ticket
 
 
 @pytest.mark.parametrize("width", [60, 80, 100])
@@ -81,22 +80,22 @@ def test_no_escape_sequence_reaches_the_terminal(payload):
 
 def test_steps_and_answers_are_those_of_the_page():
     base = cases.fenced()
-    remedy = Remedy("See `it` now", "look", "pvecm status", "Mind the `gap`.", "alpha", "`Quorate: Yes`.")
+    remedy = Remedy("Check `it` now", "look", "pvecm status", "Mind the `gap`.", "alpha", "`Quorate: Yes`.")
     steps = (
-        AdvisedStep(remedy, "off", (base.findings[0].id,)),
+        AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True),
         AdvisedStep(Remedy("Do not restart it", "hold"), "off", (base.findings[0].id,)),
     )
     whole = document.case_document(replace(base, steps=steps))
     ticket, terminal, page = markdown_summary(whole), terminal_summary(whole), report_html(whole)
-    assert "1. **See `it` now.** Mind the `gap`.\n   On alpha: `pvecm status`\n   `Quorate: Yes`." in ticket
-    assert "1  See it now.\n   Mind the gap.\n     on alpha:  pvecm status\nMind: Do not restart it." in terminal
+    assert "1. **Check `it` now.** Mind the `gap`.\n   On alpha: `pvecm status`\n   Expected: `Quorate: Yes`." in ticket
+    assert "1  Check it now. Mind the gap.\n     on alpha:  pvecm status\n   Expected: Quorate: Yes.\n" in terminal
+    assert "\nCaution: Do not restart it.\n" in terminal
     assert "<span>on alpha</span><code>pvecm status</code>" in page
-    for answer in summarize(whole).answers:
-        assert answer.question in ticket
-        assert answer.question in page
+    for topic in ("Root cause", "Risk of recurrence", "Recent changes", "Confidence", "Missing evidence"):
+        assert all(topic in output for output in (ticket, terminal, page))
 
 
 def test_where_nothing_failed_there_is_nothing_to_do():
     terminal = terminal_summary(document.case_document(cases.planned()))
-    assert "DO THIS FIRST\nNothing." in terminal
-    assert terminal.startswith("Nothing failed")
+    assert "IMMEDIATE ACTIONS\nNo action required." in terminal
+    assert terminal.startswith("No failure was found")

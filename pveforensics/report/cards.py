@@ -1,0 +1,64 @@
+"""A finding as the page shows it: its proof first, and its reasoning in a fold."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.account.failures import POSSIBLE, confidence_word
+from pveforensics.account.root_cause import cause_name
+from pveforensics.case import schema
+from pveforensics.report.content import ReportContent
+from pveforensics.report.labels import CLASSES, ROLES, label_of
+from pveforensics.report.phrases import time_us
+
+_MOST_EQUALS = 12
+_MOST_LINES = 12
+
+
+class WeighedCause(NamedTuple):
+    """A cause that is at least possible, with the reasons for and against it."""
+
+    name: str
+    confidence: str
+    reasons_for: list[schema.Reason]
+    reasons_against: list[schema.Reason]
+    decided_by: str
+
+
+class Card:
+    """One finding, which also stands for equal ones. `open_lines` of its proof are quoted outside the fold."""
+
+    def __init__(self, report: ReportContent, role: str, group: Sequence[schema.Finding], open_lines: int) -> None:
+        self.finding, *equals = group
+        self.ids = [each.id for each in group]
+        self.equals = equals[:_MOST_EQUALS]
+        self.equals_left_out = len(equals) - len(self.equals)
+        self.role = label_of(ROLES, role) if role else label_of(CLASSES, self.finding.class_)
+        self.ongoing = set(self.ids).intersection(report.doc.at_end.ongoing)
+        self.near = time_us(self.finding.start)
+        self.confidence = confidence_word(self.finding.confidence)
+        proof = report.proof_of(self.finding)
+        self.lines = proof[:open_lines]
+        cited = [*proof, *(key for each in self.equals for key in report.proof_of(each)[:1]), *self.finding.evidence]
+        others = [key for key in dict.fromkeys(cited) if key in report.doc.evidence and key not in self.lines]
+        self.folded_lines = others[:_MOST_LINES]
+
+    @property
+    def causes(self) -> list[WeighedCause]:
+        """The causes that are at least possible."""
+        possible = (each for each in self.finding.causes if each.confidence >= POSSIBLE)
+        return [_weigh(each) for each in possible if each.cause != "unknown"]
+
+    @property
+    def manual(self) -> str:
+        """The address of the finding's section in the manual. Anything but an https address is never linked."""
+        return self.finding.docs if self.finding.docs.startswith("https://") else ""
+
+
+def _weigh(cause: schema.Cause) -> WeighedCause:
+    return WeighedCause(
+        name=cause_name(cause.cause),
+        confidence=confidence_word(cause.confidence).capitalize(),
+        reasons_for=[each for each in cause.reasons if each.weight > 0],
+        reasons_against=[each for each in cause.reasons if each.weight < 0],
+        decided_by=cause.decided_by,
+    )

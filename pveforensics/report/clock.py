@@ -1,0 +1,116 @@
+"""Writes the times of one report: in one time zone, with the date wherever the day differs from the report's own."""
+
+import datetime
+import re
+
+from pveforensics.case import schema
+from pveforensics.model import WallClock
+from pveforensics.report.phrases import known_times, stamp_words, time_us
+from pveforensics.timebase import DAY, Instant
+from pveforensics.wording import date_words, local_time, time_words
+
+_WEEKDAYS = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
+_MONTHS = (
+    *("January", "February", "March", "April", "May", "June"),
+    *("July", "August", "September", "October", "November", "December"),
+)
+
+
+class ReportClock:
+    """The wall clock of a report. `day` is the time whose date heads it, and `span` is the extent of its logs."""
+
+    def __init__(self, wall: WallClock, day: int | None, span: tuple[int, int] | None = None) -> None:
+        self.wall = wall
+        self.day = day
+        self.span = span
+        self.is_utc = wall.zone == "UTC"
+        self.utc: ReportClock = self if self.is_utc else ReportClock(WallClock(), day, span)
+
+    def local(self, us: int) -> datetime.datetime:
+        """Return what the wall clock shows at a time."""
+        return local_time(Instant(us), self.wall)
+
+    @property
+    def label(self) -> str:
+        """`CET` or `UTC-4`, and `CET/CEST` if the logs span a change."""
+        moments = self.span or (self.day or 0,)
+        return "/".join(dict.fromkeys(map(self._zone_name, moments)))
+
+    def _zone_name(self, us: int) -> str:
+        local = self.local(us)
+        name = local.tzname() or ""
+        if re.fullmatch("[A-Za-z]+", name):
+            return name
+        minutes = round((local.utcoffset() or datetime.timedelta()).total_seconds() / 60)
+        hours, rest = divmod(abs(minutes), 60)
+        return f"UTC{'-' if minutes < 0 else '+'}{hours}" + (f":{rest:02}" if rest else "")
+
+    def time(self, us: int, *, seconds: bool = False) -> str:
+        """Return `02:16` or `02:16:05`."""
+        return time_words(Instant(us), self.wall, seconds=seconds)
+
+    def date(self, us: int) -> str:
+        """Return `14 Mar`, with the year if it is not that of the report."""
+        is_other_year = self.day is None or self.local(us).year != self.local(self.day).year
+        return date_words(Instant(us), self.wall, year=is_other_year)
+
+    def date_if_different(self, us: int) -> str:
+        """Return the date, or nothing on the day of the report."""
+        is_same_day = self.day is not None and self.local(us).date() == self.local(self.day).date()
+        return "" if is_same_day else self.date(us)
+
+    def stamp(self, us: int) -> str:
+        """Return `02:16:05` or `13 Mar 23:58:00`."""
+        return f"{self.date_if_different(us)} {self.time(us, seconds=True)}".lstrip()
+
+    def with_utc(self, us: int) -> str:
+        """Return `14 Mar 02:31 (01:31 UTC)`; the date is repeated if it is another one in UTC."""
+        local = f"{self.date(us)} {self.time(us)}"
+        if self.local(us).utcoffset() == datetime.timedelta():
+            return f"{local} UTC"
+        is_same_date = self.local(us).date() == self.utc.local(us).date()
+        utc = self.utc.time(us) if is_same_date else f"{self.utc.date(us)} {self.utc.time(us)}"
+        return f"{local} ({utc} UTC)"
+
+    @property
+    def day_line(self) -> str:
+        """`Saturday 14 March 2026`, with a note if the year was assumed."""
+        if self.day is None:
+            return "Date unknown"
+        local = self.local(self.day)
+        date = f"{local.day} {_MONTHS[local.month - 1]} {local.year}"
+        return f"{date} (year assumed)" if self.wall.year_assumed else f"{_WEEKDAYS[local.weekday()]} {date}"
+
+    @property
+    def zone_line(self) -> str:
+        """`Times in CET`, with a note if the time zone was assumed."""
+        return f"Times in {self.label}" + (" (time zone assumed)" if self.wall.assumed else "")
+
+    def resolve(self, date: str | None, time: str, near: int | None) -> int | None:
+        """Return the moment of a UTC timestamp in a sentence.
+
+        A sentence omits the date if the logs lie within one day. Otherwise the day closest to `near` is meant.
+        """
+        if date:
+            return time_us(f"{date}T{time}Z")
+        since_midnight = time_us(f"1970-01-01T{time}Z")
+        near = self.day if near is None else near
+        if since_midnight is None or near is None:
+            return None
+        if self.span is not None and self.span[0] // DAY == self.span[1] // DAY == near // DAY:
+            return near // DAY * DAY + since_midnight
+        ahead = (since_midnight - near) % DAY
+        return near + ahead - (DAY if ahead > DAY // 2 else 0)
+
+
+def clock_of(doc: schema.Document) -> ReportClock:
+    """Return the clock of a report that has its summary."""
+    spans = (span for node in doc.nodes for span in node.coverage)
+    edges = [us for span in spans for us in known_times(span.start, span.end)]
+    return ReportClock(doc.summary.clock, time_us(doc.summary.at), (min(edges), max(edges)) if edges else None)
+
+
+def timestamp(time: str | None, otherwise: str = "Unknown") -> str:
+    """Return a time of the JSON report as sentences hold it, so that it is shown like those."""
+    us = time_us(time)
+    return otherwise if us is None else f"{stamp_words(us)} UTC"

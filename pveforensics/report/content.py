@@ -1,0 +1,165 @@
+"""What page, ticket and terminal all show, looked up in the account of a JSON report."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.account.migration import complete_document
+from pveforensics.case import schema
+from pveforensics.case.document import parse_document
+from pveforensics.grouping import group_by_key
+from pveforensics.model import FindingRole, Phrase, join_names
+from pveforensics.report.clock import clock_of, timestamp
+from pveforensics.report.labels import STATUSES, label_of
+from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.wording import count_words, sort_names
+
+AnyDocument = Mapping[str, Any] | schema.Document
+
+_PROOF_LINES = 3
+
+
+class Action(NamedTuple):
+    """One recommended step in whole sentences. `near` is the time from which its timestamps are dated."""
+
+    text: str
+    caution: str
+    node: str
+    command: str
+    expected: str
+    finding: schema.Finding | None
+    near: int | None
+    is_caution: bool
+    is_immediate: bool
+
+
+class ReportContent:
+    """A JSON report with its account, and lookups into it. Raises UsageError if the report is damaged."""
+
+    def __init__(self, document: AnyDocument) -> None:
+        self.doc = doc = complete_document(parse_document(document))
+        self.summary = doc.summary
+        self.clock = clock_of(doc)
+        self.findings = {finding.id: finding for finding in doc.findings}
+        self.incidents = {incident.id: incident for incident in doc.incidents}
+        self.lead = next((each for each in doc.summary.incidents if each.incident == doc.summary.incident), None)
+        self.lead_id = doc.summary.incident or ""
+        self.stories = group_by_key((row.incident, row) for row in doc.story)
+        self.impacts = group_by_key((row.incident, row) for row in doc.impact)
+        self.actions = [self._action(step) for step in doc.steps]
+        self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
+        self.cautions = [each for each in self.actions if each.is_immediate and each.is_caution]
+
+    def _action(self, step: schema.AdvisedStep) -> Action:
+        remedy = step.remedy
+        finding = next(iter(self.look_up(step.findings)), None)
+        has_label = not remedy.expect or remedy.expect.startswith("Expected")
+        return Action(
+            text=as_sentence(remedy.text),
+            caution=as_sentence(remedy.caution),
+            node=remedy.node,
+            command=remedy.command,
+            expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
+            finding=finding,
+            near=time_us(finding.start) if finding else None,
+            is_caution=remedy.step == "hold" and not remedy.command,
+            is_immediate=step.immediate,
+        )
+
+    def look_up(self, ids: Sequence[str]) -> list[schema.Finding]:
+        """Return the findings with these ids."""
+        return [self.findings[each] for each in ids if each in self.findings]
+
+    def near(self, ids: Sequence[str]) -> int | None:
+        """Return the start of the first of these findings, from which a sentence about them is dated."""
+        return next((time_us(finding.start) for finding in self.look_up(ids)), None)
+
+    @property
+    def headline(self) -> Sequence[Phrase]:
+        """The parts of the headline."""
+        return self.summary.headline_parts or [Phrase(self.summary.headline)]
+
+    @property
+    def status(self) -> str:
+        """The display name of the status."""
+        return label_of(STATUSES, self.summary.status)
+
+    @property
+    def severity_ending(self) -> str:
+        """What follows `Severity: high`: the reason, or only the period."""
+        reason = self.summary.severity_reason
+        return f", because {as_sentence(reason)}" if reason else "."
+
+    @property
+    def end_of_logs(self) -> int | None:
+        """The time that the status line is about."""
+        return time_us(self.doc.at_end.at)
+
+    @property
+    def subject(self) -> tuple[str, str, str]:
+        """What the report is about, as the words before its name, the name, and the words after it."""
+        count, name = self.summary.node_count, self.doc.cluster.name
+        names = [node.name for node in self.doc.nodes if node.name != UNKNOWN_NODE]
+        if name:
+            return "Cluster ", name, f", {count_words(count, 'node')}" if count else ""
+        if count <= 1:
+            return ("Node ", names[0], "") if len(names) == 1 else ("Node name unknown", "", "")
+        return ("Nodes ", join_names(sort_names(names)), "") if len(names) == count else (f"{count} nodes", "", "")
+
+    @property
+    def without_actions(self) -> str:
+        """What stands in place of the immediate actions if there are none."""
+        is_calm = self.summary.status == "no_failure" and not self.actions
+        return "No action required." if is_calm else "No immediate action was identified."
+
+    @property
+    def later_actions(self) -> int:
+        """The number of steps that are not immediate."""
+        return sum(not each.is_immediate for each in self.actions)
+
+    @property
+    def pointer_to_actions(self) -> str:
+        """Where a reader of the ticket or the terminal finds the steps that are not immediate."""
+        count = self.later_actions
+        return f"The full report lists {count_words(count, 'recommended action')}." if count else ""
+
+    @property
+    def lead_roles(self) -> Sequence[FindingRole]:
+        """The findings behind the headline. Without an incident they have no roles, and are grouped by rule."""
+        if self.lead is not None:
+            return self.lead.roles
+        by_rule = group_by_key((each.rule, each.id) for each in self.look_up(self.summary.findings))
+        return [FindingRole("", tuple(ids)) for ids in by_rule.values()]
+
+    def proof_of(self, finding: schema.Finding) -> list[str]:
+        """Return the ids of the lines that prove a finding."""
+        return [key for key in finding.proof or finding.evidence[:_PROOF_LINES] if key in self.doc.evidence]
+
+    def key_evidence(self) -> list[schema.Evidence]:
+        """Return the lines for a short summary: the proof of the headline's finding, the root cause's, then others."""
+        first = [self.lead.head if self.lead else "", self.summary.root_cause or ""]
+        others = [key for role in self.lead_roles for key in role.findings[:1]]
+        risks = {key for role in self.lead_roles if role.role == "risk" for key in role.findings}
+        findings = self.look_up([key for key in (*first, *others) if key not in risks])
+        keys = [key for each in findings for key in self.proof_of(each)[: 2 if each.id in first else 1]]
+        return [self.doc.evidence[key] for key in dict.fromkeys(keys)]
+
+
+def read_report(document: AnyDocument | ReportContent) -> ReportContent:
+    """Return the content of a report, which several outputs can share."""
+    return document if isinstance(document, ReportContent) else ReportContent(document)
+
+
+def location_of(line: schema.Evidence) -> str:
+    """Return `alpha/var/log/syslog, line 43`."""
+    return f"{line.path}, line {line.line}" if line.line else line.path
+
+
+def describe_occurrences(error: schema.UnexplainedLine) -> str:
+    """Return which program logged an unrecognized error, how often, where and when."""
+    nodes = join_names(sort_names(node for node in error.nodes if node != UNKNOWN_NODE))
+    words = ["Logged", "once" if error.count == 1 else f"{error.count:,} times"]
+    words += [f"by {error.program}"] if error.program else []
+    words += [f"on {nodes}"] if nodes else []
+    when = f"{'' if error.count == 1 else ', first'} at {timestamp(error.start)}" if error.start else ""
+    return f"{' '.join(words)}{when}."

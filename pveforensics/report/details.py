@@ -1,0 +1,262 @@
+"""The folds under "Details" that are plain lists. Each states its result in one line while it is closed."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.account.root_cause import cause_name
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.model import join_names
+from pveforensics.report.clock import timestamp
+from pveforensics.report.content import ReportContent, describe_occurrences
+from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
+from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
+from pveforensics.timebase import duration_words
+from pveforensics.wording import count_words, guest_label, sort_names
+
+MOST_ROWS = 200
+_NOT_CHANGES = frozenset({"login", "routine"})
+_MOST_GUESTS = 20
+
+
+class Row(NamedTuple):
+    """One entry of a fold. `quoted` is shown verbatim, `items` as a list below it, and `lines` are evidence ids."""
+
+    name: str = ""
+    text: str = ""
+    quoted: str = ""
+    lines: Sequence[str] = ()
+    items: Sequence[str] = ()
+    near: int | None = None
+
+
+class Fold(NamedTuple):
+    """A list with its title and its result. A fold without rows is not shown."""
+
+    anchor: str
+    title: str
+    result: str
+    rows: Sequence[Row]
+
+
+def fencing_timing(report: ReportContent) -> Fold:
+    """Return the steps of the leading incident's fences, beside the times that the protocol sets."""
+    findings = report.look_up([key for role in report.lead_roles for key in role.findings])
+    timed = [finding for finding in findings if finding.stopwatch]
+    rows = [_timing_row(each, step, names_node=len(timed) > 1) for each in timed for step in each.stopwatch]
+    measured = [step for each in timed for step in each.stopwatch if step.measured_s is not None]
+    result = f"{sum(map(_is_on_time, measured))} of {count_words(len(measured), 'measured step')} as expected"
+    if len(rows) > len(measured):
+        result += f"; {len(rows) - len(measured)} could not be measured"
+    return Fold("fencing-timing", "Fencing timing", result, rows if measured else [])
+
+
+def _is_on_time(step: schema.Measure) -> bool:
+    """Return whether a measured step is in its range, allowing for timestamps in whole seconds and for polling."""
+    low, high = step.expected_s
+    slack = max(2.0, 0.1 * high)
+    return step.measured_s is not None and low - slack <= step.measured_s <= high + slack
+
+
+def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bool) -> Row:
+    low, high = (round(edge) for edge in step.expected_s)
+    expected = f"{low} s" if low == high else f"{low} to {high} s"
+    text = f"Not measured (expected: {expected})."
+    if step.measured_s is not None:
+        verdict = "" if _is_on_time(step) else " This is outside the expected range."
+        text = f"Measured {duration_words(step.measured_s)} (expected: {expected}).{verdict}"
+    node = f" ({join_names(finding.nodes)})" if names_node and finding.nodes else ""
+    return Row(f"{step.step}{node}:", f"{text} {as_sentence(step.note)}".strip(), near=time_us(finding.start))
+
+
+def unrecognized_errors(report: ReportContent) -> Fold:
+    """Return the messages that look like errors and match no rule."""
+    errors = report.doc.unexplained
+    rows = [Row(quoted=each.text, text=describe_occurrences(each), lines=each.evidence) for each in errors]
+    return Fold("unrecognized-errors", "Unrecognized errors", count_words(len(rows), "kind"), rows)
+
+
+def benign_messages(report: ReportContent) -> Fold:
+    """Return the alarming messages that have a harmless explanation."""
+    rows = [Row(quoted=each.text, text=as_sentence(each.why), lines=each.evidence) for each in report.doc.benign]
+    return Fold("benign-messages", "Benign messages", count_words(len(rows), "kind"), rows)
+
+
+def causes_ruled_out(report: ReportContent) -> Fold:
+    """Return the causes that the evidence excludes for the headline's finding."""
+    head = report.findings.get(report.lead.head) if report.lead else None
+    causes = head.ruled_out if head else []
+    near = time_us(head.start) if head else None
+    rows = [
+        Row(f"{capitalize(cause_name(each.cause))}:", as_sentence(each.why), lines=each.evidence, near=near)
+        for each in causes
+    ]
+    names = join_names([cause_name(each.cause) for each in causes], 5)
+    return Fold("causes-ruled-out", "Causes ruled out", capitalize(names), rows)
+
+
+def checks_passed(report: ReportContent) -> Fold:
+    """Return the checks that applied and found nothing."""
+    checks = [check for check in report.doc.checks if check.outcome == "clear"]
+    rows = [Row(f"{name}:", names) for name, names in _checks_by_class(checks)]
+    result = f"{_count_checks(checks)} found nothing in the files provided"
+    return Fold("checks-passed", "Checks passed", result, rows)
+
+
+def checks_not_run(report: ReportContent) -> Fold:
+    """Return the checks that lacked their input, under the reason that they share."""
+    checks = [check for check in report.doc.checks if check.outcome == "could_not_check"]
+    by_reason = group_by_key((check.reason, check) for check in checks)
+    rows = [
+        Row(f"Not run because {as_sentence(reason)}", items=[": ".join(each) for each in _checks_by_class(members)])
+        for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
+    ]
+    return Fold("checks-not-run", "Checks not run", f"{_count_checks(checks)} lacked the necessary files", rows)
+
+
+def _count_checks(checks: Iterable[schema.Check]) -> str:
+    return count_words(len({check.rule for check in checks}), "check")
+
+
+def _checks_by_class(checks: Iterable[schema.Check]) -> list[tuple[str, str]]:
+    """Return each class with the names of its checks. Earlier releases have only the rule id, which is code."""
+    by_class = group_by_key((label_of(CLASSES, check.class_), check) for check in checks)
+    return [(name, _list_checks(members)) for name, members in sorted(by_class.items())]
+
+
+def _list_checks(checks: Iterable[schema.Check]) -> str:
+    nodes_by_name = group_by_key((check.name or f"`{check.rule}`", check.node) for check in checks)
+    names = []
+    for name, nodes in sorted(nodes_by_name.items()):
+        names.append(f"{name} ({join_names(sort_names(nodes))})" if all(nodes) else name)
+    return as_sentence("; ".join(names))
+
+
+def recent_changes(report: ReportContent) -> Fold:
+    """Return the changes up to the time that the report is about, newest first."""
+    changes = [each for each in report.doc.changes if _NOT_CHANGES.isdisjoint((each.kind, each.topic))]
+    limit = time_us(report.summary.at) if report.summary.root_cause else None
+    if limit is not None:
+        changes = [each for each in changes if (time_us(each.at) or limit) <= limit]
+    changes.sort(key=lambda each: each.at or "", reverse=True)
+    rows = [Row(_when_and_where(each.at, each.node), as_sentence(each.what), lines=each.evidence) for each in changes]
+    result = f"{count_words(len(rows), 'change')} in the logs" + ("" if limit is None else " before the failure")
+    return Fold("recent-changes", "Recent changes", result, rows)
+
+
+def _when_and_where(time: str | None, node: str) -> str:
+    when = timestamp(time, "Time unknown")
+    return f"{when}:" if node in ("", UNKNOWN_NODE) else f"{when}, {node}:"
+
+
+def node_boots(report: ReportContent) -> Fold:
+    """Return each boot with how it ended and what shows that."""
+    rows = [
+        Row(
+            f"{node.name}, {timestamp(boot.start, 'unknown start')} to {timestamp(boot.end, 'unknown end')}:",
+            as_sentence(": ".join(filter(None, (label_of(BOOT_ENDS, boot.ended_by), boot.why)))),
+            lines=boot.evidence,
+            near=time_us(boot.end),
+        )
+        for node in report.doc.nodes
+        for boot in node.boots
+    ]
+    return Fold("boots", "Boots", f"{count_words(len(rows), 'boot')} in the logs", rows)
+
+
+def failover_targets(report: ReportContent) -> Fold:
+    """Return for each HA guest whether it could start on the nodes that HA may choose."""
+    placements = report.doc.placement
+    groups = group_by_key(((each.guest, each.verdict, each.why), each) for each in placements)
+    rows = [
+        Row(
+            f"{guest_label(guest)} on {join_names(sort_names(each.node for each in members))}:",
+            as_sentence(": ".join(filter(None, (label_of(PLACEMENTS, verdict), why)))),
+            lines=members[0].evidence,
+        )
+        for (guest, verdict, why), members in groups.items()
+    ]
+    guests = count_words(len({each.guest for each in placements}), "HA guest")
+    return Fold("failover-targets", "Failover targets", guests, rows)
+
+
+def postmortem_template(report: ReportContent) -> Fold:
+    """Return the usual fields of a post-mortem, filled from the account of the leading incident."""
+    summary, lead = report.summary, report.lead
+    fold = Fold("post-mortem", "Post-mortem template", "Filled in as far as the logs allow", [])
+    if lead is None or summary.root_cause is None:
+        return fold
+    causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
+    guests = [impact_sentence(row) for row in report.impacts[lead.incident][:_MOST_GUESTS]]
+    nodes = sort_names(node for each in report.look_up(summary.findings) for node in each.nodes if node != UNKNOWN_NODE)
+    rows = [
+        Row("Date:", as_sentence(report.clock.day_line)),
+        Row("Summary:", summary.headline),
+        Row("Severity:", f"{summary.severity}{report.severity_ending}"),
+        Row("Status:", f"{report.status}. {report.doc.at_end.statement}"),
+        Row("Nodes:", as_sentence(join_names(nodes, None) or "Unknown")),
+        Row("Impact:", summary.impact, items=guests),
+        *(Row("Root cause:", f"{each.answer} {each.detail}", near=report.near(each.findings)) for each in causes),
+        _trigger(report),
+        Row("Action items:", "" if report.immediate else "To be completed.", items=[a.text for a in report.immediate]),
+        Row("Detection and lessons learned:", "To be completed."),
+    ]
+    return fold._replace(rows=rows)
+
+
+def _trigger(report: ReportContent) -> Row:
+    """Return the trigger, which the JSON report holds as the id of a finding or as a log line."""
+    incident = report.incidents.get(report.lead_id)
+    trigger = incident.trigger if incident else ""
+    if trigger in report.findings:
+        return Row("Trigger:", as_sentence(report.findings[trigger].title), near=report.near([trigger]))
+    return Row("Trigger:", quoted=trigger) if trigger else Row("Trigger:", "Not in the logs.")
+
+
+def sources(report: ReportContent) -> Fold:
+    """Return the files that could not be read, the notes, how the clocks were read, and the files that were."""
+    doc = report.doc
+    damaged = [Row("Not read completely:", as_sentence(each.reason), each.path) for each in doc.not_read if each.damage]
+    rows = [
+        *damaged,
+        *(Row("Note:", as_sentence(note)) for note in doc.notes),
+        *(_clock_row(node) for node in doc.nodes if node.in_bundle),
+        *map(_source_row, doc.sources),
+        *(Row("Not read:", as_sentence(each.reason), each.path) for each in doc.not_read if not each.damage),
+    ]
+    lines = sum(source.lines for source in doc.sources)
+    result = f"{count_words(len(doc.sources), 'file')}, {count_words(lines, 'line')}"
+    if damaged:
+        result += f"; {count_words(len(damaged), 'file')} could not be read completely"
+    return Fold("sources", "Sources", result, rows)
+
+
+def _source_row(source: schema.Source) -> Row:
+    facts = (source.kind.replace("_", " "), count_words(source.lines, "line"), size_in_decimal(source.size))
+    return Row(quoted=source.path, text=f"{', '.join(filter(None, facts))}, SHA-256 `{source.sha256[:16] or '?'}`")
+
+
+def _clock_row(node: schema.Node) -> Row:
+    parts = [f"Time zone: {node.timezone or 'unknown'}" + (f" ({node.timezone_basis})" if node.timezone_basis else "")]
+    if node.year_basis:
+        parts.append(f"Source of the year: {node.year_basis}")
+    if abs(node.clock_offset_s) >= 0.1:
+        direction = "ahead" if node.clock_offset_s > 0 else "behind"
+        parts.append(f"The clock was {duration_words(abs(node.clock_offset_s))} {direction}")
+    return Row("Clock:" if node.name == UNKNOWN_NODE else f"Clock of {node.name}:", " ".join(map(as_sentence, parts)))
+
+
+AFTER_OTHER_FINDINGS = (
+    unrecognized_errors,
+    benign_messages,
+    causes_ruled_out,
+    checks_passed,
+    checks_not_run,
+    recent_changes,
+    node_boots,
+    failover_targets,
+    postmortem_template,
+    sources,
+)

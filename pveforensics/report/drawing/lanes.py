@@ -1,0 +1,180 @@
+"""The lanes of the chart: when nodes, guests and components were up, degraded or down, as far as the report shows."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.report.content import ReportContent
+from pveforensics.report.impact_table import duration_text
+from pveforensics.report.labels import CLASSES, label_of
+from pveforensics.report.phrases import known_times, time_us
+from pveforensics.report.prose import plain_prose
+from pveforensics.timebase import SECOND
+from pveforensics.wording import count_words, guest_label, sort_names
+
+_NODE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss", "planned_shutdown", "evidence_gap", "misconfiguration"}
+_MOST_NODES, _MOST_GUESTS, _MOST_COMPONENTS = 5, 3, 2
+
+
+class Bar(NamedTuple):
+    """A span of one state: `up`, `degraded`, `down`, `planned` or `unknown`."""
+
+    state: str
+    start: int
+    end: int
+    label: str = ""
+
+
+class Lane(NamedTuple):
+    """One row of the chart, which several nodes or guests share if they have the same bars."""
+
+    name: str
+    bars: Sequence[Bar]
+
+    @property
+    def is_affected(self) -> bool:
+        """Whether the lane shows anything but uptime and gaps."""
+        return any(bar.state not in ("up", "unknown") for bar in self.bars)
+
+
+def find_lanes(report: ReportContent, window: tuple[int, int]) -> tuple[list[Lane], int]:
+    """Return the lanes of the leading incident within a window, and the number of those that do not fit."""
+    intervals = group_by_key((each.subject, each) for each in report.doc.intervals if each.subject.startswith("node:"))
+    nodes = {node.name: node for node in report.doc.nodes}
+    node_lanes = [
+        Lane(_node_name(name), _flatten(_node_bars(report, nodes[name], intervals[f"node:{name}"], window), window))
+        for name in sort_names(nodes)
+    ]
+    groups = (
+        (_merge(node_lanes, _MOST_NODES, "node", window), _MOST_NODES),
+        (list(_component_lanes(report, window)), _MOST_COMPONENTS),
+        (_merge(list(_guest_lanes(report, window)), _MOST_GUESTS, "guest", window), _MOST_GUESTS),
+    )
+    return [lane for lanes, most in groups for lane in lanes[:most]], sum(len(lanes[most:]) for lanes, most in groups)
+
+
+def _node_name(name: str) -> str:
+    return "Node" if name == UNKNOWN_NODE else name
+
+
+def _node_bars(
+    report: ReportContent, node: schema.Node, intervals: Sequence[schema.Interval], window: tuple[int, int]
+) -> Iterator[Bar]:
+    """Yield the bars of a node. Each one is painted over those before it."""
+    yield Bar("unknown", *window)
+    logged = [edges for span in node.coverage if len(edges := known_times(span.start, span.end)) == 2]
+    yield from (Bar("up", start, end) for start, end in logged)
+    last_line = max((end for _, end in logged), default=window[0])
+    end_of_logs = report.end_of_logs or window[1]
+    by_state = group_by_key((each.state, each) for each in intervals)
+    yield from _bars(filter(_is_network_fault, by_state["network_trouble"]), "degraded", "Network errors", last_line)
+    # Every node is without quorum while it starts, which is not a fault.
+    lost = (each for each in by_state["inquorate"] if each.fields.get("opened_by", "lost") == "lost")
+    yield from _bars(lost, "degraded", "No quorum", last_line)
+    yield from _bars(by_state["ended"], "unknown", "", end_of_logs)
+    vanished = (each for each in by_state["unreachable"] if each.fields.get("manner") == "vanished")
+    for bar in _bars(vanished, "degraded", "Unreachable", end_of_logs):
+        yield bar._replace(start=max(bar.start, last_line))
+    yield from _downtimes(report, node.name, by_state["ended"])
+    for at_end in report.doc.at_end.nodes:
+        since = time_us(at_end.since)
+        if at_end.name == node.name and since is not None and at_end.state in ("down", "shut_down"):
+            yield _down_bar(since, end_of_logs, is_planned=at_end.state == "shut_down")
+
+
+def _is_network_fault(interval: schema.Interval) -> bool:
+    """Return whether the node's own network failed, as opposed to a stopped peer or an unreachable QDevice."""
+    return not interval.fields.get("explained_by") and interval.fields.get("shape") != "qdevice"
+
+
+def _bars(intervals: Iterable[schema.Interval], state: str, label: str, open_end: int) -> Iterator[Bar]:
+    for each in intervals:
+        if (start := time_us(each.start)) is not None:
+            yield Bar(state, start, time_us(each.end) or open_end, label)
+
+
+def _downtimes(report: ReportContent, node: str, ends: Iterable[schema.Interval]) -> Iterator[Bar]:
+    """Yield the times between two boots. A node whose log stopped early was down only from its finding's start."""
+    findings = (each for each in report.doc.findings if each.class_ in NODE_ENDING_CLASSES and node in each.nodes)
+    failures = known_times(*(each.start for each in findings))
+    for each in ends:
+        start, end, manner = time_us(each.start), time_us(each.end), each.fields.get("manner")
+        if start is None or end is None or manner not in ("clean", "unclean"):
+            continue
+        start = min((us for us in failures if start <= us < end), default=start)
+        yield _down_bar(start, end, is_planned=manner == "clean")
+
+
+def _down_bar(start: int, end: int, *, is_planned: bool) -> Bar:
+    return Bar("planned", start, end, "Shut down") if is_planned else Bar("down", start, end, "Down")
+
+
+def _flatten(bars: Iterable[Bar], window: tuple[int, int]) -> list[Bar]:
+    """Return what is visible of the bars within the window, in order of time."""
+    visible: list[Bar] = []
+    for bar in bars:
+        start, end = max(bar.start, window[0]), min(bar.end, window[1])
+        if start >= end:
+            continue
+        before = [each._replace(end=min(each.end, start)) for each in visible if each.start < start]
+        after = [each._replace(start=max(each.start, end)) for each in visible if each.end > end]
+        visible = [*before, bar._replace(start=start, end=end), *after]
+    return visible
+
+
+def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
+    """Yield a lane for each row of the impact table that has a duration. Nothing is claimed outside of that."""
+    for row in report.impacts[report.lead_id]:
+        start = time_us(row.start)
+        end = report.end_of_logs if row.ongoing else time_us(row.end)
+        # An upper bound may span several outages, or begin before the guest went down.
+        if start is None or end is None or row.duration_s is None or row.bound == "at_most":
+            continue
+        label = f"{plain_prose(row.text, report.clock)} ({duration_text(row)})"
+        bar = Bar("down" if row.effect == "down" else "degraded", start, end, label)
+        yield Lane(guest_label(row.guest), _flatten([bar], window))
+
+
+def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
+    """Yield a lane for each storage or other component that had an uninterrupted outage."""
+    findings = report.look_up([key for role in report.lead_roles if role.role != "risk" for key in role.findings])
+    bars = []
+    for finding in filter(_is_component_outage, findings):
+        start = time_us(finding.start)
+        end = report.end_of_logs if finding.id in report.doc.at_end.ongoing else time_us(finding.end)
+        if start is not None and end is not None and end > start:
+            name = finding.storages[0] if len(finding.storages) == 1 else label_of(CLASSES, finding.class_)
+            bars.append((name, Bar("degraded", start, end, plain_prose(finding.title, report.clock, start))))
+    for name, members in group_by_key(bars).items():
+        yield Lane(name, _flatten(reversed(members), window))
+
+
+def _is_component_outage(finding: schema.Finding) -> bool:
+    is_of_node = finding.class_ in _NODE_CLASSES or finding.class_ == "network_failure"
+    is_lasting = finding.course in ("outage", "fault") and not finding.intermittent
+    return is_lasting and not is_of_node and finding.headline.about != "guests"
+
+
+def _merge(lanes: list[Lane], most: int, noun: str, window: tuple[int, int]) -> list[Lane]:
+    """Return the lanes; if there are too many, those that look the same as one, and the affected ones first."""
+    if len(lanes) <= most:
+        return lanes
+    grain = max(SECOND, (window[1] - window[0]) // 50)
+    groups = group_by_key((_outline(lane, window[0], grain), lane) for lane in lanes).values()
+    merged = [group[0] if len(group) == 1 else _shared_lane(group, noun) for group in groups]
+    return sorted(merged, key=lambda lane: not lane.is_affected)
+
+
+def _outline(lane: Lane, origin: int, grain: int) -> tuple[tuple[str, int], ...]:
+    return tuple((bar.state, round((bar.end - origin) / grain)) for bar in lane.bars)
+
+
+def _shared_lane(group: Sequence[Lane], noun: str) -> Lane:
+    """Return one lane for several. It keeps a label only if that is true of them all."""
+    labels = zip(*([bar.label for bar in lane.bars] for lane in group), strict=True)
+    bars = zip(group[0].bars, labels, strict=True)
+    shared = [bar if len(set(each)) == 1 else bar._replace(label="") for bar, each in bars]
+    return Lane(count_words(len(group), noun), shared)

@@ -1,0 +1,68 @@
+"""The rows of the impact table, as cells for the page and as sentences for the ticket and the terminal."""
+
+from typing import NamedTuple
+
+from pveforensics.account.impact import duration_of
+from pveforensics.case import schema
+from pveforensics.model import ImpactRow
+from pveforensics.report.clock import timestamp
+from pveforensics.report.phrases import as_sentence
+from pveforensics.timebase import duration_words
+from pveforensics.wording import guest_label
+
+UNKNOWN = "Unknown"
+ONGOING = "Ongoing"
+NOT_LOGGED = "Not in the logs"
+
+
+class ImpactCells(NamedTuple):
+    """One row of the table. No cell is empty, except for an unknown name."""
+
+    guest: str
+    name: str
+    effect: str
+    start: str
+    until: str
+    duration: str
+    data_loss: str
+    last_backup: str
+
+
+def duration_text(row: schema.ImpactRow) -> str:
+    """Return the duration in the words that the account uses for it; empty if it is unknown."""
+    return duration_of(ImpactRow(row.guest, row.incident, duration_s=row.duration_s, bound=row.bound))
+
+
+def impact_cells(row: schema.ImpactRow) -> ImpactCells:
+    """Return the cells of a row."""
+    return ImpactCells(
+        guest=guest_label(row.guest),
+        name=row.name,
+        effect=row.text or UNKNOWN,
+        start=timestamp(row.start),
+        until=ONGOING if row.ongoing else timestamp(row.end),
+        duration=duration_text(row) or UNKNOWN,
+        data_loss=_data_loss(row),
+        last_backup=timestamp(row.last_backup, NOT_LOGGED),
+    )
+
+
+def _data_loss(row: schema.ImpactRow) -> str:
+    if row.data_age_s:
+        return f"Last {duration_words(row.data_age_s)}"
+    return "Yes" if row.effect == "data_lost" else UNKNOWN
+
+
+def impact_sentence(row: schema.ImpactRow) -> str:
+    """Return a row as one line, without the cells that are unknown."""
+    cells = impact_cells(row)
+    known = {
+        "From": cells.start,
+        "Until": cells.until.replace(ONGOING, "ongoing"),
+        "Duration": cells.duration,
+        "Data loss": cells.data_loss if cells.data_loss == UNKNOWN else cells.data_loss.lower(),
+        "Last backup": cells.last_backup,
+    }
+    parts = [f"{name}: {value}." for name, value in known.items() if value not in (UNKNOWN, NOT_LOGGED)]
+    effect = "The effect is unknown" if cells.effect == UNKNOWN else cells.effect
+    return " ".join((f"{guest_label(row.guest, row.name)}: {as_sentence(effect)}", *parts))

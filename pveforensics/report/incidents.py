@@ -1,0 +1,100 @@
+"""The incidents on the page: the leading one, and the others by kind, as many of them in full as the size allows."""
+
+from collections.abc import Sequence
+from itertools import zip_longest
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.model import FindingRole, join_names
+from pveforensics.report.cards import Card
+from pveforensics.report.content import ReportContent
+from pveforensics.report.impact_table import impact_cells
+from pveforensics.report.labels import STATUSES, label_of
+from pveforensics.wording import sort_names
+
+MOST_IN_FULL = 60
+MOST_LISTED = 300
+_MOST_CARDS = 20
+_MOST_ROWS = 100
+_MOST_GUESTS = 300
+
+
+class CausalLink(NamedTuple):
+    """One finding led to another."""
+
+    cause: schema.Finding
+    effect: schema.Finding
+    why: str
+
+
+class IncidentPart:
+    """The timeline, impact and findings of one incident, or of a report that has none."""
+
+    def __init__(self, report: ReportContent, incident: str, roles: Sequence[FindingRole]) -> None:
+        story = report.stories[incident]
+        self.key_rows = [row for row in story if row.key]
+        other_rows = [row for row in story if not row.key]
+        self.other_rows = other_rows[:_MOST_ROWS]
+        self.rows_left_out = len(other_rows[_MOST_ROWS:])
+        self.impact = [impact_cells(row) for row in report.impacts[incident][:_MOST_GUESTS]]
+        self.guests_left_out = len(report.impacts[incident][_MOST_GUESTS:])
+        groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
+        open_lines = 3 if len(groups) <= 2 else 2
+        self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
+        self.cards_left_out = len(groups[_MOST_CARDS:])
+        record = report.incidents.get(incident)
+        self.chain_title = record.title if record else ""
+        self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _causal_links(report: ReportContent, incident: schema.Incident) -> list[CausalLink]:
+    """Return the links, with those that would read the same only once."""
+    pairs = ((report.look_up([link.cause, link.effect]), link.why) for link in incident.links)
+    links = [CausalLink(pair[0], pair[1], why) for pair, why in pairs if len(pair) == 2]
+    return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
+
+
+class OtherIncident(NamedTuple):
+    """An incident that does not lead the report. Without a `part` it has only its line."""
+
+    summary: schema.IncidentSummary
+    status: str
+    part: IncidentPart | None
+
+
+class IncidentKind(NamedTuple):
+    """Equal incidents, newest first. `total` includes those that are left to the JSON report."""
+
+    title: str
+    total: int
+    nodes: str
+    ongoing: int
+    incidents: list[OtherIncident]
+
+
+def other_incidents(report: ReportContent) -> list[IncidentKind]:
+    """Return the other incidents by kind, newest first. The kinds take turns in using the available space."""
+    others = [each for each in report.summary.incidents if each.incident != report.lead_id]
+    others.sort(key=lambda each: each.start or each.end or "", reverse=True)
+    kinds = list(group_by_key((each.kind, each) for each in others).values())
+    in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
+    places = {each.incident: place for place, each in enumerate(in_turns)}
+    return [_kind(report, members, places) for members in kinds[:MOST_LISTED]]
+
+
+def _kind(report: ReportContent, members: Sequence[schema.IncidentSummary], places: dict[str, int]) -> IncidentKind:
+    listed = []
+    for each in members:
+        place = places[each.incident]
+        part = IncidentPart(report, each.incident, each.roles) if place < MOST_IN_FULL else None
+        if place < MOST_LISTED:
+            listed.append(OtherIncident(each, label_of(STATUSES, each.status), part))
+    is_one_title = len({each.title for each in members}) == 1
+    return IncidentKind(
+        title=members[0].title if is_one_title else members[0].kind_title,
+        total=len(members),
+        nodes="" if is_one_title else join_names(sort_names(node for each in members for node in each.nodes)),
+        ongoing=sum(each.status == "ongoing" for each in members),
+        incidents=listed,
+    )

@@ -1,0 +1,74 @@
+"""Display names for the enum values of the JSON report."""
+
+from collections.abc import Mapping
+
+from pveforensics.report.phrases import capitalize
+
+STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
+
+TOPICS = {
+    "root_cause": "Root cause",
+    "recurrence": "Risk of recurrence",
+    "risk": "Configuration risk",
+    "changes": "Recent changes",
+    "confidence": "Confidence",
+    "missing_evidence": "Missing evidence",
+}
+
+ROLES = {
+    "root_cause": "Root cause",
+    "failure": "Failure",
+    "consequence": "Consequence",
+    "related": "Related",
+    "risk": "Risk",
+    "planned": "Planned",
+    "evidence_gap": "Missing evidence",
+}
+
+CLASSES = {
+    "fencing": "Fencing",
+    "unclean_boot": "Node resets",
+    "planned_shutdown": "Planned shutdowns",
+    "quorum_loss": "Quorum",
+    "network_failure": "Network",
+    "node_lost": "Node availability",
+    "service_failure": "Services",
+    "storage_failure": "Storage",
+    "stuck_lock": "Locks",
+    "replication_failure": "Replication",
+    "replication_divergence": "Replica consistency",
+    "ha_replication_mismatch": "HA and replication",
+    "ha_failure": "HA",
+    "kernel_crash": "Kernel",
+    "hardware_error": "Hardware",
+    "resource_exhaustion": "Resources",
+    "clock_jump": "Clocks",
+    "task_failure": "Tasks",
+    "misconfiguration": "Configuration",
+    "near_miss": "Near misses",
+    "evidence_gap": "Log coverage",
+    "": "General",
+}
+
+BOOT_ENDS = {
+    "clean_shutdown": "Ended with a clean shutdown",
+    "fencing": "Ended with a watchdog reset",
+    "kernel_crash": "Ended with a kernel crash",
+    "power_loss": "Ended unexpectedly, possibly by a power loss",
+    "unclean_unknown": "No clean shutdown is logged",
+    "end_of_log": "Last boot in the logs",
+    "": "The end is unknown",
+}
+
+PLACEMENTS = {
+    "ok": "Would start",
+    "stale": "Would start with old data",
+    "start_fails": "Would fail to start",
+    "wrong_data": "Would start with the wrong data",
+    "unknown": "Unknown",
+}
+
+
+def label_of(labels: Mapping[str, str], value: str) -> str:
+    """Return the display name of a value. One that a later release added is spelled out in words."""
+    return labels.get(value) or capitalize(value.replace("_", " "))

@@ -1,0 +1,98 @@
+"""Lays out the page: which parts are open, which are folded, and what links can lead to."""
+
+from collections.abc import Iterator
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Criticality
+from pveforensics.report import details
+from pveforensics.report.cards import Card
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.incident import draw_incident
+from pveforensics.report.drawing.weeks import draw_weeks
+from pveforensics.report.incidents import IncidentPart, other_incidents
+from pveforensics.report.quotes import Quotes
+
+_OPEN_CARDS = 4
+_OPEN_CARDS_AMONG_INCIDENTS = 2
+_MOST_OTHER_CARDS = 100
+_MOST_CITED_PER_PART = 40
+_RANKS = {each.value: each.rank for each in Criticality}
+
+
+class Page:
+    """Everything that the template needs beyond the content that all outputs share."""
+
+    def __init__(self, report: ReportContent) -> None:
+        self._report = report
+        self.quotes = Quotes(report.doc.evidence)
+        self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
+        self.kinds = other_incidents(report)
+        self.open_cards, self.folded_cards = self._split_cards()
+        other_cards = self._other_cards()
+        self.other_cards = other_cards[:_MOST_OTHER_CARDS]
+        self.other_count = sum(len(card.ids) for card in other_cards)
+        self.other_left_out = sum(len(card.ids) for card in other_cards[_MOST_OTHER_CARDS:])
+        self.other_minor = sum(
+            _RANKS.get(each.criticality, 0) <= Criticality.LOW.rank
+            for card in other_cards
+            for each in report.look_up(card.ids)
+        )
+        self.timing = details.fencing_timing(report)
+        self.folds = [make_fold(report) for make_fold in details.AFTER_OTHER_FINDINGS]
+        self.charts = draw_incident(report, self.lead.key_rows)
+        self.weeks = draw_weeks(report)
+        self._targets = self._find_targets()
+        self._anchored: set[str] = set()
+
+    def _split_cards(self) -> tuple[list[Card], list[Card]]:
+        """Return the first cards and that of the headline's finding, and the rest."""
+        most = _OPEN_CARDS_AMONG_INCIDENTS if len(self.kinds) > 3 else _OPEN_CARDS
+        head = self._report.lead.head if self._report.lead else ""
+        cards = self.lead.cards
+        is_head_late = any(head in card.ids for card in cards[most:])
+        shown = [card for place, card in enumerate(cards) if place < most - is_head_late or head in card.ids]
+        return shown, [card for card in cards if card not in shown]
+
+    def _other_cards(self) -> list[Card]:
+        """Return the findings that belong to no incident of the summary, the most severe first."""
+        report = self._report
+        roles = [*report.lead_roles, *(role for each in report.summary.incidents for role in each.roles)]
+        placed = {key for role in roles for key in role.findings}
+        others = [each for each in report.doc.findings if each.id not in placed]
+        others.sort(key=lambda each: -_RANKS.get(each.criticality, 0))
+        groups = group_by_key((each.rule or each.id, each) for each in others)
+        return [Card(report, "", group, 2) for group in groups.values()]
+
+    def _find_targets(self) -> dict[str, str]:
+        """Return the anchor for each finding on the page. One that a card only counts is linked to that card."""
+        parts = [each.part for kind in self.kinds for each in kind.incidents if each.part]
+        cards = [*self.lead.cards, *(card for part in parts for card in part.cards), *self.other_cards]
+        counted = {key: card.finding.id for card in cards for key in card.ids}
+        return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
+
+    def target(self, finding: str) -> str:
+        """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""
+        return self._targets.get(finding, "")
+
+    def anchor(self, finding: str) -> str | None:
+        """Return the id for a finding's first place on the page. A risk may appear in several incidents."""
+        if finding in self._anchored:
+            return None
+        self._anchored.add(finding)
+        return finding
+
+    def cited_lines(self) -> Iterator[str]:
+        """Yield the lines that statements rest on, those of the leading incident first."""
+        report, doc = self._report, self._report.doc
+        for parts in (
+            report.look_up(report.summary.findings),
+            report.stories[report.lead_id],
+            report.impacts[report.lead_id],
+            doc.at_end.nodes,
+            doc.at_end.guests,
+            doc.findings,
+            doc.unexplained,
+            doc.benign,
+        ):
+            for part in parts:
+                yield from part.evidence[:_MOST_CITED_PER_PART]

@@ -1,0 +1,55 @@
+"""Splits a sentence of the JSON report into text, code and times, which each output then writes in its own way."""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from pveforensics.report.clock import ReportClock
+from pveforensics.wording import name_guests
+
+_SPECIAL = re.compile(
+    r"`(?P<code>[^`]+)`"
+    r"|(?P<quotation>“[^”]*”)"
+    r"|(?P<at>\b[Aa]t (?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
+)
+
+
+class Piece(NamedTuple):
+    """A part of a sentence. `utc` is how a time reads in UTC, if that differs."""
+
+    text: str
+    is_code: bool = False
+    utc: str = ""
+
+
+def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Iterator[Piece]:
+    """Yield the pieces with local times and guests as `VM 105`. Code and quotations stay as they are."""
+    position = 0
+    for found in _SPECIAL.finditer(text):
+        yield Piece(name_guests(text[position : found.start()]))
+        yield _special_piece(found, clock, near)
+        position = found.end()
+    yield Piece(name_guests(text[position:]))
+
+
+def _special_piece(found: re.Match[str], clock: ReportClock, near: int | None) -> Piece:
+    if found["code"]:
+        return Piece(found["code"], is_code=True)
+    us = None if found["quotation"] else clock.resolve(found["date"], found["time"], near)
+    if us is None:
+        return Piece(found[0])
+    local, utc = (_time_phrase(each, us, found["at"] or "") for each in (clock, clock.utc))
+    return Piece(local, utc="" if utc == local else utc)
+
+
+def _time_phrase(clock: ReportClock, us: int, at: str) -> str:
+    """Return `at 02:16:05`, `on 13 Mar at 23:58:00` or, after any other word, `13 Mar 23:58:00`."""
+    date = clock.date_if_different(us)
+    if not at or not date:
+        return at + clock.stamp(us)
+    return f"{'On' if at[0] == 'A' else 'on'} {date} {at.lower()}{clock.time(us, seconds=True)}"
+
+
+def plain_prose(text: str, clock: ReportClock, near: int | None = None) -> str:
+    """Return a sentence without any markup."""
+    return "".join(piece.text for piece in split_prose(text, clock, near))

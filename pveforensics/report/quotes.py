@@ -1,0 +1,71 @@
+"""The log lines on the page, and the anchors that links lead to."""
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.case import schema
+from pveforensics.report.content import location_of
+from pveforensics.report.safe_text import shorten, split_at_match
+
+MOST_ADDITIONAL = 500
+MOST_WITH_CONTEXT = 250
+_LONGEST_LINE = 600
+_LONGEST_CONTEXT = 240
+
+
+class Quote(NamedTuple):
+    """One log line in three parts, the relevant one in the middle. Only its first quotation has an `anchor`."""
+
+    anchor: str
+    location: str
+    parts: tuple[str, str, str]
+    written: str
+    before: str
+    after: str
+
+
+class Quotes:
+    """Keeps track of quoted and linked lines while the page is written, so that every link has exactly one target."""
+
+    def __init__(self, evidence: Mapping[str, schema.Evidence]) -> None:
+        self._evidence = evidence
+        self._quoted: set[str] = set()
+        self._linked: dict[str, None] = {}
+
+    def quote(self, key: str) -> Quote:
+        """Return a line for quoting. The lines around it are left out once the page has many."""
+        line = self._evidence[key]
+        anchor = "" if key in self._quoted else key
+        has_context = len(self._quoted) < MOST_WITH_CONTEXT
+        self._quoted.add(key)
+        before, after = (_join_lines(side) if has_context else "" for side in (line.before, line.after))
+        parts = split_at_match(line.text, line.match, _LONGEST_LINE)
+        return Quote(anchor, location_of(line), parts, line.written if has_context else "", before, after)
+
+    def link(self, keys: Iterable[str]) -> tuple[str, str] | None:
+        """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`."""
+        key = next((each for each in keys if each in self._evidence), None)
+        if key is None:
+            return None
+        self._linked[key] = None
+        line = self._evidence[key]
+        text = line.path.rpartition("/")[2]
+        text = text if len(text) <= 24 else f"{text[:23]}…"
+        text += f" line {line.line}" if line.line else ""
+        return key, text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
+
+    def remaining(self, cited: Iterable[str]) -> tuple[list[str], int]:
+        """Return the linked and cited lines that are not quoted yet, file by file, and how many more are left out."""
+        linked = [key for key in self._linked if key not in self._quoted]
+        others = [key for key in dict.fromkeys(cited) if key in self._evidence and not self._has_place(key)]
+        keys = [*linked, *others[:MOST_ADDITIONAL]]
+        keys.sort(key=lambda key: (self._evidence[key].path, self._evidence[key].line))
+        return keys, len(others[MOST_ADDITIONAL:])
+
+    def _has_place(self, key: str) -> bool:
+        return key in self._quoted or key in self._linked
+
+
+def _join_lines(lines: Iterable[str]) -> str:
+    return "\n".join(shorten(line, _LONGEST_CONTEXT) for line in lines)
