@@ -124,7 +124,7 @@ states:
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     doubled: {fields: guest vmid other by, seen_by: any}
     stuck: {fields: guest ha node, seen_by: any}
-    placement: {fields: guest vmid name home nodes row about verdict never_copied why disk storage first lower, shown_by: ha_resources}
+    placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host}

@@ -21,14 +21,28 @@ from pveforensics.history.estate.node_tasks import find_good_backups
 from pveforensics.history.estate.storage_uses import find_uses
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
-from pveforensics.history.placement.checks import PlacementCheck
+from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.history.time_bombs import cluster, guests
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
 
-ABOUT = {14: "image", 24: "image", 25: "lock", 26: "nodes", 30: "memory", **dict.fromkeys(range(16, 24), "device")}
-"""What a row of the table is about; the others are about disks."""
+ABOUT = {
+    PlacementRow.LOCAL_IMAGE: "image",
+    PlacementRow.LOCAL_SNIPPET: "image",
+    PlacementRow.LOCK_SURVIVES_RECOVERY: "lock",
+    PlacementRow.NO_OTHER_NODE: "nodes",
+    PlacementRow.LOCAL_MEMORY_IMAGE: "memory",
+    PlacementRow.PCI_DEVICE: "device",
+    PlacementRow.OTHER_PCI_DEVICE: "device",
+    PlacementRow.RESOURCE_MAPPING: "device",
+    PlacementRow.USB_DEVICE: "device",
+    PlacementRow.HOST_PORT: "device",
+    PlacementRow.HOST_PATH: "device",
+    PlacementRow.SHARED_HOST_PATH: "device",
+    PlacementRow.BRIDGE_MISSING: "device",
+}
+"""What a row of the placement table is about; all other rows are about disks."""
 
 CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Estate, Sequence[Interval]], Iterable[Interval]], ...] = (
     diverged_replicas.track,
@@ -65,8 +79,11 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, known, history.intervals)
         for each_place, fields in added:
             intervals[each_place] = replace(intervals[each_place], fields={**intervals[each_place].fields, **fields})
+    intervals = [replication_runs.end_at_last_failure(each) for each in intervals]
     top = ((each_place, each_place.verdict) for each_place in places[:20_000])
-    rows = tuple(Placement(each.guest.sid, each.node, c.verdict, c.row, c.why, c.age_s, c.evidence) for each, c in top)
+    rows = tuple(
+        Placement(each.guest.sid, each.node, c.verdict, int(c.row), c.why, c.age_s, c.evidence) for each, c in top
+    )
     changed: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
     names = {guest.sid: guest.name for guest in known.guests.values() if guest.name}
@@ -76,33 +93,44 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
 
 
 def _intervals_of_places(places: Iterable[GuestPlacement]) -> Iterator[Interval]:
-    """`guest:<sid>@<home>` placement: one for each guest and row of the table that is no plain good news, with the nodes it is true of."""
-    grouped: dict[tuple[str, int, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
+    """Yield `guest:<sid>@<home>` placement for each guest and each row of the table that is worth reporting."""
+    grouped: dict[tuple[str, PlacementRow, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
     for target in places:
         decisive = target.verdict
-        for check in (
-            decisive,
-            *(each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict)),
-        ):
-            if check.verdict != "ok" and (check.bad or check.row == 25 or check.verdict == "unknown"):
-                grouped[target.guest.sid, check.row, check.verdict].append((target, check))
-    for (sid, row, word), group in grouped.items():
-        (first, verdict), alike = group[0], [target for target, _ in group]
-        fields = {
-            "guest": sid,
-            "vmid": first.guest.vmid,
-            "name": first.guest.name,
-            "home": first.guest.node,
-            "nodes": join_names(list(dict.fromkeys(target.node for target in alike)), 9),
-            "row": str(row),
-            "about": ABOUT.get(row, "disk"),
-            "verdict": word,
-            "never_copied": "yes" if verdict.never_copied else "no",
-            "why": verdict.why,
-            "disk": verdict.subject,
-            "storage": verdict.storage,
-            "first": "yes" if any(target.first for target in alike) else "no",
-            "lower": join_names(list(dict.fromkeys(node for target in alike for node in target.lower)), 9),
-        }
-        lines = distinct_lines(*(line for _, check in group for line in check.evidence))[:12]
-        yield Interval(f"guest:{sid}@{first.guest.node}", "placement", None, None, fields, lines)
+        others = (each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict))
+        for check in filter(_is_worth_reporting, (decisive, *others)):
+            grouped[target.guest.sid, check.row, check.verdict].append((target, check))
+    return map(_placement_interval, grouped.values())
+
+
+def _is_worth_reporting(check: PlacementCheck) -> bool:
+    if check.verdict == "ok":
+        return False
+    return check.bad or check.row == PlacementRow.LOCK_SURVIVES_RECOVERY or check.verdict == "unknown"
+
+
+def _placement_interval(group: Sequence[tuple[GuestPlacement, PlacementCheck]]) -> Interval:
+    """Return one interval for the nodes on which the same row applies to a guest."""
+    first, check = group[0]
+    guest = first.guest
+    targets = [target for target, _ in group]
+    nodes = list(dict.fromkeys(target.node for target in targets))
+    fields = {
+        "guest": guest.sid,
+        "vmid": guest.vmid,
+        "name": guest.name,
+        "home": guest.node,
+        "nodes": join_names(nodes, 9),
+        "row": str(check.row.value),
+        "about": ABOUT.get(check.row, "disk"),
+        "verdict": check.verdict,
+        "never_copied": "yes" if check.never_copied else "no",
+        "moved_there": "yes" if guest.landed in nodes else "no",
+        "why": check.why,
+        "disk": check.subject,
+        "storage": check.storage,
+        "first": "yes" if any(target.first for target in targets) else "no",
+        "lower": join_names(list(dict.fromkeys(node for target in targets for node in target.lower)), 9),
+    }
+    lines = distinct_lines(*(line for _, each in group for line in each.evidence))[:12]
+    return Interval(f"guest:{guest.sid}@{guest.node}", "placement", None, None, fields, lines)

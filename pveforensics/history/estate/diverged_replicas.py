@@ -261,7 +261,7 @@ def _diverged(pair: VolumePair, fault: CopyFault, ha: str) -> Interval:
         "present": "yes" if fault.sure else "unknown",
         "why": ""
         if fault.sure
-        else "the two lists of snapshots may have been made at different times, or during a run",
+        else "the two snapshot lists may have been collected at different times or during a replication run",
         "last": Instant(newest * SECOND).utc_words() if newest else "",
         "age": duration_words(listed_at - newest) if newest and listed_at > newest else "",
         "ha": ha,

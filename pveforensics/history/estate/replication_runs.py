@@ -4,6 +4,8 @@ import itertools
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.estate import Estate, ReplicationJob, ReplicationState
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole_number
@@ -198,10 +200,24 @@ def find_recovered_jobs(
     yield from ((index, {"recovered": "yes"}) for index, each in failed if each.subject in good)
 
 
+def end_at_last_failure(interval: Interval) -> Interval:
+    """Close the failures of a job that has succeeded since; return any other interval unchanged."""
+    if not interval.subject.startswith("job:") or interval.fields.get("recovered") != "yes":
+        return interval
+    return replace(interval, end=_last_failure(interval), fields={**interval.fields, "closed_by": "succeeded"})
+
+
+def _last_failure(failed: Interval) -> Instant | None:
+    if failed.fields.get("closed_by") == "quiet":
+        return failed.end
+    times = (failed.start, *(line.at for line in failed.evidence))
+    return max(filter(None, times), key=lambda at: at.us, default=failed.end)
+
+
 def _has_recovered(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval], failed: Interval) -> bool:
     """By what the source has recorded since, by the job's own log, or by silence: a failed run is tried again, unless its target is away."""
     jobid, _, node = failed.subject.removeprefix("job:").partition("@")
-    since = failed.end or failed.start
+    since = _last_failure(failed)
     job = next((each for each in estate.jobs or () if each.id == jobid), None)
     if since is None:
         return False

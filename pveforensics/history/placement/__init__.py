@@ -9,11 +9,22 @@ from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.history.estate import AffinityRule, Estate, Guest, HaResource
 from pveforensics.history.estate.affinity import HaTarget, affinity_of, ha_targets, nodes_taken_by_others
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.placement.checks import PlacementCheck, check_guest, decisive_check
+from pveforensics.history.placement.checks import PlacementCheck, PlacementRow, check_guest, decisive_check
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import guest_changes
 from pveforensics.model import Evidence
 from pveforensics.timebase import Instant, duration_words
+from pveforensics.wording import name_guests
+
+_DISK_IS_MISSING = frozenset(
+    {
+        PlacementRow.REPLICATION_BROKEN,
+        PlacementRow.REPLICATED_ELSEWHERE,
+        PlacementRow.NOT_REPLICATED,
+        PlacementRow.LOCAL_STORAGE,
+        PlacementRow.EXCLUDED_FROM_REPLICATION,
+    }
+)
 
 
 class GuestPlacement(Struct, frozen=True):
@@ -38,17 +49,23 @@ def placements(estate: Estate, now: dict[str, Instant | None]) -> Iterator[Guest
 def _of_guest(estate: Estate, resource: HaResource, guest: Guest, now: Instant | None) -> Iterator[GuestPlacement]:
     bound = affinity_of(estate, resource)
     if resource.group and bound is None:
-        why = f"group {resource.group} of {guest.sid} is defined in no file of the bundle: which nodes HA may choose is not known"
+        why = f"HA group {resource.group} is not defined in the bundle, so the nodes that HA may choose are unknown"
         for node in estate.nodes:
             if node != guest.node:
                 yield GuestPlacement(
-                    guest, node, PlacementCheck(0, "unknown", why, distinct_lines(resource.evidence), bad=False)
+                    guest,
+                    node,
+                    PlacementCheck(
+                        PlacementRow.UNDETERMINED, "unknown", why, distinct_lines(resource.evidence), bad=False
+                    ),
                 )
         return
     lines = distinct_lines(resource.evidence, bound.evidence if bound is not None else None)
     chosen, taken = ha_targets(estate, resource, guest.node), nodes_taken_by_others(estate, resource)
     if not chosen and (bound is not None or taken):
-        verdict = PlacementCheck(26, "start_fails", _why_no_node_is_left(guest, bound, taken), lines)
+        verdict = PlacementCheck(
+            PlacementRow.NO_OTHER_NODE, "start_fails", _why_no_node_is_left(guest, bound, taken), lines
+        )
         yield GuestPlacement(guest, guest.node, verdict, (verdict,))
     places = [_judge_node(estate, guest, bound, each, lines, now) for each in chosen]
     could = tuple(target.node for target in places if not target.first and target.verdict.verdict in ("ok", "stale"))
@@ -57,11 +74,11 @@ def _of_guest(estate: Estate, resource: HaResource, guest: Guest, now: Instant |
 
 
 def _why_no_node_is_left(guest: Guest, bound: AffinityRule | None, taken: Mapping[str, str]) -> str:
-    rest = "if that is lost, the guest stays down until it is back"
+    rest = f"the guest stays down if {guest.node} fails"
     if taken:
-        others = ", ".join(f"{sid} on {node}" for node, sid in sorted(taken.items()))
-        return f"{guest.sid} must not run beside {others}, and no node is left but {guest.node}: {rest}"
-    return f"{bound.id if bound is not None else 'the cluster'} allows no other node than {guest.node}: {rest}"
+        others = ", ".join(f"{name_guests(sid)} on {node}" for node, sid in sorted(taken.items()))
+        return f"the guest must be kept apart from {others}, which leaves only {guest.node}, so {rest}"
+    return f"{bound.id if bound is not None else 'the cluster'} allows only {guest.node}, so {rest}"
 
 
 def _judge_node(
@@ -73,19 +90,22 @@ def _judge_node(
     now: Instant | None,
 ) -> GuestPlacement:
     every = check_guest(estate, guest, candidate.node, now)
-    top = decisive_check(every) or PlacementCheck(1, "ok", "nothing of the guest is tied to a node")
-    # rows that tell of a disk that the node does not have
-    if top.verdict == "start_fails" and top.row in {5, 6, 7, 9, 12} and not candidate.listed and bound is not None:
-        why = f"{bound.id} does not restrict the guest, so HA may choose {candidate.node} when all its nodes are down; {top.why}"
-        top = replace(top, row=27, why=why)
+    top = decisive_check(every) or PlacementCheck(
+        PlacementRow.SHARED_STORAGE, "ok", "nothing ties the guest to one node"
+    )
+    if top.verdict == "start_fails" and top.row in _DISK_IS_MISSING and not candidate.listed and bound is not None:
+        why = (
+            f"{top.why}; {bound.id} is not strict, so HA may choose {candidate.node} if all nodes listed there are down"
+        )
+        top = replace(top, row=PlacementRow.UNRESTRICTED_GROUP, why=why)
     stale = [each for each in every if each.verdict == "stale"]
     if top.verdict == "stale" and len({each.age_s for each in stale}) > 1:
         ages = (
-            f"{each.subject} {duration_words(each.age_s) if each.age_s is not None else 'not known'}" for each in stale
+            f"{each.subject} {duration_words(each.age_s) if each.age_s is not None else 'unknown'}" for each in stale
         )
-        top = replace(top, why=f"{top.why} (the disks are of different times: {', '.join(ages)})")
+        top = replace(top, why=f"{top.why} (the disks were last synced at different times: {', '.join(ages)})")
     if guest.landed == candidate.node:
-        top = replace(top, why=f"HA moved {guest.sid} there from {guest.node}; {top.why}")
+        top = replace(top, why=f"{top.why}; HA moved {name_guests(guest.sid)} from {guest.node} to {candidate.node}")
         lines = distinct_lines(guest.landing, *lines)
     return GuestPlacement(
         guest, candidate.node, replace(top, evidence=distinct_lines(*top.evidence, *lines)), every, candidate.first

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from enum import IntEnum
 from typing import Any
 
 from msgspec import Struct
@@ -29,6 +30,41 @@ _MAPPED = {
 """Options that may name a mapping: its type, and where it stands."""
 
 
+class PlacementRow(IntEnum):
+    """The rows of the decision table in docs/placement.md. The numbers appear in the JSON report and never change."""
+
+    UNDETERMINED = 0
+    SHARED_STORAGE = 1
+    SHARED_STORAGE_RESTRICTED = 2
+    SHARED_STORAGE_INACTIVE = 3
+    REPLICATED = 4
+    REPLICATION_BROKEN = 5
+    REPLICATED_ELSEWHERE = 6
+    NOT_REPLICATED = 7
+    UNMANAGED_DATASET = 8
+    LOCAL_STORAGE = 9
+    FOREIGN_VOLUME = 10
+    FALSELY_SHARED = 11
+    EXCLUDED_FROM_REPLICATION = 12
+    STORAGE_UNDEFINED = 13
+    LOCAL_IMAGE = 14
+    CLOUD_INIT = 15
+    PCI_DEVICE = 16
+    OTHER_PCI_DEVICE = 17
+    RESOURCE_MAPPING = 18
+    USB_DEVICE = 19
+    HOST_PORT = 20
+    HOST_PATH = 21
+    SHARED_HOST_PATH = 22
+    BRIDGE_MISSING = 23
+    LOCAL_SNIPPET = 24
+    LOCK_SURVIVES_RECOVERY = 25
+    NO_OTHER_NODE = 26
+    UNRESTRICTED_GROUP = 27
+    LOCAL_MEMORY_IMAGE = 30
+    FORMER_HOME = 31
+
+
 class PlacementCheck(Struct, frozen=True):
     """`row` of the table, `verdict` (ok, stale, start_fails, wrong_data, unknown), why, and the lines that show it.
 
@@ -36,7 +72,7 @@ class PlacementCheck(Struct, frozen=True):
     `never_copied` is a disk that a job should replicate and never did.
     """
 
-    row: int
+    row: PlacementRow
     verdict: str
     why: str
     evidence: tuple[Evidence, ...] = ()
@@ -64,12 +100,14 @@ def decisive_check(verdicts: Iterable[PlacementCheck]) -> PlacementCheck | None:
     return replace(top, evidence=distinct_lines(*(line for each in same for line in each.evidence))[:12], age_s=age)
 
 
-def _judge(about: Disk | str, row: int, verdict: str, why: str, *lines: Evidence | None, **more: Any) -> PlacementCheck:
+def _judge(
+    about: Disk | str, row: PlacementRow, verdict: str, why: str, *lines: Evidence | None, **more: Any
+) -> PlacementCheck:
     subject, storage = (about.key, about.storage) if isinstance(about, Disk) else (about, "")
     return PlacementCheck(row, verdict, why, distinct_lines(*lines), subject, storage, **more)
 
 
-# --- rows 1 to 15 and 30: disks ----------------------------------------------------------------------
+# --- disks -------------------------------------------------------------------------------------------
 
 
 def _check_disks(estate: Estate, guest: Guest, node: str, now: Instant | None) -> Iterator[PlacementCheck]:
@@ -80,48 +118,74 @@ def _check_disks(estate: Estate, guest: Guest, node: str, now: Instant | None) -
         elif disk.kind == "vmstate" and guest.lock == "suspended":
             found = _check_disk(estate, guest, disk, node, now)
             if found.verdict in ("start_fails", "wrong_data"):  # and recovery has removed the lock
-                why = f"{guest.sid} is suspended to disk and its memory lies on {disk.storage} of {guest.node}: it cannot be resumed on {node}"
-                found = _judge(disk, 30, "start_fails", why, disk.evidence, guest.lines.get("lock"))
+                why = f"the guest is hibernated, and its saved memory on storage {disk.storage} is not available on {node}"
+                found = _judge(
+                    disk, PlacementRow.LOCAL_MEMORY_IMAGE, "start_fails", why, disk.evidence, guest.lines.get("lock")
+                )
             yield found
 
 
 def _check_disk(estate: Estate, guest: Guest, disk: Disk, node: str, now: Instant | None) -> PlacementCheck:
     if estate.storages is None:
         return _judge(
-            disk, 0, "unknown", f"storage.cfg is not in the bundle, so it is not known what {disk.storage} is"
+            disk,
+            PlacementRow.UNDETERMINED,
+            "unknown",
+            f"storage.cfg is not in the bundle, so the type of storage {disk.storage} is unknown",
         )
     storage = estate.storage(disk.storage)
     if storage is None or storage.disabled:
         how, line = ("disabled", storage.evidence) if storage is not None else ("not defined", None)
-        return _judge(disk, 13, "start_fails", f"storage {disk.storage} of {disk.key} is {how}", disk.evidence, line)
+        return _judge(
+            disk,
+            PlacementRow.STORAGE_UNDEFINED,
+            "start_fails",
+            f"storage {disk.storage} of {disk.key} is {how}",
+            disk.evidence,
+            line,
+        )
     lines = (disk.evidence, storage.evidence)
     if not storage.is_usable_on(node):
-        row = 2 if storage.shared else 7 if storage.type == "zfspool" else 9
-        why = f"storage {storage.id} of {disk.key} is limited to {', '.join(sorted(storage.nodes or ()))}"
+        row = _row_of_restricted(storage)
+        why = f"storage {storage.id} of {disk.key} is restricted to {', '.join(sorted(storage.nodes or ()))}"
         return _judge(disk, row, "start_fails", why, *lines)
     if disk.kind == "cloudinit":
-        return _judge(disk, 15, "ok", "the cloud-init image is made anew at each start", disk.evidence)
+        return _judge(
+            disk, PlacementRow.CLOUD_INIT, "ok", "the cloud-init image is regenerated at each start", disk.evidence
+        )
     if disk.kind == "cdrom":
         if storage.shared or disk.shared:
-            return _judge(disk, 1, "ok", f"the image of {disk.key} lies on shared storage", storage.evidence)
+            return _judge(
+                disk,
+                PlacementRow.SHARED_STORAGE,
+                "ok",
+                f"the image in {disk.key} is on shared storage",
+                storage.evidence,
+            )
         image = f"{disk.storage}:{disk.volume}"
-        why = f"the image {image} in {disk.key} lies on local storage: a guest does not start where the file is missing"
-        return _judge(disk, 14, "start_fails", why, *lines, sure=0.7)
+        why = f"the image {image} in {disk.key} is on local storage, and the guest cannot start on a node that lacks the file"
+        return _judge(disk, PlacementRow.LOCAL_IMAGE, "start_fails", why, *lines, sure=0.7)
     if storage.shared:
         return _on_shared_storage(estate, guest, disk, storage, node)
     if storage.type == "zfspool":
         return _on_zfs(estate, guest, disk, storage, node, now)
     if storage.type in ("dir", "btrfs", "lvm", "lvmthin"):
         return _on_local_storage(estate, guest, disk, storage, node)
-    why = f"whether storage {storage.id} of type {storage.type} is the same on all nodes is not known"
-    return _judge(disk, 0, "unknown", why, storage.evidence)
+    why = f"it is unknown whether all nodes share storage {storage.id} of type {storage.type}"
+    return _judge(disk, PlacementRow.UNDETERMINED, "unknown", why, storage.evidence)
+
+
+def _row_of_restricted(storage: Storage) -> PlacementRow:
+    if storage.shared:
+        return PlacementRow.SHARED_STORAGE_RESTRICTED
+    return PlacementRow.NOT_REPLICATED if storage.type == "zfspool" else PlacementRow.LOCAL_STORAGE
 
 
 def _on_shared_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str) -> PlacementCheck:
     status, total, line = estate.status_of(node, storage.id)
     if status == "inactive":
-        why = f"storage {storage.id} of {disk.key} was not active on {node} when its status was taken"
-        return _judge(disk, 3, "start_fails", why, line, disk.evidence, bad=False)
+        why = f"storage {storage.id} of {disk.key} was inactive on {node} when its status was collected"
+        return _judge(disk, PlacementRow.SHARED_STORAGE_INACTIVE, "start_fails", why, line, disk.evidence, bad=False)
     home_status, home_total, home_line = estate.status_of(guest.node, storage.id)
     if (
         storage.type == "dir"
@@ -130,25 +194,35 @@ def _on_shared_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storag
         and total.isdigit()
         and home_total.isdigit()
     ):
-        why = f"storage {storage.id} is said to be shared, but has another size on {node} than on {guest.node}: it is not the same"
-        return _judge(disk, 11, "start_fails", why, storage.evidence, line, home_line, disk.evidence, sure=0.8)
-    return _judge(disk, 1, "ok", f"{disk.key} lies on shared storage {storage.id}", storage.evidence)
+        why = f"storage {storage.id} is marked as shared, but its size differs between {guest.node} and {node}"
+        return _judge(
+            disk,
+            PlacementRow.FALSELY_SHARED,
+            "start_fails",
+            why,
+            storage.evidence,
+            line,
+            home_line,
+            disk.evidence,
+            sure=0.8,
+        )
+    return _judge(
+        disk, PlacementRow.SHARED_STORAGE, "ok", f"{disk.key} is on shared storage {storage.id}", storage.evidence
+    )
 
 
 def _on_local_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str) -> PlacementCheck:
     """A volume that cannot be replicated: absent on the node, or a leftover of the same name."""
     group = storage.options.get("vgname", "")
     if storage.type == "lvm" and estate.same_group(group, guest.node, node):
-        why = f"{guest.node} and {node} list the very same volumes in {group}: it may be one LUN that both see, though {storage.id} is not set to shared"
-        return _judge(disk, 0, "unknown", why, storage.evidence, disk.evidence)
+        why = f"{guest.node} and {node} list identical volumes in {group}, so it may be a shared LUN although {storage.id} is not marked as shared"
+        return _judge(disk, PlacementRow.UNDETERMINED, "unknown", why, storage.evidence, disk.evidence)
     there = estate.volumes.get(node, {}).get((group, disk.name))
     if there is not None:
-        why = f"{node} has another volume named {disk.name} on its own {storage.id}: it would be started with the data of that one"
-        return _judge(disk, 10, "wrong_data", why, there, disk.evidence, storage.evidence)
-    why = (
-        f"{disk.key} lies on {storage.id} ({storage.type}), which each node has for itself and which is not replicated"
-    )
-    return _judge(disk, 9, "start_fails", why, disk.evidence, storage.evidence)
+        why = f"{node} has a different volume named {disk.name} on its local storage {storage.id}"
+        return _judge(disk, PlacementRow.FOREIGN_VOLUME, "wrong_data", why, there, disk.evidence, storage.evidence)
+    why = f"{disk.key} is on local storage {storage.id} ({storage.type}), which is not replicated"
+    return _judge(disk, PlacementRow.LOCAL_STORAGE, "start_fails", why, disk.evidence, storage.evidence)
 
 
 def _on_zfs(
@@ -158,31 +232,35 @@ def _on_zfs(
     if estate.jobs is None:
         return _judge(
             disk,
-            0,
+            PlacementRow.UNDETERMINED,
             "unknown",
-            "replication.cfg is not in the bundle, so it is not known whether the disk is replicated",
+            "replication.cfg is not in the bundle, so it is unknown whether the disk is replicated",
             *lines,
         )
     jobs, dataset, there = estate.jobs_of(guest.vmid), estate.dataset(disk), estate.holds(node, disk)
     job = next((job for job in jobs if job.target == node and not job.removing), None)
     if there is not False and _is_former_home(estate, guest, disk, node):
-        why = f"{disk.key} lies on {node} as the guest left it there: it would start without what was written since"
-        return _judge(disk, 31, "stale", why, guest.landing, *lines, bad=False)
+        why = f"{disk.key} has not been replicated back to {node}, so it lacks the data written since the guest left that node"
+        return _judge(disk, PlacementRow.FORMER_HOME, "stale", why, guest.landing, *lines, bad=False)
     if there and (job is None or not disk.replicated):
-        why = f"{node} has a dataset {dataset} that no replication job keeps: HA would start the guest from it, however old or foreign it is, without any error"
-        return _judge(disk, 8, "wrong_data", why, estate.listing(node).evidence.get(dataset), *lines)
+        why = f"{node} has a dataset {dataset} that no replication job updates"
+        return _judge(
+            disk, PlacementRow.UNMANAGED_DATASET, "wrong_data", why, estate.listing(node).evidence.get(dataset), *lines
+        )
     if job is not None:
         return _replicated(estate, guest, disk, job, now)
-    known = "" if there is False else f"; whether an old copy lies on {node}, `zfs list` of {node} would show"
+    known = "" if there is False else f" (run `zfs list` on {node} to check for an old replica)"
     if jobs:
         targets = ", ".join(sorted({each.target for each in jobs}))
         why = f"{disk.key} is replicated to {targets}, not to {node}{known}"
-        return _judge(disk, 6, "start_fails", why, *lines, *(each.evidence for each in jobs))
+        return _judge(
+            disk, PlacementRow.REPLICATED_ELSEWHERE, "start_fails", why, *lines, *(each.evidence for each in jobs)
+        )
     return _judge(
         disk,
-        7,
+        PlacementRow.NOT_REPLICATED,
         "start_fails",
-        f"{disk.key} lies on the pool of {guest.node} and no job replicates it to {node}{known}",
+        f"{disk.key} is on a local ZFS pool of {guest.node}, and no job replicates it to {node}{known}",
         *lines,
     )
 
@@ -202,7 +280,7 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
     if not disk.replicated:
         return _judge(
             disk,
-            12,
+            PlacementRow.EXCLUDED_FROM_REPLICATION,
             "start_fails",
             f"{disk.key} is excluded from replication (replicate=0)",
             disk.evidence,
@@ -210,8 +288,8 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
         )
     status, _, line = estate.status_of(node, disk.storage)
     if status == "inactive":
-        why = f"job {job.id} is set up, but storage {disk.storage} was not active on {node} when its status was taken"
-        return _judge(disk, 5, "start_fails", why, line, disk.evidence, job.evidence)
+        why = f"replication job {job.id} is configured, but storage {disk.storage} was inactive on {node} when its status was collected"
+        return _judge(disk, PlacementRow.REPLICATION_BROKEN, "start_fails", why, line, disk.evidence, job.evidence)
     # the copy is of its own newest snapshot's run, unless a later run is recorded than the list can know of
     sync, runs = estate.sync(guest.vmid, guest.node, node), estate.copied_runs(node, disk, job.id)
     newest, last, shown = max(runs, default=0), sync.last, None
@@ -219,36 +297,50 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
         last, shown = Instant(newest * SECOND, SECOND), runs[newest]
     lines = (disk.evidence, job.evidence, sync.evidence, shown)
     if sync.last_known and sync.last is None and not there:
-        return _judge(disk, 5, "start_fails", f"job {job.id} to {node} never finished a run", *lines, never_copied=True)
+        return _judge(
+            disk,
+            PlacementRow.REPLICATION_BROKEN,
+            "start_fails",
+            f"replication job {job.id} to {node} has never completed",
+            *lines,
+            never_copied=True,
+        )
     if there is False:
         return _judge(
-            disk, 5, "start_fails", f"job {job.id} is set up, but {node} has no dataset {estate.dataset(disk)}", *lines
+            disk,
+            PlacementRow.REPLICATION_BROKEN,
+            "start_fails",
+            f"replication job {job.id} is configured, but {node} has no dataset {estate.dataset(disk)}",
+            *lines,
         )
     age = now.seconds_since(last) if last is not None and now is not None and now.us >= last.us else None
-    before = f", {duration_words(age)} before" if age is not None else ""
-    data = (
-        f"the data of the last run{before}"
-        if last is not None
-        else "the data of the last run, which nothing in the bundle dates"
-    )
+    before = f" ({duration_words(age)} old)" if age is not None else ""
+    data = f"the data of the last sync{before}" if last is not None else "the data of the last sync (age unknown)"
     # failures in a row after which a copy is no longer trusted to be fresh
     if job.disabled or sync.failures > 3:
         how = "is disabled" if job.disabled else f"has failed {sync.failures} times in a row"
         return _judge(
-            disk, 5, "stale", f"job {job.id} to {node} {how}: {disk.key} would start with {data}", *lines, age_s=age
+            disk,
+            PlacementRow.REPLICATION_BROKEN,
+            "stale",
+            f"replication job {job.id} to {node} {how}, so {disk.key} would start with {data}",
+            *lines,
+            age_s=age,
         )
     if last is None and not there:
         return _judge(
             disk,
-            4,
+            PlacementRow.REPLICATED,
             "unknown",
-            f"job {job.id} replicates {disk.key} to {node}; whether it ever ran is not in the bundle",
+            f"job {job.id} replicates {disk.key} to {node}, but the bundle does not show whether it has ever run",
             *lines,
         )
-    return _judge(disk, 4, "stale", f"{disk.key} would start with {data}", *lines, bad=False, age_s=age)
+    return _judge(
+        disk, PlacementRow.REPLICATED, "stale", f"{disk.key} would start with {data}", *lines, bad=False, age_s=age
+    )
 
 
-# --- rows 16 to 25: devices, bridges, scripts and locks ----------------------------------------------
+# --- devices, bridges, scripts and locks -------------------------------------------------------------
 
 
 def _check_options(estate: Estate, guest: Guest, node: str) -> Iterator[PlacementCheck]:
@@ -259,25 +351,43 @@ def _check_options(estate: Estate, guest: Guest, node: str) -> Iterator[Placemen
             yield _judge(key, *found, guest.lines.get(key))
     for disk in guest.disks:
         if disk.kind in ("bind", "device") and guest.sid.startswith("ct:"):
-            how = "starts with what lies there" if disk.shared else "does not start where it is missing"
-            why = f"{disk.key} is the host's own {disk.volume}: the container {how}"
-            yield _judge(disk, 22 if disk.shared else 21, "unknown", why, guest.lines.get(disk.key))
+            how = (
+                "uses whatever that path holds on each node" if disk.shared else "cannot start on a node that lacks it"
+            )
+            why = f"{disk.key} is the host path {disk.volume}, and the container {how}"
+            yield _judge(
+                disk,
+                PlacementRow.SHARED_HOST_PATH if disk.shared else PlacementRow.HOST_PATH,
+                "unknown",
+                why,
+                guest.lines.get(disk.key),
+            )
     if guest.lock and guest.lock != "suspended" and guest.lock not in estate.recovery_clears:
-        why = f"{guest.sid} is locked ({guest.lock}) and recovery does not remove that lock: its start is refused"
-        yield _judge("lock", 25, "start_fails", why, guest.lines.get("lock"), bad=False)
+        why = f"the guest is locked ({guest.lock}), and HA recovery does not remove that lock"
+        yield _judge(
+            "lock", PlacementRow.LOCK_SURVIVES_RECOVERY, "start_fails", why, guest.lines.get("lock"), bad=False
+        )
 
 
 def _snippets(estate: Estate, guest: Guest, key: str, value: str, node: str) -> Iterator[PlacementCheck]:
     for found in _VOLUME.finditer(value.replace("=", " ").replace(",", " ")):
         storage = estate.storage(found["storage"]) if estate.storages is not None else None
         if storage is not None and not (storage.shared and storage.is_usable_on(node)):
-            why = f"{key} {found['storage']}:{found['file']} lies on local storage: the guest does not start where the file is missing"
+            why = f"{key} {found['storage']}:{found['file']} is on local storage, and the guest cannot start on a node that lacks the file"
             yield _judge(
-                Disk(key, "", storage.id), 24, "start_fails", why, guest.lines.get(key), storage.evidence, sure=0.7
+                Disk(key, "", storage.id),
+                PlacementRow.LOCAL_SNIPPET,
+                "start_fails",
+                why,
+                guest.lines.get(key),
+                storage.evidence,
+                sure=0.7,
             )
 
 
-def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str) -> tuple[int, str, str] | None:
+def _check_option(
+    estate: Estate, guest: Guest, key: str, value: str, node: str
+) -> tuple[PlacementRow, str, str] | None:
     """Row, verdict and reason for an option that may need something of the host."""
     kind = key.rstrip("0123456789")
     if kind == "net" != key:
@@ -289,33 +399,57 @@ def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str)
             and bridge["bridge"] in estate.bridges.get(guest.node, frozenset()) - there - estate.vnets
         )
         return (
-            (23, "start_fails", f"{key} needs bridge {bridge['bridge']}, which {node} does not have")
+            (
+                PlacementRow.BRIDGE_MISSING,
+                "start_fails",
+                f"{key} needs bridge {bridge['bridge']}, which {node} does not have",
+            )
             if bridge and lacks
             else None
         )
     if kind in ("serial", "parallel") and value.startswith("/dev/"):
-        return 20, "unknown", f"{key} is the host's own {value}: the guest does not start where it is missing"
+        return (
+            PlacementRow.HOST_PORT,
+            "unknown",
+            f"{key} is the host device {value}, and the guest cannot start on a node that lacks it",
+        )
     if kind == "dev" != key:
-        return 21, "unknown", f"{key} passes a device of the host: the container does not start where it is missing"
+        return (
+            PlacementRow.HOST_PATH,
+            "unknown",
+            f"{key} passes through a host device, and the container cannot start on a node that lacks it",
+        )
     if kind not in _MAPPED or kind == key:
         return None
     mapped, name = _MAPPED[kind]
     if found := name.search(value):
         if not any(entry[0] == mapped for entry in estate.mappings or ()):
-            return 18, "unknown", f"{key} uses the mapping {found['name']}; the mappings are not in the bundle"
+            return (
+                PlacementRow.RESOURCE_MAPPING,
+                "unknown",
+                f"{key} uses the mapping {found['name']}, but the resource mappings are not in the bundle",
+            )
         if (mapped, found["name"], node) not in (estate.mappings or ()):
-            return 18, "start_fails", f"the mapping {found['name']} of {key} has no entry for {node}"
-        return 18, "ok", f"the mapping {found['name']} has an entry for {node}"
+            return (
+                PlacementRow.RESOURCE_MAPPING,
+                "start_fails",
+                f"the mapping {found['name']} of {key} has no entry for {node}",
+            )
+        return PlacementRow.RESOURCE_MAPPING, "ok", f"the mapping {found['name']} has an entry for {node}"
     if kind == "hostpci":
         return _check_pci_device(estate, guest, key, value, node)
-    why = f"{key} is a USB device of the host: the guest starts without it where it is not plugged in"
-    return (19, "unknown", why) if "host=" in value else None
+    why = f"{key} passes through a USB device, and the guest starts without it on a node where it is not plugged in"
+    return (PlacementRow.USB_DEVICE, "unknown", why) if "host=" in value else None
 
 
-def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: str) -> tuple[int, str, str]:
-    found, by_address = _PCI.match(value), f"{key} is a device of the host by its address"
+def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: str) -> tuple[PlacementRow, str, str]:
+    found, by_address = _PCI.match(value), f"{key} passes through a PCI device by address"
     if not found or node not in estate.devices:
-        return 16, "unknown", f"{by_address}: what {node} has at that address is not in the bundle"
+        return (
+            PlacementRow.PCI_DEVICE,
+            "unknown",
+            f"{by_address}, and the bundle does not show the device at that address on {node}",
+        )
     address = found["address"]
     # an address without function stands for its first one
     ours, theirs = (
@@ -323,13 +457,13 @@ def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: 
         for devices in (estate.devices.get(guest.node, {}), estate.devices[node])
     )
     if not theirs:
-        return 16, "start_fails", f"{node} has no device at {address} for {key}"
+        return PlacementRow.PCI_DEVICE, "start_fails", f"{node} has no device at {address} for {key}"
     if not ours:
         return (
-            16,
+            PlacementRow.PCI_DEVICE,
             "unknown",
-            f"{by_address}: what {guest.node} has there is not in the bundle, so it cannot be compared with {node}",
+            f"{by_address}, and the bundle does not show the device at that address on {guest.node}",
         )
     if ours != theirs:
-        return 17, "wrong_data", f"at {address} {node} has another device ({theirs}): it would be taken from the host"
-    return 16, "ok", f"{node} has the same device at {address}"
+        return PlacementRow.OTHER_PCI_DEVICE, "wrong_data", f"{node} has a different device ({theirs}) at {address}"
+    return PlacementRow.PCI_DEVICE, "ok", f"{node} has the same device at {address}"

@@ -10,7 +10,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import Boot, Event, Evidence, Interval
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import SECOND, Instant
 
@@ -248,27 +248,45 @@ def _doubled(start: GuestWord, other: str, end: Instant | None, by: str, lines: 
 
 
 def _taken_from_the_living(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[Interval]:
-    """A guest that HA recovered from a node which had not gone down: its log runs on in the same boot, and no line ends the guest there."""
+    """Yield the times at which HA recovered a guest from a node that kept running, with no line that ends it there."""
     for taken in changes:
         if taken.what != "recovered" or taken.was == taken.node:
             continue
-        after = [word for word in changes if taken.at.us <= word.at.us <= taken.at.us + RECOVERY_US]
-        start = next((word for word in after if word.node == taken.node and word.what == "started"), None)
+        start = _start_after_recovery(changes, taken)
         there = [word for word in changes if word.node == taken.was]
-        end = next(
-            (word for word in there if word.what in _PROCESS_ENDED and word.at.us >= taken.at.us - RECOVERY_US), None
-        )
+        ends = (word for word in there if word.what in _PROCESS_ENDED and word.at.us >= taken.at.us - RECOVERY_US)
+        end = next(ends, None)
         if start is None or (end is not None and end.at.us <= start.at.us):
             continue
-        # HA takes the guests of a lost node minutes later: by then the node may be up again, without them
-        began = max((word.at.us for word in there if word.what == "started" and word.at.us < taken.at.us), default=0)
-        boots = (
-            boot for boot in view.boots_of(taken.was) if boot.next_start is None or boot.next_start.us > start.at.us
-        )
-        older = (boot for boot in boots if boot.start is None or boot.start.us < max(taken.at.us - RECOVERY_US, began))
-        if any(boot.end is not None and boot.end.seconds_since(start.at) > SLACK_S for boot in older):
-            lines = (*taken.evidence, *start.evidence, *(end.evidence if end else ()))
-            yield _doubled(start, taken.was, end.at if end else None, "recovery", lines)
+        boot = _boot_that_survived(view, there, taken, start)
+        if boot is not None:
+            yield _doubled_by_recovery(taken, start, end, boot)
+
+
+def _start_after_recovery(changes: list[GuestWord], taken: GuestWord) -> GuestWord | None:
+    after = (word for word in changes if taken.at.us <= word.at.us <= taken.at.us + RECOVERY_US)
+    return next((word for word in after if word.node == taken.node and word.what == "started"), None)
+
+
+def _boot_that_survived(view: TimelineIndex, there: list[GuestWord], taken: GuestWord, start: GuestWord) -> Boot | None:
+    """Return the old node's boot if it lasted from before the recovery until after the start on the new node."""
+    # HA recovers the guests of a lost node minutes later. By then the node may be up again, without them.
+    began = max((word.at.us for word in there if word.what == "started" and word.at.us < taken.at.us), default=0)
+    for boot in view.boots_of(taken.was):
+        is_current = boot.next_start is None or boot.next_start.us > start.at.us
+        is_older = boot.start is None or boot.start.us < max(taken.at.us - RECOVERY_US, began)
+        if is_current and is_older and boot.end is not None and boot.end.seconds_since(start.at) > SLACK_S:
+            return boot
+    return None
+
+
+def _doubled_by_recovery(taken: GuestWord, start: GuestWord, end: GuestWord | None, boot: Boot) -> Interval:
+    """Return the time with two instances, which ends with the old process or, at the latest, with its node's boot."""
+    lines = (*taken.evidence, *start.evidence)
+    boot_end = boot.end if boot.manner in ("clean", "unclean") else None
+    if end is not None and (boot_end is None or end.at.us <= boot_end.us):
+        return _doubled(start, taken.was, end.at, "recovery", (*lines, *end.evidence))
+    return _doubled(start, taken.was, boot_end, "recovery", lines)
 
 
 def _is_within(view: TimelineIndex, since: GuestWord, start: GuestWord, end: GuestWord) -> bool:

@@ -42,6 +42,7 @@ class _TrackedGuest(Struct):
     migrating_since_us: int = 0
     up: bool = False
     down: bool = False
+    stop_failed: bool = False
     since: Instant | None = None
     start_basis: str = ""
     state: str = ""
@@ -377,7 +378,11 @@ def _take_kill(guest: _TrackedGuest, word: GuestWord) -> None:
 
 def _take_state(guest: _TrackedGuest, word: GuestWord) -> None:
     """Apply a state change that the CRM logged for the guest's HA service."""
-    if word.was in DOWN and not guest.down:
+    is_after_failed_stop = guest.stop_failed
+    guest.stop_failed = (word.was, word.to) == ("request_stop", "error") and not guest.down
+    if guest.stop_failed:
+        return  # HA gave up on a guest that is still running.
+    if word.was in DOWN and not guest.down and not is_after_failed_stop:
         guest.was_down_before(word, word.was)
     if word.to in DOWN:
         _take_down_state(guest, word)

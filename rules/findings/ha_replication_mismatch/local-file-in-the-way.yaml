@@ -1,17 +1,27 @@
 id: local-file-in-the-way
 class: ha_replication_mismatch
-title: "A file on local storage keeps {guests} from starting on {place.fields.nodes}"
-summary: "{place.fields.why}. All disks may be fine: the missing file alone fails the start."
+title: "A file on local storage can prevent {guests} from starting on {place.fields.nodes}"
+summary: "An HA start on {place.fields.nodes} can fail because {place.fields.why}. The missing file is enough to fail the start, even if all disks are available."
+headline:
+  subject: "{guests}"
+  says: "was dependent on a file on local storage"
+  since: "has been dependent on a file on local storage"
+  now: "is dependent on a file on local storage"
+  many: "were dependent on a file on local storage"
+  since_many: "have been dependent on a file on local storage"
+  now_many: "are dependent on a file on local storage"
+  consequence: "A start on {place.fields.nodes} fails if the file is missing there."
+check: "Local images and snippets of HA guests"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover may fail"}
 criticality: medium
+severity_reason: "the guest cannot start on a node that lacks the file"
 criticality_when:
-  - {to: high, because: "HA has moved the guest to such a node", when: {state: guest.placement, where: {about: image, why: {contains: "HA moved"}, guest: "{place.fields.guest}"}, on: same}}
+  - {to: high, because: "HA has already moved the guest to a node on which it cannot start", when: {state: guest.placement, where: {about: image, moved_there: "yes", guest: "{place.fields.guest}"}, on: same}}
 confidence: 0.7
 per: node
 merge: 0s
-phrases:
-  place.fields.row:
-    "14": "Eject it: `qm set {place.fields.vmid} --{place.fields.disk} none,media=cdrom`"
-    "24": "Keep snippets on shared storage"
 find:
   - {as: place, state: guest.placement, where: {about: image, verdict: start_fails}, on: same}
 storages: "{place.fields.storage}"
@@ -25,7 +35,7 @@ press:
   - text: "Take the drive {place.fields.disk} with that image off {guests}, as it keeps the guest from starting; then ask for it again"
     on: "the node of {guests}"
     command: "qm set {place.fields.vmid} --delete {place.fields.disk}"
-    where: {why: {contains: "HA moved"}, row: "14"}
+    where: {moved_there: "yes", row: "14"}
     haste: off
 later:
   - text: "Take the image out of the drive of {guests}, or put it on a storage that all nodes have"

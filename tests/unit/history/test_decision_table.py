@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 from pve import EPOCH, fired, job, rows, state, tree, vm
+
+from pveforensics.history.placement.checks import PlacementRow
 
 
 class Row(NamedTuple):
@@ -279,3 +283,9 @@ def test_a_copy_that_never_was_made_is_catastrophic_under_ha():
 
     found = case(tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(last=0, seen=EPOCH)})).findings
     assert {each.criticality for each in found if each.rule == "no-disk-on-candidate"} == {"catastrophic"}
+
+
+def test_the_docs_list_every_row_by_its_number_and_name():
+    page = (Path(__file__).parents[3] / "docs/placement.md").read_text()
+    listed = re.findall(r"^\| (\d+) \| `(\w+)` \|", page, re.MULTILINE)
+    assert listed == [(str(row.value), row.name) for row in PlacementRow]

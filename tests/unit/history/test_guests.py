@@ -280,6 +280,10 @@ def test_a_recovered_guest_is_running_where_it_was_last_seen(later, expected):
     assert [(each.fields["node"], each.start) for each in running] == [(node, at(when)) for node, when in expected]
 
 
+def test_a_guest_that_ha_could_not_stop_is_not_down():
+    assert not down(STARTED, ha_state(50, "request_stop", "error"), ha_state(90, "error", "stopped"))
+
+
 def test_a_guest_is_not_running_after_its_node_was_shut_down():
     assert not tracked("running", *RESTARTED, deaths=ALPHA_DIES, stops=[(500, "beta")])
 
