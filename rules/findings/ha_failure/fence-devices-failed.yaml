@@ -1,11 +1,16 @@
 id: fence-devices-failed
 class: ha_failure
-title: "No fence device could switch off {failed.fields.node}"
-summary: "HA on {node} tried every fence device of {failed.fields.node}[[ at {failed.start}]] and none answered as it should. The guests of {failed.fields.node} are not recovered before that is sure."
+title: "No fence device could power off {failed.fields.node}"
+summary: "HA[[ on {node}]] tried all fence devices for {failed.fields.node}[[ at {failed.start}]] without success. HA does not recover the guests of a node until it is fenced."
 headline:
   subject: "HA"
-  says: "could not switch off {failed.fields.node} with any fence device"
+  says: "could not fence {failed.fields.node} with any fence device"
+  reason: "all fence devices for {failed.fields.node} failed"
+check: "Hardware fence devices"
+component: ha
+course: event
 criticality: high
+severity_reason: "HA cannot recover the guests of a node that it has not fenced"
 confidence: 0.95
 per: node
 merge: 1h

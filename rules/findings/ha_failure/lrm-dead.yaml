@@ -1,17 +1,20 @@
 id: lrm-dead
 class: ha_failure
-title: "The HA agent of {node} {dead.fields.startup} while its node counts as online"
-summary: "The LRM of {node} wrote its last status at {dead.start}; the manager still counts on it. Its guests are neither started nor stopped nor watched, and if its watchdog was armed the node resets."
+title: "The HA agent (LRM)[[ on {node}]] is dead[[ (pve-ha-lrm is {dead.fields.startup})]]"
+summary: "The local resource manager (LRM)[[ on {node}]] has not updated its status[[ since {dead.start}]].[[ The pve-ha-lrm service is {dead.fields.startup}.]] Without it, HA does not start, stop or monitor guests on that node. If its watchdog is armed, the node resets."
 headline:
-  subject: "The HA agent of {node}"
-  says: "{dead.fields.startup}"
-  reason: "its HA agent did not run"
+  subject: "The HA agent (LRM)[[ on {node}]]"
+  says: "went down"
+  since: "has been down"
+  now: "is down"
+  because: "[[pve-ha-lrm is {dead.fields.startup}]]"
+  consequence: "HA does not manage the guests on that node."
+  reason: "the HA agent[[ on {elsewhere}]] stopped working"
+check: "HA agent (LRM) status"
+component: ha
+course: fault
 criticality: high
-phrases:
-  dead.fields.startup:
-    "": "is dead"
-    disabled: "is switched off (pve-ha-lrm is disabled)"
-    masked: "is switched off (pve-ha-lrm is masked)"
+severity_reason: "HA does not start, stop or monitor guests on the node"
 confidence: 0.85
 per: node
 merge: 1h
@@ -23,7 +26,7 @@ causes:
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "tasks hung or the LRM's rounds took too long before", event: [hung_task, ha_loop_too_long, lrm_status_write_failed, zfs_pool_suspended], on: same, between: [dead.start - 10m, dead.start + 5m]}
+      - {weight: 3.0, because: "hung tasks, slow LRM rounds or blocked writes were logged around that time", event: [hung_task, ha_loop_too_long, lrm_status_write_failed, zfs_pool_suspended], on: same, between: [dead.start - 10m, dead.start + 5m]}
     decided_by: "the kernel log of the node and `ps -o stat,wchan,cmd -C pve-ha-lrm`"
   - name: daemon-crash
     cause: daemon_crash
@@ -35,7 +38,7 @@ causes:
     cause: planned
     prior: -1.0
     for:
-      - {weight: 5.0, because: "somebody disabled the service", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
+      - {weight: 5.0, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
     decided_by: "`systemctl is-enabled pve-ha-lrm` on the node"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-ha-lrm on the node"}
 look:
@@ -48,7 +51,8 @@ hold:
     forbids: ["systemctl restart pve-ha-lrm", "systemctl kill pve-ha-lrm"]
     where: {startup: ""}
 press:
-  - text: "If it hangs, mend what it waits for, and it goes on by itself"
+  - text: "If pve-ha-lrm hangs, restore the storage or the /etc/pve access that it is waiting for; it then resumes automatically"
+    follows_check: true
     while: lasting
     where: {startup: ""}
   - text: "See in `ha-manager status` where the guests run, then switch HA on again"

@@ -1,14 +1,19 @@
 id: migration-fails
 class: ha_failure
-title: "HA could not move {guests}"
-summary: "HA tried to move {guests}[[ at {fail.at}]] and failed; the guest stays on its node, and HA goes on looking after it.[[ What may keep it from {place.fields.nodes}: {place.fields.why}.]]"
+title: "HA could not migrate {guests}"
+summary: "HA tried to migrate {guests}[[ at {fail.at}]], and the migration failed.[[ A migration to {place.fields.nodes} may fail because {place.fields.why}.]]"
 headline:
   subject: "{guests}"
-  says: "could not be moved by HA"
+  says: "could not be migrated by HA"
   detail: "[[{place.fields.why}]]"
+check: "HA migrations"
+component: ha
+course: event
+impact: {effect: unknown, text: "HA migration failed"}
 criticality: low
+severity_reason: "a failed migration normally leaves the guest on its current node"
 criticality_when:
-  - {to: medium, because: "HA tries it again and again, as a rule or a priority asks for another node", when: {threshold: {event: ha_migration_failed, where: {sid: "{fail.fields.sid}"}, on: any, between: [fail.at - 10m, fail.at + 10m]}, count: 4, within: 10m}}
+  - {to: medium, because: "the migration failed at least four times within ten minutes", when: {threshold: {event: ha_migration_failed, where: {sid: "{fail.fields.sid}"}, on: any, between: [fail.at - 10m, fail.at + 10m]}, count: 4, within: 10m}}
 confidence: 0.95
 per: node
 merge: {within: 1h, on: any}
@@ -24,7 +29,9 @@ look:
 hold: []
 press:
   - text: "If HA still tries, take the node that {guests} cannot move to out of its rules of HA (Datacenter, HA, Affinity Rules or Groups)"
-  - text: "If somebody asked for it once, mend what the task log names and move the guest again"
+    follows_check: true
+  - text: "If the migration was requested manually, fix the error in its task log and migrate the guest again"
+    follows_check: true
 why: |
   A failed move does not harm the guest: it goes on where it is. But what keeps it from the other node will also keep HA from starting it
   there after a failure.

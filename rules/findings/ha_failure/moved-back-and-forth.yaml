@@ -1,11 +1,19 @@
 id: moved-back-and-forth
 class: ha_failure
 title: "HA moved {guests} back and forth"
-summary: "From {move.start} HA moved {guests} again and again between the same nodes: {move.count} moves within ten minutes."
+summary: "HA began {move.count} migrations of {guests} in quick succession[[, starting at {move.start}]]."
 headline:
   subject: "{guests}"
   says: "was moved back and forth by HA"
+  many: "were moved back and forth by HA"
+check: "Repeated HA migrations"
+component: ha
+course: event
+intermittent: true
+impact: {effect: unknown, text: "Migrated repeatedly"}
+proof: [move]
 criticality: medium
+severity_reason: "repeated migrations load the network and restart containers"
 confidence: 0.9
 per: cluster
 merge: {within: 15m, on: any}

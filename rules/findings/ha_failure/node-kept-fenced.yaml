@@ -1,12 +1,20 @@
 id: node-kept-fenced
 class: ha_failure
-title: "HA keeps {node} in the state fence, though it is back"
-summary: "Since {kept.start} HA holds {node} for a node that is to be fenced. {node} has long been back, but HA moves no guest there and recovers none on it."
+title: "HA keeps {node} in the fence state although the node is back online"
+summary: "HA has kept {node} in the fence state since {kept.start}. The node was running at least ten minutes later, but HA does not migrate or recover guests to a node in that state."
 headline:
-  says: "is kept in the state fence by HA though back, and gets no guests,"
-  many: "are kept in the state fence by HA though back, and get no guests,"
+  says: "entered the HA fence state"
+  since: "has been stuck in the HA fence state"
+  since_many: "have been stuck in the HA fence state"
+  now: "is stuck in the HA fence state"
+  now_many: "are stuck in the HA fence state"
+  consequence: "HA places no guests there although the node is back online."
   weight: 12
+check: "Nodes stuck in the HA fence state"
+component: ha
+course: fault
 criticality: high
+severity_reason: "HA cannot migrate or recover guests to the node"
 confidence: 0.9
 per: node
 find:

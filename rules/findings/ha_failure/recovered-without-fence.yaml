@@ -1,13 +1,23 @@
 id: recovered-without-fence
 class: ha_failure
-title: "HA started {guests} on {node} while it still ran on {twice.fields.other}"
-summary: "HA took {twice.fields.other} for fenced and started {guests} on {node} at {twice.start}, but the watchdog of {twice.fields.other} had not reset it: its log runs on in the same boot[[, and its own copy ended after {twice.duration}]]. Both copies wrote to the same disks."
+title: "HA started {guests} on {node} although {twice.fields.other} had not been reset"
+summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The watchdog had not reset {twice.fields.other}: its log continues in the same boot and shows no earlier stop of the guest.[[ Both instances ran for {twice.duration}.]] Disks on shared storage may be corrupted."
 headline:
   subject: "{guests}"
-  says: "ran on {twice.fields.other} and {node} at once, as the watchdog had not reset {twice.fields.other},"
-  many: "ran on {twice.fields.other} and {node} at once, as the watchdog had not reset {twice.fields.other},"
+  says: "ran on {twice.fields.other} and {node} at once"
+  since: "has been running on {twice.fields.other} and {node} at once"
+  since_many: "have been running on {twice.fields.other} and {node} at once"
+  now: "is running on {twice.fields.other} and {node} at once"
+  now_many: "are running on {twice.fields.other} and {node} at once"
+  because: "the watchdog did not reset {twice.fields.other}"
+  consequence: "Disks on shared storage may be corrupted."
   weight: 40
+check: "Fencing before HA recovery"
+component: ha
+course: outage
+impact: {effect: unknown, text: "Ran on two nodes at once"}
 criticality: catastrophic
+severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85
 per: node
 merge: {within: 10m, on: same}

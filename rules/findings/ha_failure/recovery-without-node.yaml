@@ -1,11 +1,18 @@
 id: recovery-without-node
 class: ha_failure
-title: "HA found no node to recover {guests} on"
-summary: "From {failed.at} the HA manager tried to recover {guests} from {failed.fields.node} and found no node that it may run on."
+title: "HA found no recovery node for {guests}"
+summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]][[ at {failed.at}]] and found no eligible node."
 headline:
   subject: "{guests}"
-  says: "could not be started anywhere by HA"
+  says: "could not be recovered by HA"
+  because: "no eligible node was available"
+  reason: "HA found no recovery node"
+check: "HA recovery nodes"
+component: ha
+course: event
+impact: {effect: down, text: "No recovery node"}
 criticality: high
+severity_reason: "the guest stays down until an eligible node is available"
 confidence: 0.95
 per: node
 merge: {within: 10m, on: any}
@@ -17,7 +24,7 @@ causes:
     cause: configuration
     prior: 1.0
     for:
-      - {weight: 1.0, because: "other nodes were there to take it", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
+      - {weight: 1.0, because: "another node's HA manager was on standby", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
     decided_by: "/etc/pve/ha/groups.cfg or rules.cfg: which nodes the service may run on"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/etc/pve/ha/ and the node list at that time"}
 look:

@@ -1,12 +1,20 @@
 id: rounds-fail
 class: ha_failure
-title: "HA on {node} fails at every round"
-summary: "The HA daemons of {node} ended {fails.count} rounds with an error[[ from {fails.start}]][[ to {fails.end}]], although the node had quorum: `{fails.quote}`. As long as that lasts, HA starts, moves and recovers nothing there."
+title: "The HA services[[ on {node}]] failed repeatedly"
+summary: "The HA services[[ on {node}]] logged {fails.count} errors[[ from {fails.start}]][[ to {fails.end}]]: \"{fails.quote}\". No loss of quorum was logged at that time. HA cannot start, migrate or recover guests there while these errors persist."
 headline:
-  says: "has an HA that fails at every round"
-  many: "have an HA that fails at every round"
-  reason: "its HA failed at every round"
+  subject: "The HA services[[ on {node}]]"
+  says: "failed repeatedly"
+  since: "have been failing"
+  now: "are failing"
+  detail: "{fails.quote}"
+  reason: "the HA services[[ on {elsewhere}]] failed repeatedly"
+check: "HA service errors"
+component: ha
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "HA cannot manage guests while its work cycles fail"
 confidence: 0.9
 per: node
 merge: 10m

@@ -1,12 +1,18 @@
 id: service-in-error
 class: ha_failure
 title: "HA put {guests} into the error state"
-summary: "HA gave up on {guests}[[ at {error.at}]]: it neither starts, stops, moves nor recovers a service in the error state until it is disabled, mended and enabled again."
+summary: "HA reported the error state for {guests}[[ at {error.at}]]. HA does not start, stop, migrate or recover a guest in that state until its service is disabled and enabled again."
 headline:
   subject: "{guests}"
-  says: "got into the error state of HA, which gave up"
-  reason: "HA gave it up"
+  says: "was in the HA error state"
+  many: "were in the HA error state"
+  reason: "HA put {guests} into the error state"
+check: "HA services in the error state"
+component: ha
+course: event
+impact: {effect: unknown, text: "HA error state"}
 criticality: high
+severity_reason: "HA does not start or recover a guest in the error state"
 confidence: 0.95
 per: node
 merge: {within: 1h, on: any}
@@ -22,8 +28,8 @@ causes:
     cause: configuration
     prior: 0.0
     for:
-      - {weight: 2.5, because: "the guest could not be started on any node that was tried", event: [ha_service_start_failed, ha_service_relocating], on: any, between: [error.at - 30m, error.at + 5s]}
-      - {weight: 1.5, because: "a volume, storage, device or bridge that the guest needs was missing", event: [guest.volume_missing, guest.storage_not_on_node, guest.device_missing, guest.bridge_missing, storage.offline], on: any, between: [error.at - 30m, error.at + 5s]}
+      - {weight: 2.5, because: "HA had failed to start a guest shortly before", event: [ha_service_start_failed, ha_service_relocating], on: any, between: [error.at - 30m, error.at + 5s]}
+      - {weight: 1.5, because: "a volume, storage, device or bridge was reported missing shortly before", event: [guest.volume_missing, guest.storage_not_on_node, guest.device_missing, guest.bridge_missing, storage.offline], on: any, between: [error.at - 30m, error.at + 5s]}
     decided_by: "the task log of the last start (`qmstart` or `hastart`)"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the guest's last start, stop or migration, and the CRM's log on the master"}
 look:
@@ -35,9 +41,11 @@ hold:
   - text: "Do not start {guests} on another node before it is certain that it runs nowhere and that its disks are there"
 press:
   - text: "If {guests} runs, let HA forget the error without stopping it; once `ha-manager status` no longer lists it, ask for `--state started` again"
+    follows_check: true
     on: "any node"
     command: "ha-manager set {error.fields.sid} --state ignored"
-  - text: "If {guests} is stopped, mend what the task log names, take the service out of the error, then ask for `--state started` again"
+  - text: "If {guests} is stopped, fix the error in its task log, disable the service to clear the error state, then ask for `--state started` again"
+    follows_check: true
     on: "any node"
     caution: "Only for a guest that is stopped: HA shuts a running one down."
     command: "ha-manager set {error.fields.sid} --state disabled"

@@ -1,11 +1,17 @@
 id: start-fails
 class: ha_failure
 title: "HA could not start {guests}"
-summary: "From {fail.at} HA tried to start {guests} and failed, {times} times; after the retries on one node it moves the service to the next."
+summary: "HA failed to start {guests}[[ at {fail.at}]] (logged {times} times). When its retries on one node are used up, HA tries another node if its settings allow that."
 headline:
   subject: "{guests}"
   says: "could not be started by HA"
+  reason: "HA could not start {guests}"
+check: "HA guest starts"
+component: ha
+course: event
+impact: {effect: down, text: "HA could not start it"}
 criticality: high
+severity_reason: "a guest that HA should keep running did not start"
 confidence: 0.9
 per: node
 merge: {within: 15m, on: any}
@@ -19,13 +25,13 @@ causes:
     cause: configuration
     prior: 0.0
     for:
-      - {weight: 3.0, because: "a volume, storage, device or bridge that the guest needs was missing there", event: [guest.volume_missing, guest.storage_not_on_node, guest.storage_disabled, guest.storage_undefined, guest.device_missing, guest.bridge_missing], on: any, between: [fail.at - 5m, fail.at + 10s]}
+      - {weight: 3.0, because: "a volume, storage, device or bridge was reported missing at that time", event: [guest.volume_missing, guest.storage_not_on_node, guest.storage_disabled, guest.storage_undefined, guest.device_missing, guest.bridge_missing], on: any, between: [fail.at - 5m, fail.at + 10s]}
     decided_by: "the task log of the start (`qmstart`, `vzstart`) on that node"
   - name: storage
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 2.5, because: "its storage was offline or stuck", event: [storage.offline, storage.unreachable, storage.nfs_down, zfs_pool_suspended], on: any, between: [fail.at - 10m, fail.at + 10s]}
+      - {weight: 2.5, because: "a storage was offline or unresponsive at that time", event: [storage.offline, storage.unreachable, storage.nfs_down, zfs_pool_suspended], on: any, between: [fail.at - 10m, fail.at + 10s]}
     decided_by: "`pvesm status` on that node"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the start (`qmstart`, `vzstart`) on that node"}
 look:
@@ -46,7 +52,7 @@ press:
     command: "qm set {vmid} --delete {image.fields.disk}"
     haste: off
   - while: down
-    text: "Mend what the task log names; to end the attempts until then, disable the service, and ask for `--state started` afterwards"
+    text: "Disable the HA service to end the start attempts, fix the error in the task log, then set `--state started` again"
     on: "any node"
     caution: "HA stops a guest that did start in the meantime."
     command: "ha-manager set {fail.fields.sid} --state disabled"

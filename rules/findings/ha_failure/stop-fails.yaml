@@ -1,11 +1,17 @@
 id: stop-fails
 class: ha_failure
 title: "HA could not stop {guests}"
-summary: "HA on {node} asked {guests} to stop[[ at {stop.at}]], and it went on running."
+summary: "HA[[ on {node}]] tried to stop {guests}[[ at {stop.at}]], but the guest kept running."
 headline:
   subject: "{guests}"
   says: "could not be stopped by HA"
+  reason: "HA could not stop {guests}"
+check: "HA guest stops"
+component: ha
+course: event
+impact: {effect: unknown, text: "HA could not stop it"}
 criticality: medium
+severity_reason: "the guest kept running, and HA may put it into the error state"
 confidence: 0.95
 per: node
 merge: 15m

@@ -1,13 +1,22 @@
 id: stuck-in-fence
 class: ha_failure
-title: "HA never took {guests} over from {node}"
-summary: "HA marked {guests} for takeover at {stuck.start}, as {node} was gone, and never got further: until the logs end no node started it. A takeover needs quorum and a master for two more minutes."
+title: "HA never recovered {guests} from {node}"
+summary: "HA set {guests} to the fence state at {stuck.start}. At the end of the logs, {node} is still unreachable and no recovery has been logged. A recovery needs quorum and an active HA master for about two more minutes."
 headline:
   subject: "{guests}"
-  says: "was never taken over by HA from {node} (stuck in fence) and is down"
-  many: "were never taken over by HA from {node} (stuck in fence) and are down"
+  says: "got stuck in the HA fence state"
+  since: "has been down and stuck in the HA fence state"
+  since_many: "have been down and stuck in the HA fence state"
+  now: "is down and stuck in the HA fence state"
+  now_many: "are down and stuck in the HA fence state"
+  because: "HA never completed the recovery from {node}"
   weight: 30
+check: "HA services stuck in the fence state"
+component: ha
+course: fault
+impact: {effect: down, text: "Not recovered by HA"}
 criticality: catastrophic
+severity_reason: "HA has not recovered the guests of a lost node"
 confidence: 0.9
 per: node
 merge: {within: 1h, on: same}

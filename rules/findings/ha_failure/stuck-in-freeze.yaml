@@ -1,13 +1,24 @@
 id: stuck-in-freeze
 class: ha_failure
-title: "HA keeps {guests} frozen: {node} has not come back"
-summary: "{node} went down at {stuck.start} for a restart. HA froze {guests} for that time and starts it nowhere else; {node} has not come back until the logs end."
+title: "HA keeps {guests} frozen because {node} has not come back"
+summary: "HA froze {guests} at {stuck.start}, as it does when a node or its HA agent restarts. At the end of the logs, {node} is still unreachable. HA does not start a frozen guest on another node."
 headline:
   subject: "{guests}"
-  says: "is frozen by HA and down, as {node} has not come back,"
-  many: "are frozen by HA and down, as {node} has not come back,"
+  says: "was frozen by HA"
+  many: "were frozen by HA"
+  since: "has been frozen by HA"
+  since_many: "have been frozen by HA"
+  now: "is frozen by HA"
+  now_many: "are frozen by HA"
+  because: "{node} has not come back"
+  consequence: "HA does not start a frozen guest on another node."
   weight: 30
+check: "HA services stuck in the freeze state"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Frozen by HA on an offline node"}
 criticality: high
+severity_reason: "HA does not recover frozen guests while their node is offline"
 confidence: 0.9
 per: node
 merge: {within: 1h, on: same}

@@ -1,13 +1,22 @@
 id: stuck-in-queue
 class: ha_failure
-title: "HA has no master: {guests} stayed queued"
-summary: "`ha-manager status` shows quorum but no living master: {guests} stays queued, and HA would start, move or recover no guest."
+title: "HA has no master, so {guests} stayed queued"
+summary: "`ha-manager status` shows quorum but no active master, and lists {guests} as queued. Without a master, HA does not start, migrate or recover any guest."
 headline:
   subject: "{guests}"
-  says: "stayed queued, as HA has no master"
-  many: "stayed queued, as HA has no master"
+  says: "stayed queued in HA"
+  since: "has been queued"
+  since_many: "have been queued"
+  now: "is stuck in the queued state"
+  now_many: "are stuck in the queued state"
+  because: "HA has no master"
   weight: 30
+check: "HA master"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Queued in HA"}
 criticality: high
+severity_reason: "without a master, HA does not start, migrate or recover guests"
 confidence: 0.9
 per: node
 merge: {within: 1h, on: any}
@@ -20,7 +29,7 @@ look:
     command: "systemctl status pve-ha-crm --no-pager; journalctl -u pve-ha-crm -n 50 --no-pager"
 hold: []
 press:
-  - text: "Mend what its journal names, then start pve-ha-crm on every node; one of them becomes master within two minutes"
+  - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node; one of them becomes master within two minutes"
     on: "every node"
     command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"
 why: |

@@ -1,12 +1,16 @@
 id: watchdog-not-fed
 class: ha_failure
-title: "The HA watchdog of {node} was not fed any more"
-summary: "Nobody fed the HA watchdog of {node} any more[[ from {unfed.start}]]: \"{unfed.quote}\". A node is then reset within a minute; whether that happened is not in the logs."
+title: "The watchdog[[ on {node}]] was no longer being updated"
+summary: "Watchdog updates[[ on {node}]] stopped or failed[[ at {unfed.start}]]: \"{unfed.quote}\". An armed watchdog resets its node about a minute later. The logs do not show whether that happened."
 headline:
-  says: "no longer fed its HA watchdog, which resets it then"
-  many: "no longer fed their HA watchdogs, which reset them then"
-  reason: "its watchdog was not fed"
+  says: "stopped updating its watchdog"
+  many: "stopped updating their watchdogs"
+  consequence: "The logs do not show whether a reset followed."
+  reason: "watchdog updates[[ on {elsewhere}]] stopped"
+check: "Watchdog updates"
+course: event
 criticality: high
+severity_reason: "an armed watchdog that is not updated resets the node"
 confidence: 0.85
 per: node
 merge: 10m

@@ -1,11 +1,19 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
-title: "{back.fields.guest}[[ ({back.fields.name})]] came back on {back.fields.node_after} with {back.fields.data}"
-summary: "Keep {back.fields.node_before} off, or the replication job[[ {back.fields.jobid}]] disabled, until the difference is saved: its first run in the new direction destroys it. HA recovered {back.fields.guest} from {back.fields.node_before} onto its replica on {back.fields.node_after}[[, whose last run began {back.fields.age} before {back.fields.node_before} was lost]][[ (by disk: {back.fields.disks})]]. What the guest wrote in between stands on {back.fields.node_before} alone.[[ The schedule of the job allows {back.fields.allowed}: it had not kept up before.]]"
+title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
+summary: "Keep {back.fields.node_before} off, or the replication job[[ {back.fields.jobid}]] disabled, until the newest data is saved. HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last sync began {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Data written after the last sync exists only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job was already behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
-  says: "runs on {back.fields.node_after} with {back.fields.data}"
+  says: "was recovered on {back.fields.node_after} with {back.fields.data}"
+  since: "has been missing its newest data"
+  now: "is missing its newest data"
+  because: "HA recovered it on {back.fields.node_after} from a replica with {back.fields.data}"
+check: "Data age after HA recovery"
+component: replication
+course: fault
+impact: {effect: data_lost, text: "Recovered from an older replica"}
 criticality: catastrophic
+severity_reason: "the newest data exists only on the old node, and the next replication overwrites it"
 confidence: 0.9
 per: node
 find:

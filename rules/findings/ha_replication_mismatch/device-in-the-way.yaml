@@ -1,16 +1,23 @@
 id: device-in-the-way
 class: ha_replication_mismatch
-title: "{guests} needs a device or bridge that is missing on {place.fields.nodes}"
-summary: "{place.fields.why}. The start would fail there."
+title: "A device or bridge needed by {guests} is missing on {place.fields.nodes}"
+summary: "An HA start on {place.fields.nodes} would fail because {place.fields.why}."
+headline:
+  subject: "{guests}"
+  says: "could not fail over to {place.fields.nodes}"
+  since: "has been unable to fail over to {place.fields.nodes}"
+  since_many: "have been unable to fail over to {place.fields.nodes}"
+  now: "cannot fail over to {place.fields.nodes}"
+  because: "a required device or bridge is missing there"
+check: "Devices and bridges on failover nodes"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover would fail"}
 criticality: high
+severity_reason: "HA may choose a node on which the guest cannot start"
 confidence: 0.85
 per: node
 merge: 0s
-phrases:
-  place.fields.row:
-    "16": "Use a resource mapping with an entry for each node that HA may choose, or a strict rule"
-    "18": "Add {place.fields.nodes} to the mapping"
-    "23": "Create the bridge on {place.fields.nodes}, on the same network"
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: start_fails}, on: same}
 look:

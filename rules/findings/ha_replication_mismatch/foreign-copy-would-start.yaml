@@ -1,8 +1,22 @@
 id: foreign-copy-would-start
 class: ha_replication_mismatch
 title: "HA would start {guests} on {place.fields.nodes} with foreign or old data"
-summary: "{place.fields.why}."
+summary: "After a failover, the guest would start from the wrong disk without any error, because {place.fields.why}."
+headline:
+  subject: "{guests}"
+  says: "was at risk of starting on {place.fields.nodes} with foreign or old data"
+  since: "has been at risk of starting on {place.fields.nodes} with foreign or old data"
+  now: "is at risk of starting on {place.fields.nodes} with foreign or old data"
+  many: "were at risk of starting on {place.fields.nodes} with foreign or old data"
+  since_many: "have been at risk of starting on {place.fields.nodes} with foreign or old data"
+  now_many: "are at risk of starting on {place.fields.nodes} with foreign or old data"
+  because: "a leftover disk there has the same name"
+check: "Leftover disks on failover nodes"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover would use the wrong disk"}
 criticality: catastrophic
+severity_reason: "a failover would start the guest from the wrong disk without any error"
 confidence: 0.9
 per: node
 find:

@@ -1,8 +1,20 @@
 id: higher-class-blocks
 class: ha_replication_mismatch
-title: "HA would try {guests} only where it cannot start, though {place.fields.lower} could run it"
-summary: "When {place.fields.home} is lost, HA tries the nodes of the highest priority that are online ({place.fields.nodes}): {place.fields.why}. {place.fields.lower} could start the guest, but has a lower priority and is not tried."
+title: "HA would try to start {guests} only where the start fails, although {place.fields.lower} could be used"
+summary: "If {place.fields.home} fails, HA tries the online nodes with the highest priority ({place.fields.nodes}). The start would fail there because {place.fields.why}. HA does not try {place.fields.lower}, where the guest could start, because of the lower priority."
+headline:
+  subject: "{guests}"
+  says: "could not fail over to {place.fields.lower}"
+  since: "has been unable to fail over to {place.fields.lower}"
+  since_many: "have been unable to fail over to {place.fields.lower}"
+  now: "cannot fail over to {place.fields.lower}"
+  because: "HA gives priority to {place.fields.nodes}, where the start would fail"
+check: "HA node priorities"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover would fail"}
 criticality: high
+severity_reason: "HA would try only nodes on which the guest cannot start"
 confidence: 0.9
 per: node
 merge: 0s

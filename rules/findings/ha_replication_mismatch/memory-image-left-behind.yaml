@@ -1,8 +1,20 @@
 id: memory-image-left-behind
 class: ha_replication_mismatch
-title: "{guests} is suspended to disk and cannot be resumed on {place.fields.nodes}"
-summary: "Its memory lies on {place.fields.storage} of {place.fields.home} alone. Recovery removes the lock, so the guest starts afresh and what it had in memory is lost."
+title: "{guests} is hibernated and cannot be resumed on {place.fields.nodes}"
+summary: "The saved memory on storage {place.fields.storage} of {place.fields.home} is not available on {place.fields.nodes}. HA recovery removes the lock, but the VM cannot be resumed there and its saved state would be lost."
+headline:
+  subject: "{guests}"
+  says: "could not be resumed on {place.fields.nodes}"
+  since: "has been unable to be resumed on {place.fields.nodes}"
+  since_many: "have been unable to be resumed on {place.fields.nodes}"
+  now: "cannot be resumed on {place.fields.nodes}"
+  because: "the saved memory is not available there"
+check: "Hibernated HA guests"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Cannot be resumed after a failover"}
 criticality: medium
+severity_reason: "a failover would lose the saved memory of the VM"
 confidence: 0.85
 per: node
 find:

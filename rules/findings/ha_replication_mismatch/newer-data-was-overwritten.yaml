@@ -1,11 +1,17 @@
 id: newer-data-was-overwritten
 class: ha_replication_mismatch
-title: "{back.fields.guest}[[ ({back.fields.name})]] lost what it had written last on {back.fields.node_before}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} onto its replica on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has run from {back.fields.node_after} to {back.fields.node_before} since, which took away what the guest had written there after the last run[[ of {back.fields.last}]].[[ The schedule of the job allows {back.fields.allowed}: it had not kept up before.]]"
+title: "{back.fields.guest}[[ ({back.fields.name})]] lost the data last written on {back.fields.node_before}"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. That overwrote the data written after the last sync[[ at {back.fields.last}]].[[ The job was already behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
-  says: "came back on {back.fields.node_after} with {back.fields.data}"
+  says: "was recovered on {back.fields.node_after} with {back.fields.data}"
+  consequence: "Replication has since overwritten the newer data."
+check: "Data overwritten after HA recovery"
+component: replication
+course: event
+impact: {effect: data_lost, text: "Data since the last sync was lost"}
 criticality: high
+severity_reason: "the data written after the last sync has been overwritten"
 confidence: 0.9
 per: node
 find:

@@ -1,24 +1,25 @@
 id: no-disk-on-candidate
 class: ha_replication_mismatch
-title: "HA may start {guests} where its disks are not: {place.fields.nodes}"
-summary: "{place.fields.why}. The start would fail there, and the guest end in the error state. The table of guests and nodes shows every such place."
+title: "HA may try to start {guests} on {place.fields.nodes}, where a disk is not available"
+summary: "An HA start on {place.fields.nodes} would fail because {place.fields.why}. HA puts a guest into the error state when its start attempts are used up."
+headline:
+  subject: "{guests}"
+  says: "could not fail over to {place.fields.nodes}"
+  since: "has been unable to fail over to {place.fields.nodes}"
+  since_many: "have been unable to fail over to {place.fields.nodes}"
+  now: "cannot fail over to {place.fields.nodes}"
+  because: "a disk is not available there"
+check: "Guest disks on failover nodes"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover would fail"}
 criticality: high
+severity_reason: "HA may choose a node on which the guest cannot start"
 criticality_when:
-  - {to: catastrophic, because: "a guest is counted on to be replicated and never was", when: {state: guest.placement, where: {verdict: start_fails, about: disk, never_copied: "yes"}, on: same}}
+  - {to: catastrophic, because: "a replication job that HA depends on has never completed", when: {state: guest.placement, where: {verdict: start_fails, about: disk, never_copied: "yes"}, on: same}}
 confidence: 0.9
 per: node
 merge: 0s
-phrases:
-  place.fields.row:
-    "2": "Add {place.fields.nodes} to the nodes of storage {place.fields.storage}, or keep HA to the nodes that have it by a strict rule (group: restricted)"
-    "5": "Make the replication of {place.fields.guest} work (`pvesr status`) before HA may choose {place.fields.nodes}"
-    "6": "Replicate {place.fields.disk} to each node that HA may choose, or let a strict rule (group: restricted) name only nodes with a copy"
-    "7": "Replicate {place.fields.disk} to each node that HA may choose, or let a strict rule (group: restricted) name only nodes with a copy"
-    "9": "Move {place.fields.disk} to shared storage or to a ZFS pool with a replication job, or take the guest out of HA"
-    "11": "Remove `shared 1` from storage {place.fields.storage}, or mount the same file system on all its nodes"
-    "12": "Replicate {place.fields.disk} too, or take it off the guest"
-    "13": "Define storage {place.fields.storage}, or enable it, in storage.cfg"
-    "27": "Make the group or rule of the guest strict (group: restricted)"
 find:
   - {as: place, state: guest.placement, where: {verdict: start_fails, about: disk}, on: same}
 storages: "{place.fields.storage}"

@@ -1,8 +1,22 @@
 id: replica-not-kept
 class: ha_replication_mismatch
-title: "HA may start {guests} on {place.fields.nodes} from a copy that nobody keeps fresh"
-summary: "{place.fields.why}."
+title: "HA may start {guests} on {place.fields.nodes} from a replica that is not being updated"
+summary: "A failover would lose data because {place.fields.why}."
+headline:
+  subject: "{guests}"
+  says: "was without a current replica on {place.fields.nodes}"
+  since: "has been without a current replica on {place.fields.nodes}"
+  now: "is without a current replica on {place.fields.nodes}"
+  many: "were without a current replica on {place.fields.nodes}"
+  since_many: "have been without a current replica on {place.fields.nodes}"
+  now_many: "are without a current replica on {place.fields.nodes}"
+  because: "replication is disabled or failing"
+check: "Replicas of HA guests"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Failover would use an outdated replica"}
 criticality: high
+severity_reason: "a failover would lose all data written since the last sync"
 confidence: 0.9
 per: node
 merge: 0s
@@ -17,7 +31,8 @@ look:
 hold:
   - text: "Do not reboot {place.fields.home} before the copy is fresh: HA would start {guests} from the old one"
 press:
-  - text: "If the job fails, mend what its log names; if it was switched off, compare the copies before it is switched on again"
+  - text: "If the job is failing, fix the error in its log; if it is disabled, compare the source and the replica before you enable it"
+    follows_check: true
 why: |
   HA starts a guest from whatever copy the node has. A job that is disabled or failing leaves one that grows older every hour, and
   everything written since is missing after a recovery.

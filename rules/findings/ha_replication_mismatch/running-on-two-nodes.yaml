@@ -1,11 +1,19 @@
 id: running-on-two-nodes
 class: ha_replication_mismatch
 title: "{twice.fields.guest} ran on {twice.node} and {twice.fields.other} at the same time"
-summary: "{twice.fields.guest} was started on {twice.node} at {twice.start} while its process on {twice.fields.other} still ran; that one ended {twice.duration} later. Both wrote: a shared disk is damaged, a replicated one has two histories."
+summary: "{twice.fields.guest} was started on {twice.node} at {twice.start} while it was still running on {twice.fields.other}.[[ The instance on {twice.fields.other} ended {twice.duration} later.]] A shared disk may be corrupted, and replicated disks may have diverged."
 headline:
   subject: "{twice.fields.guest}"
   says: "ran on {twice.node} and {twice.fields.other} at the same time"
+  since: "has been running on both {twice.node} and {twice.fields.other}"
+  now: "is running on both {twice.node} and {twice.fields.other}"
+  consequence: "Its disks may be corrupted."
+check: "Guests running on two nodes"
+component: cluster
+course: outage
+impact: {effect: unknown, text: "Ran on two nodes at once"}
 criticality: catastrophic
+severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85
 per: node
 merge: 1h

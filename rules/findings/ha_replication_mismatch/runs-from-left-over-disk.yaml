@@ -1,11 +1,19 @@
 id: runs-from-left-over-disk
 class: ha_replication_mismatch
-title: "{old.fields.guest}[[ ({old.fields.name})]] runs on {old.fields.node_after} from an old disk that was left there"
-summary: "HA recovered {old.fields.guest} from {old.fields.node_before} to {old.fields.node_after}. Its disk lies on a storage that each node has for itself, and no replication job copies it there: the guest started from an old disk that was left on {old.fields.node_after}[[, with data {old.fields.age} old]]. Its own disk is on {old.fields.node_before}."
+title: "{old.fields.guest}[[ ({old.fields.name})]] was started on {old.fields.node_after} from an old leftover disk"
+summary: "HA recovered {old.fields.guest} from {old.fields.node_before} to {old.fields.node_after}. Its disk is on local storage, and no replication job copies it to that node. The guest started from an old disk that was left on {old.fields.node_after}[[, with data {old.fields.age} old]]. Its current disk is on {old.fields.node_before}."
 headline:
   subject: "{old.fields.guest}"
-  says: "runs on {old.fields.node_after} from a left-over disk with {old.fields.data}"
+  says: "started on {old.fields.node_after} from an old leftover disk"
+  since: "has been using an old leftover disk on {old.fields.node_after}"
+  now: "is using an old leftover disk on {old.fields.node_after}"
+  because: "HA recovered it without its current disk, which is on {old.fields.node_before}"
+check: "Guests started from leftover disks"
+component: ha
+course: fault
+impact: {effect: data_lost, text: "Started from an old leftover disk"}
 criticality: catastrophic
+severity_reason: "the guest was started from an outdated disk and writes new data to it"
 confidence: 0.88
 per: node
 find:

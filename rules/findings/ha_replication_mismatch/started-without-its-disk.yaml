@@ -1,14 +1,20 @@
 id: started-without-its-disk
 class: ha_replication_mismatch
-title: "HA moved {guests} to {node}, but not the disks"
-summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves the configuration alone: the disk is not on {node}, and the start failed there ({start.fields.reason})."
+title: "HA moved {guests} to {node} without the disks"
+summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: {start.fields.reason}]]."
 headline:
   subject: "{guests}"
-  says: "could not start after HA had moved it to {node} without its disk"
-  many: "could not start after HA had moved them to {node} without their disks"
-  reason: "HA had moved it to a node without its disk"
+  says: "could not start on {node}"
+  because: "HA moved the configuration there without the disk"
+  reason: "HA moved {guests} to a node without the disk"
   weight: 60
+check: "Disks after HA recovery"
+component: ha
+course: event
+impact: {effect: down, text: "Disk missing on the recovery node"}
+proof: [start, moved]
 criticality: catastrophic
+severity_reason: "the guest cannot run on the node to which HA moved it"
 confidence: 0.95
 per: node
 merge: {within: 15m, on: same}

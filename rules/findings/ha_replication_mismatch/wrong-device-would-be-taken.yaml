@@ -1,8 +1,22 @@
 id: wrong-device-would-be-taken
 class: ha_replication_mismatch
-title: "On {place.fields.nodes} another device sits at the address that {guests} passes through"
-summary: "{place.fields.why}."
+title: "A different device on {place.fields.nodes} has the PCI address that {guests} passes through"
+summary: "After a failover, the VM would take the wrong device from the host because {place.fields.why}."
+headline:
+  subject: "{guests}"
+  says: "was at risk of taking the wrong PCI device on {place.fields.nodes}"
+  since: "has been at risk of taking the wrong PCI device on {place.fields.nodes}"
+  now: "is at risk of taking the wrong PCI device on {place.fields.nodes}"
+  many: "were at risk of taking the wrong PCI device on {place.fields.nodes}"
+  since_many: "have been at risk of taking the wrong PCI device on {place.fields.nodes}"
+  now_many: "are at risk of taking the wrong PCI device on {place.fields.nodes}"
+  because: "a different device has the same address there"
+check: "PCI passthrough on failover nodes"
+component: ha
+course: fault
+impact: {effect: unknown, text: "Failover would use the wrong device"}
 criticality: catastrophic
+severity_reason: "a failover would take the wrong PCI device away from the host"
 confidence: 0.85
 per: node
 find:

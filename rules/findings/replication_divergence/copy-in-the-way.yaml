@@ -1,8 +1,18 @@
 id: copy-in-the-way
 class: replication_divergence
-title: "A copy on the target stands in the way of replication[[: {way.fields.dataset}]]"
-summary: "A full sync from {node} met a volume of the same name on its target[[ ({way.fields.dataset})]][[ at {way.start}]] and was refused. Either the common snapshot was lost on {node} and this is the old replica, or the copy is foreign."
+title: "An existing volume on the target blocks replication[[ of {way.fields.dataset}]]"
+summary: "A full sync[[ from {node}]] was refused[[ at {way.start}]] because the target already has a volume of the same name[[ ({way.fields.dataset})]]. It is either an old replica without a common snapshot or an unrelated volume."
+headline:
+  subject: "Replication[[ from {node}]]"
+  says: "failed"
+  since: "has been blocked"
+  now: "is blocked"
+  because: "the volume[[ {way.fields.dataset}]] already exists on the target"
+check: "Conflicting volumes on replication targets"
+component: replication
+course: fault
 criticality: high
+severity_reason: "replication cannot run until the existing volume is renamed or removed"
 confidence: 0.85
 per: node
 merge: 1d

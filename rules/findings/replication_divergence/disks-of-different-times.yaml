@@ -1,8 +1,19 @@
 id: disks-of-different-times
 class: replication_divergence
-title: "The disks of {lost.fields.guest} on {lost.fields.target} are of different times"
-summary: "{lost.fields.disk} is of {lost.fields.last}, {lost.fields.newer_disk} of {lost.fields.newer}: a run was cut between them, and the disks do not belong together."
+title: "The replicated disks of {lost.fields.guest} on {lost.fields.target} are from different times"
+summary: "The replica of {lost.fields.disk} is from {lost.fields.last}, but that of {lost.fields.newer_disk} is from {lost.fields.newer}. The disks are not consistent with each other, which happens when a replication run is interrupted."
+headline:
+  subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
+  says: "was inconsistent"
+  since: "has been inconsistent"
+  now: "is inconsistent"
+  because: "its disks are from different replication runs"
+check: "Consistency of replicated disks"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica is inconsistent"}
 criticality: high
+severity_reason: "after a failover, the disks of the guest would not match each other"
 confidence: 0.85
 per: node
 find:

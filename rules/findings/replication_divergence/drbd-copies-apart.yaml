@@ -1,12 +1,19 @@
 id: drbd-copies-apart
 class: replication_divergence
-title: "The copies of DRBD volume {split.fields.disk} went apart (split brain)"
-summary: "[[At {split.start} ]]{node} saw that both copies of {split.fields.disk} were written to while they did not reach each other. They are no longer replicated."
+title: "DRBD volume {split.fields.disk} had a split-brain"
+summary: "DRBD[[ on {node}]] detected a split-brain on {split.fields.disk}[[ at {split.start}]]. Both sides were modified while they were disconnected. Replication does not resume until the changes of one side are discarded."
 headline:
-  subject: "The copies of DRBD volume {split.fields.disk}"
-  says: "went apart (split brain)"
-  reason: "the copies of its disk went apart"
+  subject: "DRBD volume {split.fields.disk}"
+  says: "reported a split-brain"
+  since: "has been in split-brain"
+  now: "is in split-brain"
+  consequence: "Both sides hold different data."
+  reason: "DRBD volume {split.fields.disk} had a split-brain"
+check: "DRBD split-brain"
+component: drbd
+course: fault
 criticality: catastrophic
+severity_reason: "the changes of one side must be discarded to resume replication"
 confidence: 0.97
 per: node
 merge: 1h

@@ -1,11 +1,19 @@
 id: newer-data-on-old-node
 class: replication_divergence
-title: "{lost.fields.target} holds newer data of {lost.fields.guest} than the running guest"
-summary: "The copy on {lost.fields.target} is as of {lost.fields.last}[[, the disk of the guest on {lost.fields.source} as of {lost.fields.source_last} only]]. The next run from {lost.fields.source} to {lost.fields.target} rolls that back and destroys it."
+title: "{lost.fields.target} holds newer data of {lost.fields.guest} than the disk in use"
+summary: "The volume on {lost.fields.target} is from {lost.fields.last}[[, but the disk in use on {lost.fields.source} was last synced at {lost.fields.source_last}]]. The next replication from {lost.fields.source} to {lost.fields.target} rolls that volume back and destroys the newer data."
 headline:
   subject: "{lost.fields.guest}"
-  says: "runs without its newest data, which is on {lost.fields.target}"
+  says: "was missing its newest data"
+  since: "has been missing its newest data"
+  now: "is missing its newest data"
+  because: "that data exists only on {lost.fields.target}"
+check: "Newer data on replication targets"
+component: replication
+course: fault
+impact: {effect: data_lost, text: "Newest data is only on the old node"}
 criticality: catastrophic
+severity_reason: "the next replication run destroys the newer data"
 confidence: 0.9
 per: node
 find:

@@ -1,14 +1,21 @@
 id: no-common-snapshot
 class: replication_divergence
-title: "No common snapshot is left: the copy of {guests} on another node is dead"
-summary: "Source and target of a replication on {node} share no snapshot any more[[ (job {lost.fields.jobid})]][[ since {lost.start} at the latest]]: no run can succeed, and the replica stays as old as it is."
+title: "The replica of {guests} has diverged from its source"
+summary: "Replication[[ job {lost.fields.jobid}]][[ on {node}]] could not continue from a common snapshot[[ at {lost.start}]]: \"{lost.quote}\". The replica is not updated until this is resolved, usually by a new full sync."
 headline:
-  subject: "{guests}"
-  says: "has no usable copy (replication) on another node"
-  many: "have no usable copy (replication) on another node"
+  subject: "Replication of {guests}"
+  says: "failed"
+  since: "has been failing"
+  now: "is failing"
+  because: "the source and the replica have no usable common snapshot"
 phrases:
-  guests: {"": "a guest[[ of {node}]]"}
+  guests: {"": "a guest[[ on {node}]]"}
+check: "Common replication snapshots"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica cannot be updated"}
 criticality: catastrophic
+severity_reason: "the replica can no longer be updated, so a failover would use old data"
 confidence: 0.93
 per: node
 merge: 1d

@@ -1,11 +1,18 @@
 id: recorded-run-is-missing
 class: replication_divergence
-title: "The copy of {lost.fields.guest} on {lost.fields.target} is older than the last recorded run"
-summary: "{lost.fields.source} has recorded a run of {lost.fields.recorded}, but the copy is of {lost.fields.last}: it was rolled back, or the run never arrived."
+title: "The replica of {lost.fields.guest} on {lost.fields.target} is older than the last recorded sync"
+summary: "{lost.fields.source} recorded a sync at {lost.fields.recorded}, but the replica is from {lost.fields.last}. Either the replica was rolled back, or the data never arrived."
 headline:
-  subject: "{lost.fields.guest}"
-  says: "has no usable copy (replication) on {lost.fields.target}"
+  subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
+  says: "was older than the last recorded sync"
+  since: "has been older than the last recorded sync"
+  now: "is older than the last recorded sync"
+check: "Replicas compared with the job status"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica is older than recorded"}
 criticality: high
+severity_reason: "a failover would lose more data than the job status indicates"
 confidence: 0.85
 per: node
 find:

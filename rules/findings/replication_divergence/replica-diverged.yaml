@@ -1,20 +1,28 @@
 id: replica-diverged
 class: replication_divergence
-title: "The replica of {lost.fields.guest} on {lost.fields.target} is dead"
-summary: "{lost.fields.rule}.[[ The copy is as of {lost.fields.last}.]][[ That was {lost.fields.age} before the lists were made.]]"
+title: "The replica of {lost.fields.guest} on {lost.fields.target} has diverged"
+summary: "{lost.fields.rule}.[[ The replica is from {lost.fields.last}.]][[ It was {lost.fields.age} old when the snapshots were listed.]]"
 headline:
-  subject: "{lost.fields.guest}"
-  says: "has no usable copy (replication) on {lost.fields.target}"
-criticality: catastrophic
-confidence: 0.93
-confidence_when:
-  - {add: -0.1, because: "GUIDs are not in the lists, only times of creation", when: {state: volume.diverged, where: {rule: c}, on: same}}
-per: node
+  subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
+  says: "was unusable for replication"
+  since: "has been unusable for replication"
+  now: "is unusable for replication"
+  because: "it has no snapshot in common with its source"
 phrases:
   lost.fields.rule:
-    a: "{lost.fields.source} and {lost.fields.target} share no snapshot of {lost.fields.volume}: no further run can succeed"
-    b: "The snapshots of {lost.fields.volume} on {lost.fields.source} and {lost.fields.target} have the same names, but other GUIDs: two histories"
-    c: "The snapshots of {lost.fields.volume} on {lost.fields.source} and {lost.fields.target} have the same names, but were made at other times"
+    a: "{lost.fields.source} and {lost.fields.target} have no common snapshot of {lost.fields.volume}, so incremental replication cannot succeed"
+    b: "The snapshots of {lost.fields.volume} on {lost.fields.source} and {lost.fields.target} have the same names but different GUIDs, so their histories differ"
+    c: "The snapshots of {lost.fields.volume} on {lost.fields.source} and {lost.fields.target} have the same names but different creation times"
+check: "Snapshots of sources and replicas"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica cannot be updated"}
+criticality: catastrophic
+severity_reason: "the replica can no longer be updated, so a failover would use old data"
+confidence: 0.93
+confidence_when:
+  - {add: -0.1, because: "the snapshot lists contain creation times but no GUIDs", when: {state: volume.diverged, where: {rule: c}, on: same}}
+per: node
 find:
   - {as: lost, state: volume.diverged, where: {rule: [a, b, c], present: "yes"}, on: same}
 guests: "{lost.fields.guest}"

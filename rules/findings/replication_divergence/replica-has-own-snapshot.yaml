@@ -1,11 +1,19 @@
 id: replica-has-own-snapshot
 class: replication_divergence
-title: "The replica of {lost.fields.guest} on {lost.fields.target} has a snapshot of its own: {lost.fields.snapshot}"
-summary: "{lost.fields.snapshot} was made on {lost.fields.target} after the last run, and {lost.fields.source} never had it. The next run succeeds and destroys it, with all that was written to the copy."
+title: "The replica of {lost.fields.guest} on {lost.fields.target} has its own snapshot {lost.fields.snapshot}"
+summary: "Snapshot {lost.fields.snapshot} was created on {lost.fields.target} after the last common snapshot and does not exist on {lost.fields.source}. The next replication run destroys it, along with any data written to the replica."
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
-  says: "has a snapshot of its own, which the next replication run destroys"
+  says: "had a snapshot of its own"
+  since: "has had a snapshot of its own"
+  now: "has a snapshot of its own"
+  consequence: "The next replication run destroys that snapshot."
+check: "Snapshots created on replicas"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Snapshot on the replica is at risk"}
 criticality: medium
+severity_reason: "the next replication run destroys the snapshot"
 confidence: 0.85
 per: node
 find:
@@ -19,6 +27,7 @@ look:
     expect: "`WRITTEN` above 0 at {lost.fields.snapshot}: somebody used the copy before it was made."
 hold:
   - text: "If somebody may need the snapshot, switch the job off before its next run"
+    follows_check: true
     on: "any node"
     caution: "The guest has no fresh copy until the job is enabled again."
     command: "pvesr disable {lost.fields.jobid}"

@@ -1,8 +1,19 @@
 id: replica-was-written-to
 class: replication_divergence
-title: "Somebody wrote to the replica of {lost.fields.guest} on {lost.fields.target}"
-summary: "{lost.fields.written} were written to the copy of {lost.fields.volume} since its last snapshot: the guest was started there, or the copy was changed."
+title: "The replica of {lost.fields.guest} on {lost.fields.target} was modified"
+summary: "ZFS reports {lost.fields.written} written to the replica of {lost.fields.volume} since its last snapshot. Either the guest was started on {lost.fields.target}, or the replica was changed directly."
+headline:
+  subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
+  says: "was modified"
+  since: "has held changes of its own"
+  now: "holds changes of its own"
+  consequence: "The next replication run discards those changes."
+check: "Writes to replicas"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica was modified"}
 criticality: high
+severity_reason: "the next replication run discards the data written to the replica"
 confidence: 0.85
 per: node
 find:
@@ -15,6 +26,7 @@ look:
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
 hold:
   - text: "If somebody may need what was written to the copy, switch the job off before its next run, which takes it back"
+    follows_check: true
     on: "any node"
     caution: "The guest has no fresh copy until the job is enabled again."
     command: "pvesr disable {lost.fields.jobid}"

@@ -1,8 +1,13 @@
 id: copy-newer-than-recorded
 class: replication_failure
-title: "The copy of {ahead.fields.guest} on {ahead.fields.target} is newer than {ahead.fields.source} has recorded"
-summary: "The copy is of {ahead.fields.last}, but the last run that {ahead.fields.source} has recorded is of {ahead.fields.recorded}: a run was cut after its transfer. The newer copy is whole and usable: after a fail-over less is lost than the state of the job says."
+title: "The replica of {ahead.fields.guest} on {ahead.fields.target} is newer than the last recorded sync"
+summary: "The replica is from {ahead.fields.last}, but the last sync that {ahead.fields.source} recorded is from {ahead.fields.recorded}. This happens when a run is interrupted after its transfer. A failover would lose less data than the job status indicates."
+check: "Replication runs that were not recorded"
+component: replication
+course: event
+impact: {effect: unknown, text: "Replica is newer than recorded"}
 criticality: info
+severity_reason: "the replica is newer than expected, and no data is at risk from that"
 confidence: 0.85
 per: node
 find:

@@ -1,16 +1,24 @@
 id: job-failed
 class: replication_failure
-title: "Replication job {job.fields.jobid} failed on {node}"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed on {node} [[from {job.start}]] ({job.fields.count} times)[[, as {job.fields.target} was off on purpose]]: {job.fields.error}"
+title: "Replication job {job.fields.jobid} failed[[ on {node}]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}).[[ Its target {job.fields.target} had been shut down as planned.]][[ Error: {job.fields.error}]]"
 headline:
-  subject: "Replication {job.fields.jobid} on {node}"
+  subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"
+  since: "has been failing"
+  now: "is failing"
+check: "Replication jobs"
+component: replication
+course: fault
+intermittent: {count: {above: 1}}
+impact: {effect: unknown, text: "Replication failed"}
 criticality: medium
+severity_reason: "the replica is not updated while the job fails"
 criticality_when:
-  - {to: info, because: "its target was off on purpose", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}}
-  - {to: low, because: "it has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes", count: {below: 4}}, on: same}}
-  - {to: medium, because: "it failed more than three times in a row, and has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
-  - {to: high, because: "it failed more than three times in a row", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
+  - {to: info, because: "the target node had been shut down as planned", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}}
+  - {to: low, because: "the job has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes", count: {below: 4}}, on: same}}
+  - {to: medium, because: "the job failed more than three times but has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
+  - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
 merge: 1h
@@ -23,14 +31,14 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 3.0, because: "the error says that the target could not be reached", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
-      - {weight: 1.0, because: "a node was cut off or lost at that time", state: [node.unreachable, node.inquorate], on: any, between: [job.start - 10m, job.start + 10m]}
+      - {weight: 3.0, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
+      - {weight: 1.0, because: "a node was unreachable or without quorum at that time", state: [node.unreachable, node.inquorate], on: any, between: [job.start - 10m, job.start + 10m]}
     decided_by: "`ssh` from the source to the target over the migration network"
   - name: target-stopped
     cause: planned
     prior: -3.0
     for:
-      - {weight: 7.0, because: "its target was being shut down on purpose, was off, or was just starting", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
+      - {weight: 7.0, because: "the target node was in a planned shutdown or reboot", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
     decided_by: "the logs of the target"
   - name: storage
     cause: storage_stall
@@ -42,25 +50,25 @@ causes:
     cause: configuration
     prior: -0.5
     for:
-      - {weight: 3.0, because: "the error names a volume, storage or feature that is not there", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
+      - {weight: 3.0, because: "the error names a volume, storage or feature that is missing", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
     decided_by: "the guest's disks beside the storages of both nodes, and the snapshots on both sides"
   - name: clock
     cause: clock_step
     prior: -2.0
     for:
-      - {weight: 6.0, because: "the error says that the last run lies in the future of this node's clock", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: clock}, on: same}
+      - {weight: 6.0, because: "the error shows that the last sync time is ahead of this node's clock", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: clock}, on: same}
     decided_by: "the clock of the node beside its peers': `timedatectl`, `chronyc tracking`"
   - name: location
     cause: operator
     prior: -2.0
     for:
-      - {weight: 6.0, because: "the target holds the guest to be its own: its configuration was moved or recovered there", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: location}, on: same}
+      - {weight: 6.0, because: "the target reports the guest as local, so its configuration was moved or recovered there", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: location}, on: same}
     decided_by: "on which node the guest's configuration lies, and who moved it: `ls /etc/pve/nodes/*/*/{job.fields.guest}.conf`"
   - name: no-quorum
     cause: network
     prior: -2.0
     for:
-      - {weight: 5.0, because: "the error says that /etc/pve was read-only for want of quorum", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}
+      - {weight: 5.0, because: "the error shows that the node had no quorum", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}
     decided_by: "the quorum of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
 look:
@@ -76,7 +84,7 @@ hold:
   - text: "Do not start {job.fields.guest} from its copy before it is known how old that is"
     while: lasting
 press:
-  - text: "Mend what the log names, then let the job run"
+  - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |
@@ -112,7 +120,7 @@ examples:
         Mar 14 02:14:30 beta kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], cause: planned, criticality: info}}
-  - name: once, and it has succeeded since
+  - name: once, and the job has succeeded since
     base: replicated-ha-guest
     lines:
       alpha: |

@@ -1,13 +1,21 @@
 id: job-failing-by-state
 class: replication_failure
-title: "Replication to {job.fields.target} failed {job.fields.failures} times in a row"
-summary: "By its state on {node} the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target} failed {job.fields.failures} times in a row[[: {job.fields.error}]].[[ Its last good run was at {job.start}, so the copy is from then.]]"
+title: "Replication[[ job {job.fields.jobid}]] to {job.fields.target} is failing"
+summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: {job.fields.error}.]][[ The last successful sync was at {job.start}.]]"
 headline:
-  subject: "Replication[[ {job.fields.jobid}]] to {job.fields.target}"
-  says: "is failing ({job.fields.failures} times in a row)"
+  subject: "Replication[[ job {job.fields.jobid}]] to {job.fields.target}"
+  says: "last succeeded"
+  since: "has not succeeded"
+  now: "is failing"
+  detail: "[[{job.fields.error}]]"
+check: "Replication job status"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replication is failing"}
 criticality: medium
+severity_reason: "the replica is not updated while the job fails"
 criticality_when:
-  - {to: high, because: "it failed more than three times in a row", when: {state: job.failing, where: {failures: {above: 3}, jobid: "{job.fields.jobid}"}, on: same}}
+  - {to: high, because: "the job failed more than three times in a row", when: {state: job.failing, where: {failures: {above: 3}, jobid: "{job.fields.jobid}"}, on: same}}
 confidence: 0.95
 per: node
 find:
@@ -25,7 +33,7 @@ look:
     expect: "`LastSync`: the copy is from then. `FailCount` above 0: the job still fails."
 hold: []
 press:
-  - text: "Mend what the log names, then let the job run"
+  - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |

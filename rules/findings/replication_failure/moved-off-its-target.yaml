@@ -1,11 +1,16 @@
 id: moved-off-its-target
 class: replication_failure
-title: "A guest was moved to {moved.fields.target}, which is no target of its replication"
-summary: "A guest was moved[[ from {node}]] to {moved.fields.target}[[ at {moved.start}]], where it has no replicated copy. Its replication jobs fail from now on."
+title: "A guest was being migrated to {moved.fields.target}, which is not one of its replication targets"
+summary: "A migration[[ from {node}]] to {moved.fields.target} warned[[ at {moved.start}]] that this node is not a replication target of the guest. The existing replication jobs fail after such a migration."
 headline:
-  subject: "A guest"
-  says: "was moved to a node that is no target of its replication"
+  subject: "A migration"
+  says: "targeted {moved.fields.target}"
+  consequence: "That node is not a replication target of the guest, so its replication jobs will fail."
+check: "Migrations of replicated guests"
+component: replication
+course: event
 criticality: low
+severity_reason: "the replication jobs of the guest fail after the migration"
 confidence: 0.95
 per: node
 merge: 10m

@@ -1,14 +1,22 @@
 id: replica-is-stale
 class: replication_failure
 title: "Replication job {job.fields.jobid} of {job.fields.guest} is {job.fields.age} behind"
-summary: "The last run of {job.fields.jobid} from {node} to {job.fields.target} that succeeded began {job.fields.age} before the end of the evidence; its schedule allows {job.fields.allowed}.[[ Last error: {job.fields.error}.]]"
+summary: "The last successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} began {job.fields.age} before the end of the logs. Its schedule allows {job.fields.allowed} between runs.[[ Last error: {job.fields.error}.]]"
 headline:
-  subject: "{job.fields.guest}"
-  says: "has an old copy only (replication, {job.fields.age} behind)"
+  subject: "The replica of {job.fields.guest} on {job.fields.target}"
+  says: "was last updated"
+  since: "has not been updated"
+  now: "is {job.fields.age} behind"
+  consequence: "Replication is {job.fields.age} behind."
+check: "Replica age"
+component: replication
+course: fault
+impact: {effect: unknown, text: "Replica is outdated"}
 criticality: medium
+severity_reason: "a failover would lose all data written since the last sync"
 criticality_when:
-  - {to: high, because: "the copy is more than a day old", when: {state: job.stale, where: {level: old, jobid: "{job.fields.jobid}"}, on: same}}
-  - {to: high, because: "the guest is under HA, which would start it from this copy", when: {state: job.stale, where: {ha: "yes", jobid: "{job.fields.jobid}"}, on: same}}
+  - {to: high, because: "the replica is more than a day old", when: {state: job.stale, where: {level: old, jobid: "{job.fields.jobid}"}, on: same}}
+  - {to: high, because: "HA manages the guest and would start it from this replica", when: {state: job.stale, where: {ha: "yes", jobid: "{job.fields.jobid}"}, on: same}}
 confidence: 0.85
 per: node
 find:
@@ -23,7 +31,7 @@ look:
 hold:
   - text: "Do not reboot {node} before a run has succeeded, if HA may start {job.fields.guest} from the copy"
 press:
-  - text: "Mend what the log names, then let the job run"
+  - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |

@@ -1,8 +1,19 @@
 id: replication-held-up
 class: replication_failure
-title: "Replication on {node} was held up for a long time by one run"
-summary: "From {block.start} on {node} found its own replication busy {block.count} times in a row: one run did not end, and no other job of the node ran meanwhile."
+title: "Replication[[ on {node}]] was blocked by a run that held the lock"
+summary: "The replication scheduler[[ on {node}]] failed to get its lock {block.count} times[[ from {block.start}]][[ to {block.end}]]. No other replication job can start on a node while one run holds that lock."
+headline:
+  subject: "Replication[[ on {node}]]"
+  says: "was blocked"
+  since: "has been blocked"
+  now: "is blocked"
+  because: "an earlier run held the replication lock"
+check: "Replication scheduler lock"
+component: replication
+course: fault
+intermittent: true
 criticality: medium
+severity_reason: "no replica is updated from the node while the lock is held"
 confidence: 0.8
 per: node
 merge: 1h
@@ -20,7 +31,7 @@ look:
 hold:
   - text: "Do not count on the copies of guests of {node}: each is as old as its last run"
 press:
-  - text: "Mend what that run waits for (the network to the target, or its pool), or end it; the next pass goes on by itself"
+  - text: "Restore the network path to the target or its ZFS pool, or terminate the stuck run; replication then resumes automatically"
     while: lasting
 why: |
   A node runs its jobs one after the other under one lock. A send that hangs on a dead connection or a stuck pool stops all of them, and none

@@ -1,8 +1,17 @@
 id: replication-state-damaged
 class: replication_failure
-title: "The state of {node}'s replication jobs is damaged"
-summary: "{node} could not read /var/lib/pve-manager/pve-replication-state.json[[ at {bad.start}]]: its jobs do not run, or begin as if they never had."
+title: "The replication state file[[ on {node}]] was corrupted"
+summary: "/var/lib/pve-manager/pve-replication-state.json[[ on {node}]] contained invalid JSON[[ at {bad.start}]]. Replication jobs either do not run or lose their sync history while the file is unreadable."
+headline:
+  subject: "The replication state file[[ on {node}]]"
+  says: "was unreadable"
+  since: "has been unreadable"
+  now: "is unreadable"
+check: "Replication state file"
+component: replication
+course: fault
 criticality: medium
+severity_reason: "replication jobs cannot run normally without their state file"
 confidence: 0.95
 per: node
 merge: 1d

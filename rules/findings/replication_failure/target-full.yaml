@@ -1,14 +1,23 @@
 id: target-full
 class: replication_failure
-title: "Replication job {job.fields.jobid} failed, as its target is full"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed on {node} [[from {job.start}]] ({job.fields.count} times): the storage of the node that it copies to has no room left. The storage of {node} is not meant."
+title: "Replication job {job.fields.jobid} failed because its target is full"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}). The storage on the target node ran out of space."
 headline:
-  subject: "Replication {job.fields.jobid} on {node}"
-  says: "fails, as the storage on its target is full"
+  subject: "Replication job {job.fields.jobid}[[ on {node}]]"
+  says: "failed"
+  since: "has been failing"
+  now: "is failing"
+  because: "the storage on the target ran out of space"
+check: "Free space on replication targets"
+component: replication
+course: fault
+intermittent: {count: {above: 1}}
+impact: {effect: unknown, text: "Replication failed"}
 criticality: medium
+severity_reason: "the replica is not updated while the job fails"
 criticality_when:
-  - {to: low, because: "it has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
-  - {to: high, because: "it failed more than three times in a row", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
+  - {to: low, because: "the job has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
+  - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
 merge: 1h

@@ -1,14 +1,23 @@
 id: target-key-unknown
 class: replication_failure
-title: "Replication job {job.fields.jobid} failed, as SSH does not trust its target"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed on {node} [[from {job.start}]] ({job.fields.count} times): {node} reaches the target, and SSH refuses it for its key: {job.fields.error}"
+title: "Replication job {job.fields.jobid} failed because SSH does not trust the key of its target"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}). The target was reachable, but SSH key verification failed.[[ Error: {job.fields.error}]]"
 headline:
-  subject: "Replication {job.fields.jobid} on {node}"
-  says: "fails, as SSH does not trust the target's key"
+  subject: "Replication job {job.fields.jobid}[[ on {node}]]"
+  says: "failed"
+  since: "has been failing"
+  now: "is failing"
+  because: "SSH key verification failed"
+check: "SSH keys of replication targets"
+component: replication
+course: fault
+intermittent: {count: {above: 1}}
+impact: {effect: unknown, text: "Replication failed"}
 criticality: medium
+severity_reason: "the replica is not updated while the job fails"
 criticality_when:
-  - {to: low, because: "it has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
-  - {to: high, because: "it failed more than three times in a row", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
+  - {to: low, because: "the job has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same}}
+  - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
 merge: 1h
@@ -27,6 +36,7 @@ hold:
     while: lasting
 press:
   - text: "If the target was installed anew or got new keys on purpose, let it publish them to the cluster; the job then goes on by itself"
+    follows_check: true
     on: "the target"
     command: "pvecm updatecerts"
     while: lasting

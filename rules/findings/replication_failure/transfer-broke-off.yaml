@@ -1,17 +1,23 @@
 id: transfer-broke-off
 class: replication_failure
-title: "A copy of a disk[[ from {node}]] failed: {broken.quote}"
-summary: "A copy of a disk to another node[[, from {node},]] failed[[ at {broken.start}]]: \"{broken.quote}\"."
+title: "A disk transfer[[ from {node}]] failed: {broken.quote}"
+summary: "A disk transfer[[ from {node}]] to another node failed[[ at {broken.start}]]: \"{broken.quote}\"."
 headline:
-  subject: "A copy of a disk[[ from {node}]]"
+  subject: "A disk transfer[[ from {node}]]"
   says: "failed"
   detail: "{broken.quote}"
+check: "Disk transfers between nodes"
+course: event
 criticality: low
+severity_reason: "a failed transfer leaves the source disk unchanged"
 confidence: 0.85
 per: node
 merge: 1h
 find:
-  - {as: broken, event: [replication.transfer_broken, replication.target_missing, replication.target_full, replication.clock_problem, replication.location_conflict], on: same}
+  - as: broken
+    any:
+      - {event: [replication.transfer_broken, replication.target_missing, replication.target_full, replication.clock_problem, replication.location_conflict], on: same}
+      - {event: command.failed, where: {command: {contains: __replicate_}}, on: same}
   - as: known
     absence: {any: [{state: [job.failed, task.failed, volume.diverged], on: any, between: [broken.start - 1h, broken.end + 1h]}, {event: [migration.failed, migration.aborted, migration.transfer_failed], on: same, between: [broken.start - 10m, broken.end + 10m]}]}
     coverage: best_effort
@@ -22,7 +28,7 @@ look:
     expect: "`OK` and a new `LastSync` for each job: a later run went well."
 hold: []
 press:
-  - text: "Mend what the message names (room or a disk on the target, the way there, the clock); the job tries again by itself"
+  - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes; the job retries automatically"
     while: lasting
 why: |
   Until a run succeeds the copy on the other node grows older, and so does what a fail-over would start from.

@@ -1,11 +1,15 @@
 id: zsync-failed
 class: replication_failure
-title: "The pve-zsync job {job.fields.name} of {job.fields.source} failed"
-summary: "pve-zsync[[ on {node}]] could not copy {job.fields.source}[[ at {job.start}]] (job {job.fields.name}): \"{job.quote}\". The copy stays as old as it was."
+title: "The pve-zsync job {job.fields.name} for {job.fields.source} failed"
+summary: "pve-zsync[[ on {node}]] could not replicate {job.fields.source}[[ at {job.start}]] (job {job.fields.name}): \"{job.quote}\"."
 headline:
-  subject: "The pve-zsync job {job.fields.name} of {job.fields.source}"
+  subject: "The pve-zsync job {job.fields.name} for {job.fields.source}"
   says: "failed"
+check: "pve-zsync jobs"
+component: zfs
+course: event
 criticality: low
+severity_reason: "the replica was not updated by this run"
 confidence: 0.93
 per: node
 merge: 1d
@@ -19,7 +23,7 @@ look:
     expect: "`ok` for each job. `error`: it is not tried again before somebody enables it."
 hold: []
 press:
-  - text: "Mend what the message names, then enable the job again"
+  - text: "Fix the error that pve-zsync reported, then enable the job again"
     on: "{node}"
     command: "pve-zsync enable --source {job.fields.source} --name {job.fields.name}"
     allow: {program: "the node runs it"}

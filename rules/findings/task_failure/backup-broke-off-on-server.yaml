@@ -1,12 +1,17 @@
 id: backup-broke-off-on-server
 class: task_failure
-title: "The backup of [[{begun.fields.gtype} {begun.fields.vmid}]] broke off on backup server {node}"
-summary: "The backup[[ of {begun.fields.gtype} {begun.fields.vmid}]][[ to datastore {begun.fields.store}]] broke off on backup server {node}[[ at {broken.start}]][[: {refused.fields.reason}]]."
+title: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]] failed on the backup server[[ {node}]]"
+summary: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to datastore {begun.fields.store}]] failed on the backup server[[ {node}]][[ at {broken.start}]][[: {refused.fields.reason}]]."
 headline:
-  subject: "The backup[[ of {begun.fields.gtype} {begun.fields.vmid}]][[ to {begun.fields.store}]]"
-  says: "broke off on the backup server"
+  subject: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to {begun.fields.store}]]"
+  says: "failed on the backup server"
   detail: "[[{refused.fields.reason}]]"
+check: "Backups on Proxmox Backup Server"
+component: pbs
+course: event
+proof: [broken, refused]
 criticality: low
+severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.9
 per: node
 merge: 10s
@@ -20,7 +25,7 @@ look:
     command: "journalctl -u proxmox-backup-proxy --until {broken.end} -n 100 --no-pager"
 hold: []
 press:
-  - text: "Mend what the server names (room, rights and file system of the datastore), then run the backup again"
+  - text: "Check the free space, permissions and file system of the datastore, then run the backup again"
 why: |
   The server removes what it has of such a backup: there is no newer one than the one before.
 not_to_confuse:

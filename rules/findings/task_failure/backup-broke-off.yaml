@@ -6,7 +6,10 @@ headline:
   subject: "A backup[[ on {node}]]"
   says: "failed"
   detail: "{broken.quote}"
+check: "Backup errors outside task logs"
+course: event
 criticality: low
+severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.9
 per: node
 merge: 10m
@@ -24,7 +27,7 @@ look:
     command: "pvenode task list --errors 1 --limit 20 --typefilter vzdump"
 hold: []
 press:
-  - text: "Mend what the error names (room on the storage, the way to the backup server, its token), then run the backup again"
+  - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
 why: |
   There is no newer backup of the guest than the one before.
 not_to_confuse:

@@ -1,14 +1,16 @@
 id: backup-task-failed
 class: task_failure
-title: "The backup of {guests}[[ on {node}]] failed"
-summary: "The backup of {guests}[[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]]: {task.fields.told}"
+title: "A backup[[ of {guests}]][[ on {node}]] failed"
+summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]][[: {task.fields.told}]]"
 headline:
-  subject: "The backup of {guests}[[ on {node}]]"
+  subject: "A backup[[ of {guests}]][[ on {node}]]"
   says: "failed"
   detail: "[[{task.fields.reason}]]"
-phrases:
-  guests: {"": "guests"}
+check: "Backup tasks"
+course: event
+impact: {effect: unknown, text: "Backup failed"}
 criticality: low
+severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.95
 per: node
 merge: 1m
@@ -48,7 +50,7 @@ press:
     where: {reason: {contains: "interrupted by signal"}}
   - text: "Let the storage accept what the container's users write (on NFS: map all users to one that may), or set `tmpdir` in /etc/vzdump.conf to a folder of {node}"
     where: {reason: {contains: "Permission denied"}, guest: {contains: "ct:"}}
-  - text: "Mend what the error names, then run the backup again"
+  - text: "Fix the error shown in the task log, then run the backup again"
 why: |
   There is no newer backup than the one before; a lock may be left.
 not_to_confuse:

@@ -1,12 +1,18 @@
 id: container-start-failed
 class: task_failure
 title: "ct:{failed.fields.vmid} could not be started[[ on {node}]]"
-summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]][[ at {failed.start}]]: {failed.fields.reason}[[ ({said.fields.reason})]].[[ Just before, the kernel refused its file system on {damage.fields.dev}: {damage.fields.what}.]]"
+summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]][[ at {failed.start}]]: {failed.fields.reason}[[ ({said.fields.reason})]].[[ At that time, the kernel refused to mount the file system on {damage.fields.dev}: {damage.fields.what}.]]"
 headline:
   subject: "ct:{failed.fields.vmid}"
-  says: "could not be started[[ on {node}]][[, as its file system ({damage.fields.dev}) is damaged]]"
+  says: "could not be started[[ on {node}]]"
+  because: "[[the file system on {damage.fields.dev} could not be mounted]]"
   detail: "[[{said.fields.reason}]]"
+check: "Container starts"
+course: event
+impact: {effect: down, text: "Start failed"}
+proof: [failed, said, damage]
 criticality: low
+severity_reason: "one start of a guest failed, which does not affect other guests"
 confidence: 0.93
 per: node
 merge: 1h
@@ -22,7 +28,7 @@ look:
     command: "journalctl --since {failed.start} --no-pager | grep -E 'lxc|pct|EXT4' | head -n 40; pct config {failed.fields.vmid}"
 hold: []
 press:
-  - text: "Mend what the last lines name: mostly a disk that cannot be mounted (`pct fsck`), a missing path or a bridge"
+  - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
     haste: "off"
 why: |
   The container stays off; nothing tries it again.

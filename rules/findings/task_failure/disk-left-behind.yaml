@@ -1,13 +1,15 @@
 id: disk-left-behind
 class: task_failure
-title: "Disk {left.fields.volume} of a deleted guest was left behind[[ on {node}]]"
-summary: "A guest was deleted, and its disk {left.fields.volume} could not be removed with it[[ at {left.start}]]: {left.fields.reason}."
+title: "Disk {left.fields.volume} could not be removed[[ on {node}]]"
+summary: "Disk {left.fields.volume} could not be removed along with its guest[[ at {left.start}]]: {left.fields.reason}."
 headline:
   subject: "Disk {left.fields.volume}"
-  says: "could not be removed with its guest"
-  many: "could not be removed with their guests"
+  says: "could not be removed"
   detail: "{left.fields.reason}"
+check: "Disk removal"
+course: event
 criticality: low
+severity_reason: "a leftover disk only takes up storage space"
 confidence: 0.9
 per: node
 merge: 0s

@@ -1,12 +1,15 @@
 id: guest-action-refused
 class: task_failure
-title: "An action on a guest[[ of {node}]] failed: {refused.quote}"
-summary: "An action on a guest[[ of {node}]] failed[[ at {refused.start}]]: \"{refused.quote}\"."
+title: "A guest operation[[ on {node}]] failed: {refused.quote}"
+summary: "A guest operation[[ on {node}]] failed[[ at {refused.start}]]: \"{refused.quote}\"."
 headline:
-  subject: "An action on a guest[[ of {node}]]"
+  subject: "A guest operation[[ on {node}]]"
   says: "failed"
   detail: "{refused.quote}"
+check: "Guest operations"
+course: event
 criticality: low
+severity_reason: "a single operation on a guest failed"
 confidence: 0.9
 per: node
 merge: 10m
@@ -24,7 +27,7 @@ look:
     command: "pvenode task list --errors 1 --limit 20"
 hold: []
 press:
-  - text: "Mend what the message names, then ask for the action again"
+  - text: "Fix the error shown in the task log, then retry the operation"
 why: |
   The line names no task, so only the daemon's own words tell what was asked for.
 not_to_confuse:

@@ -1,12 +1,15 @@
 id: guest-backup-failed
 class: task_failure
-title: "The backup of guest {error.fields.vmid} on {node} failed"
-summary: "The backup of guest {error.fields.vmid} on {node} failed[[ at {error.start}]][[: {error.fields.reason}]]."
+title: "The backup of guest {error.fields.vmid}[[ on {node}]] failed"
+summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[ at {error.start}]][[: {error.fields.reason}]]."
 headline:
-  subject: "The backup of guest {error.fields.vmid} on {node}"
+  subject: "The backup of guest {error.fields.vmid}[[ on {node}]]"
   says: "failed"
   detail: "[[{error.fields.reason}]]"
+check: "Backups of individual guests"
+course: event
 criticality: low
+severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.95
 per: node
 merge: 1m
@@ -19,7 +22,7 @@ look:
     command: "pvenode task list --typefilter vzdump --errors 1 --limit 10"
 hold: []
 press:
-  - text: "Mend what the error names (room on the storage, the way to it, the guest agent, a lock), then run the backup again"
+  - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
 why: |
   There is no newer backup of the guest than the one before.
 not_to_confuse:

@@ -1,17 +1,24 @@
 id: guest-files-held
 class: task_failure
-title: "The file systems of a guest[[ ({held.fields.vmid})]] may still be frozen"
-summary: "A backup[[ on {node}]] froze the file systems of a guest[[ ({held.fields.vmid})]] and got no answer when it let them go[[ at {held.start}]]."
+title: "The file systems of {guests} may still be frozen"
+summary: "The file systems of {guests} were frozen for a backup or snapshot and may not have been thawed. The log shows[[ at {held.start}]]: \"{held.quote}\"."
 headline:
-  subject: "{guests}"
-  says: "was perhaps left frozen by a backup"
-  reason: "a backup had frozen its file systems"
+  subject: "The file systems of {guests}"
+  says: "may have been left frozen"
+  since: "may have been frozen"
+  now: "may still be frozen"
+  consequence: "A guest cannot write until the freeze from a backup or snapshot is lifted."
+  reason: "the file systems of {guests} were frozen for a backup or snapshot"
 phrases:
-  guests: {"": "A guest[[ of {node}]]"}
+  guests: {"": "a guest[[ on {node}]]"}
+check: "Guest file system freeze and thaw"
+course: fault
+impact: {effect: unknown, text: "File systems may be frozen"}
 criticality: medium
+severity_reason: "a guest cannot write to its file systems while they are frozen"
 criticality_when:
-  - {to: high, because: "the guest did not answer afterwards", when: {event: [guest.qmp_error, guest.qmp_timeout], where: {vmid: "{held.fields.vmid}", cmd: {not: guest-fsfreeze-thaw}}, on: same, between: [held.start + 1m, held.start + 1d]}}
-  - {to: high, because: "the guest could not be shut down afterwards", when: {state: task.failed, where: {type: [qmshutdown, qmreboot], guest: "vm:{held.fields.vmid}"}, on: same, between: [held.start, held.start + 1d]}}
+  - {to: high, because: "the guest did not respond afterward", when: {event: [guest.qmp_error, guest.qmp_timeout], where: {vmid: "{held.fields.vmid}", cmd: {not: guest-fsfreeze-thaw}}, on: same, between: [held.start + 1m, held.start + 1d]}}
+  - {to: high, because: "the guest could not be shut down afterward", when: {state: task.failed, where: {type: [qmshutdown, qmreboot], guest: "vm:{held.fields.vmid}"}, on: same, between: [held.start, held.start + 1d]}}
 confidence: 0.8
 per: node
 merge: 1h
@@ -29,6 +36,7 @@ press:
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-thaw"
   - text: "If the agent does not answer, reset the guest: nothing in it can write until then, and what was not written is lost"
+    follows_check: true
 why: |
   While they are frozen nothing in the guest can write: it answers to ping, and its services hang.
 not_to_confuse:

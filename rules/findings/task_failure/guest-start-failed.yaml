@@ -1,14 +1,18 @@
 id: guest-start-failed
 class: task_failure
 title: "{guests} could not be started[[ on {node}]]"
-summary: "{guests} could not be started[[ on {node}]][[ at {task.start}]]: {task.fields.told}"
+summary: "{guests} could not be started[[ on {node}]][[ at {task.start}]][[: {task.fields.told}]]"
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
+check: "Guest start tasks"
+course: event
+impact: {effect: unknown, text: "Start failed"}
 phrases:
   guests: {"": "A guest"}
 criticality: low
+severity_reason: "one start of a guest failed, which does not affect other guests"
 confidence: 0.95
 per: node
 merge: 1m
@@ -72,7 +76,7 @@ press:
     haste: off
     where: {reason: {contains: "no quorum"}}
   - while: down
-    text: "Mend what the error names (storage, bridge, passed-through device, memory), then start the guest again"
+    text: "Check the storage, bridge, passthrough device or memory that the error refers to, then start the guest again"
     haste: off
     where: {reason: {not: ["cluster not ready - no quorum?"]}}
 why: |

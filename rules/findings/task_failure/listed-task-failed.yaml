@@ -1,12 +1,16 @@
 id: listed-task-failed
 class: task_failure
-title: "The task {task.fields.action} of {guests}[[ on {node}]] failed"
-summary: "The task {task.fields.action} of {guests}[[ on {node}]] failed[[ at {task.start}]]: {task.fields.reason}."
+title: "The {task.fields.action} task of {guests}[[ on {node}]] failed"
+summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed[[ at {task.start}]]: {task.fields.reason}."
 headline:
-  subject: "The task {task.fields.action} of {guests}[[ on {node}]]"
+  subject: "The {task.fields.action} task of {guests}[[ on {node}]]"
   says: "failed"
   detail: "{task.fields.reason}"
+check: "Errors in the task list"
+course: event
+impact: {effect: unknown, text: "Task failed"}
 criticality: low
+severity_reason: "a single task failed"
 confidence: 0.95
 per: node
 merge: 1m
@@ -20,7 +24,7 @@ look:
     command: "pvenode task list --errors 1 --limit 10 --vmid {task.fields.vmid}"
 hold: []
 press:
-  - text: "Mend what the error names, then ask for the task again"
+  - text: "Fix the error shown in the task log, then run the task again"
 why: |
   What was asked for was not done, or half done.
 not_to_confuse:

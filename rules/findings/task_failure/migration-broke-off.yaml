@@ -6,7 +6,11 @@ headline:
   subject: "A migration[[ from {node}]]"
   says: "failed"
   detail: "{broken.quote}[[: {lock.quote}]]"
+check: "Migration errors outside task logs"
+course: event
+proof: [broken, lock]
 criticality: low
+severity_reason: "a failed migration normally leaves the guest on its current node"
 confidence: 0.9
 per: node
 merge: 10m
@@ -14,7 +18,9 @@ find:
   - as: broken
     any:
       - {event: [migration.failed, migration.aborted, migration.copy_refused, migration.transfer_failed, ha_service_migrate_failed, replication.migration_failed, replication.state_transfer_failed], on: same}
-      - {event: command.failed, where: {command: {contains: pvesm export}}, on: same}
+      - all:
+          - {event: command.failed, where: {command: {contains: pvesm export}}, on: same}
+          - {absence: {event: command.failed, where: {command: {contains: __replicate_}}, on: same}, coverage: best_effort}
       - {event: migration.finished, where: {result: with problems}, on: same}
       - {event: guest.qmp_error, where: {cmd: [migrate, migrate_cancel, migrate-set-parameters, migrate-set-capabilities, query-migrate]}, on: same}
   - {as: task, absence: {state: task.failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}

@@ -1,14 +1,18 @@
 id: migration-failed
 class: task_failure
 title: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed"
-summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]]: {task.fields.told}"
+summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]][[: {task.fields.told}]]"
 headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"
   detail: "[[{task.fields.reason}]]"
+check: "Migration tasks"
+course: event
+impact: {effect: unknown, text: "Migration failed"}
 phrases:
   guests: {"": "a guest"}
 criticality: low
+severity_reason: "a failed migration normally leaves the guest on its current node"
 confidence: 0.95
 per: node
 merge: 1m

@@ -1,14 +1,19 @@
 id: migration-met-a-copy
 class: task_failure
-title: "The migration of {guests}[[ from {node}]] failed: its target has a volume {way.fields.dataset} already"
-summary: "The migration of {guests}[[ from {node}]] failed[[ at {way.start}]]: the volume {way.fields.dataset} already exists on the target, and is never overwritten."
+title: "The migration of {guests}[[ from {node}]] failed because the volume[[ {way.fields.dataset}]] already exists on the target"
+summary: "The migration of {guests}[[ from {node}]] failed[[ at {way.start}]]. The volume[[ {way.fields.dataset}]] already exists on the target, and a migration never overwrites a volume."
 headline:
   subject: "The migration of {guests}"
   says: "failed"
-  detail: "its volume {way.fields.dataset} already exists on the target"
+  because: "the volume[[ {way.fields.dataset}]] already exists on the target"
+check: "Conflicting volumes on migration targets"
+course: event
+impact: {effect: unknown, text: "Migration failed"}
+proof: [way, move]
 phrases:
   guests: {"": "a guest"}
 criticality: low
+severity_reason: "a failed migration normally leaves the guest on its current node"
 confidence: 0.95
 per: node
 merge: 10m

@@ -1,11 +1,14 @@
 id: notification-not-delivered
 class: task_failure
-title: "The message about a result was not delivered[[ from {node}]]"
-summary: "{node} could not deliver a message about the result of a task[[ at {lost.start}]][[ ({lost.fields.target})]]: \"{lost.quote}\"."
+title: "A notification[[ from {node}]] was not delivered"
+summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.fields.target}]][[ at {lost.start}]]: \"{lost.quote}\"."
 headline:
-  subject: "A message about the result of a task[[ on {node}]]"
-  says: "was not delivered"
+  subject: "A notification[[ from {node}]]"
+  says: "could not be delivered"
+check: "Notification delivery"
+course: event
 criticality: low
+severity_reason: "failures can go unnoticed when notifications are not delivered"
 confidence: 0.9
 per: node
 merge: 1d
@@ -17,7 +20,7 @@ look:
     command: "pvesh get /cluster/notifications/targets"
 hold: []
 press:
-  - text: "Mend the target that the message names, and send a test from the web interface (Datacenter, Notifications)"
+  - text: "Correct the settings of the notification target, and send a test from the web interface (Datacenter, Notifications)"
 why: |
   The task itself may have gone well; but nobody hears of the next one that does not.
 not_to_confuse:

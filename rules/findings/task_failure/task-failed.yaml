@@ -1,70 +1,74 @@
 id: task-failed
 class: task_failure
 title: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]]"
-summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.start}]]: {task.fields.told}"
+summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.start}]][[: {task.fields.told}]]"
 headline:
   subject: "{task.fields.type}[[ of {guests}]]"
   says: "failed[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
+check: "Other tasks"
+course: event
+impact: {effect: unknown, text: "Task failed"}
 phrases:
   task.fields.type:
     "": A task
     qmclone: The clone
     vzclone: The clone
-    qmmove: The move of a disk
-    move_volume: The move of a disk
-    resize: Enlarging a disk
-    qmconfig: A change of the settings
+    qmmove: The disk move
+    move_volume: The disk move
+    resize: The disk resize
+    qmconfig: A configuration change
     qmcreate: The creation
     vzcreate: The creation
     qmrestore: The restore
     vzrestore: The restore
     qmsnapshot: The snapshot
     vzsnapshot: The snapshot
-    qmdelsnapshot: The removal of a snapshot
-    vzdelsnapshot: The removal of a snapshot
-    qmrollback: The return to a snapshot
-    vzrollback: The return to a snapshot
-    qmtemplate: The change into a template
-    vztemplate: The change into a template
+    qmdelsnapshot: The snapshot removal
+    vzdelsnapshot: The snapshot removal
+    qmrollback: The snapshot rollback
+    vzrollback: The snapshot rollback
+    qmtemplate: The template conversion
+    vztemplate: The template conversion
     qmreboot: The reboot
     vzreboot: The reboot
     qmshutdown: The shutdown
     vzshutdown: The shutdown
     qmstop: The stop
     vzstop: The stop
-    hastop: The stop by HA
+    hastop: The HA stop
     qmreset: The reset
-    qmsuspend: Pausing
-    vzsuspend: Pausing
+    qmsuspend: The suspension
+    vzsuspend: The suspension
     qmdestroy: The deletion
     vzdestroy: The deletion
-    imgdel: The deletion of a disk
-    imgcopy: The copy of a file
-    download: The download of a file
+    imgdel: The disk removal
+    imgcopy: A file copy
+    download: A file download
     console: The console
-    startall: The start of all guests
-    stopall: The stop of all guests
-    acmenewcert: The order of a certificate
-    acmerenew: The renewal of a certificate
-    acmeregister: The registration for certificates
+    startall: The bulk start of guests
+    stopall: The bulk shutdown of guests
+    acmenewcert: The ACME certificate order
+    acmerenew: The ACME certificate renewal
+    acmeregister: The ACME account registration
     srvstart: The start of a service
     srvrestart: The restart of a service
     srvreload: The reload of a service
     clustercreate: The creation of the cluster
-    clusterjoin: The join to the cluster
-    cephcreateosd: The creation of an OSD of Ceph
-    cephdestroyosd: The removal of an OSD of Ceph
-    cephcreatemon: The creation of a monitor of Ceph
-    cephcreatepool: The creation of a pool of Ceph
+    clusterjoin: The cluster join
+    cephcreateosd: The creation of a Ceph OSD
+    cephdestroyosd: The removal of a Ceph OSD
+    cephcreatemon: The creation of a Ceph monitor
+    cephcreatepool: The creation of a Ceph pool
     zfscreate: The creation of a ZFS pool
     lvmcreate: The creation of a volume group
     lvmthincreate: The creation of a thin pool
     dircreate: The creation of a directory storage
-    diskinit: The preparation of a disk
-    wipedisk: The wiping of a disk
-    auth-realm-sync: The synchronization of users
+    diskinit: The initialization of a disk
+    wipedisk: A disk wipe
+    auth-realm-sync: The realm sync
 criticality: low
+severity_reason: "a single task failed"
 confidence: 0.95
 per: node
 merge: 1m
@@ -108,7 +112,7 @@ press:
     on: "{node}"
     command: "timeout -k 5 20 ceph auth get client.bootstrap-osd -o /var/lib/ceph/bootstrap-osd/ceph.keyring"
     where: {reason: {contains: "bootstrap-osd"}}
-  - text: "Mend what the error names, then ask for the task again"
+  - text: "Fix the error shown in the task log, then run the task again"
 why: |
   What was asked for was not done, or half done.
 not_to_confuse:

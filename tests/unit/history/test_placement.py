@@ -448,8 +448,8 @@ def test_a_large_cluster_is_told_in_short_sentences():
         for each in case(tree(nodes=nodes, resources=resources, **many)).findings
         if each.rule == "no-disk-on-candidate"
     ]
-    assert "vm:100, vm:101, vm:102, vm:103, vm:104, vm:105 and 4 more" in found.title
-    assert found.title.endswith("n01, n02, n03, n04, n05, n06, n07, n08 and 5 more")
+    assert "VM 100, VM 101, VM 102, VM 103, VM 104, VM 105 and 4 more" in found.title
+    assert "n01, n02, n03, n04, n05, n06, n07, n08 and 5 more" in found.title
     assert len(found.guests) == 10
 
 

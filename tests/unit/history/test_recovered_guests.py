@@ -105,7 +105,7 @@ def the(found, rule):
 def test_a_guest_that_came_back_says_how_old_its_data_is_and_what_must_not_run():
     found = back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260)})
     came = the(found, "came-back-with-old-data")
-    assert came.title == "vm:100 (web) came back on beta with data 14 min 20 s old"
+    assert came.title == "VM 100 (web) was recovered on beta with data 14 min 20 s old"
     assert came.summary.startswith("Keep alpha off, or the replication job 100-0 disabled")
     assert ("fenced-by-peers-word", "came-back-with-old-data") in led_to(found)
     ticket = markdown_summary(case_document(found))
@@ -164,7 +164,7 @@ def test_the_first_run_back_names_the_copy_that_the_guest_started_from():
 def test_a_replica_that_had_not_kept_up_is_told_by_its_schedule():
     late, kept = (back(**{STATE: state(last=EPOCH - age, seen=EPOCH - 260)}) for age in (86_400 * 3, 260))
     assert "data 3 d" in the(late, "came-back-with-old-data").title
-    assert "The schedule of the job allows 15 min" in the(late, "came-back-with-old-data").summary
+    assert "its schedule, which allows 15 min" in the(late, "came-back-with-old-data").summary
     assert "schedule" not in the(kept, "came-back-with-old-data").summary
 
 
@@ -214,3 +214,22 @@ def test_a_guest_that_was_restored_from_a_backup_runs_on_old_data_no_longer():
         [old] = [each for each in found.findings if each.rule == "runs-from-left-over-disk"]
         ends[status] = old.end is not None
     assert ends == {"OK": True, "unable to restore VM 100": False}
+
+
+def test_the_failures_of_a_job_end_only_if_it_has_succeeded_since():
+    failed = "Mar 14 00:30:00 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command 'ssh' failed: exit code 255\n"
+    endings = []
+    for last_sync in (EPOCH - 260, EPOCH - 86_400):
+        files = {STATE: state(last=last_sync, seen=EPOCH - 260), "alpha__var__log__syslog": failed}
+        found = case(tree(vm(scsi0=ZFS), jobs=job(), **files))
+        (failures,) = [
+            each for each in found.history.intervals if each.subject.startswith("job:") and each.state == "failed"
+        ]
+        endings.append((failures.fields["closed_by"], failures.end is not None))
+    assert endings == [("succeeded", True), ("", False)]
+
+
+def test_a_failed_replication_command_is_not_called_a_migration():
+    failed = "Mar 14 00:30:00 alpha pvesr[1501]: command 'set -o pipefail && pvesm export tank:vm-100-disk-0 zfs - -snapshot __replicate_100-0_1773448200__' failed: exit code 255\n"
+    rules = {finding.rule for finding in case({"alpha/var/log/syslog": failed}).findings}
+    assert rules == {"transfer-broke-off"}
