@@ -79,9 +79,14 @@ def _node_bars(
     for bar in _bars(vanished, "degraded", "Unreachable", end_of_logs):
         yield bar._replace(start=max(bar.start, last_line))
     yield from _downtimes(report, node.name, by_state["ended"])
+    yield from _final_downtime(report, node.name, end_of_logs)
+
+
+def _final_downtime(report: ReportContent, node: str, end_of_logs: int) -> Iterator[Bar]:
+    """Yield the downtime of a node that is down at the end of the logs, whether or not it has a log of its own."""
     for at_end in report.doc.at_end.nodes:
         since = time_us(at_end.since)
-        if at_end.name == node.name and since is not None and at_end.state in ("down", "shut_down"):
+        if at_end.name == node and since is not None and at_end.state in ("down", "shut_down"):
             yield _down_bar(since, end_of_logs, is_planned=at_end.state == "shut_down")
 
 

@@ -14,6 +14,7 @@ from pveforensics.model import WallClock
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.html import prose_html, report_html
 from pveforensics.report.safe_text import LONGEST, show_hidden_characters, split_at_match
+from pveforensics.wording import name_guests
 
 VOID = {"meta", "br", "rect", "line", "path"}
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -105,7 +106,7 @@ def test_every_finding_and_every_line_it_rests_on_is_in_the_text(name):
     whole = document.case_document(EVERY[name]())
     text = "".join(page(name).text)
     for finding in whole["findings"]:
-        assert finding["title"].rstrip(". ") in text
+        assert name_guests(finding["title"]).rstrip(". ") in text
         for key in finding["evidence"]:
             one = whole["evidence"][key]
             assert f"{one['path']}, line {one['line']}" in text
