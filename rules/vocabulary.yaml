@@ -49,7 +49,8 @@ files:  # by the kind of dump, or the section of settings, that is read from the
 states:
   node:
     running: {fields: boot_id kernel}
-    ended: {fields: manner by who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by}
+    ended: {fields: manner by who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
+    outlived_log: {}
     stopping: {fields: by}
     no_log: {fields: logs, seen_by: any}
     up_since: {fields: logged, seen_by: any}
@@ -140,7 +141,7 @@ states:
   card:
     hung: {fields: card driver pci how count closed_by}
     taken: {fields: card driver pci guest count closed_by}
-    cut_off: {fields: card ports number count}
+    cut_off: {fields: card ports number count closed_by}
     damaged: {fields: card errors packets percent, shown_by: interface_counters}
 
   filesystem:
@@ -153,13 +154,13 @@ states:
     failing_together: {fields: dev devs number count closed_by}
 
   processor:
-    suspect: {fields: core cpu programs count}
+    suspect: {fields: core cpu programs count closed_by}
 
   hub:
-    suspect: {fields: hub ports number count}
+    suspect: {fields: hub ports number count closed_by}
 
   controller:
-    suspect: {fields: device disks number well count}
+    suspect: {fields: device disks number well count closed_by}
 
   pool:
     damaged: {fields: pool place copies guests count}
@@ -227,4 +228,4 @@ states:
   clock:
     stepped: {fields: seconds size shown_by at_boot}
     set_back: {fields: seconds duration}
-    off: {fields: seconds size error against anchors duration drift way rate, seen_by: any}
+    off: {fields: seconds size error against anchors duration drift way rate closed_by, seen_by: any}

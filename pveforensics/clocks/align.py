@@ -164,6 +164,7 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
                 "drift": drift,
                 "way": way,
                 "rate": rate,
+                "closed_by": _how_offset_ended(following),
             }
             first, last = (errors[0], errors[-1]) if drifts else (offset, offset)
             start, end = (
@@ -174,6 +175,11 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
                 end = None
             note = f"the clock of {node} {what} ({proof}); its times are shifted in findings, not in the evidence"
             yield note, Interval(f"clock:{node}", "off", start, end, fields, offset.evidence)
+
+
+def _how_offset_ended(following: ClockOffset | None) -> str:
+    """Return `corrected` only if the next offset shows the clock right again; otherwise the log merely ends."""
+    return "corrected" if following is not None and abs(following.seconds) < 1 else "last_message"
 
 
 def _assumed(timeline: Timeline, node: str) -> bool:

@@ -10,12 +10,14 @@ from pveforensics.findings.context import CITED, Holds, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Cause, Evidence, Reason, RuledOut
-from pveforensics.rulepack.clauses import Hypothesis, ReasonedClause
+from pveforensics.rulepack.clauses import AbsenceClause, AllClause, AnyClause, Clause, Hypothesis, ReasonedClause
 
-RULED_OUT_BELOW = (
-    0.05  # a hypothesis less probable than this, with something that speaks against it, is told as ruled out
-)
+RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled out by a reason against it.
+DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
 DECIDED_FROM = 0.95  # from here on a cause is proven and nothing is left to decide
+
+_IMPLIED_CAUSES = {"out_of_memory": "starved_host"}
+"""A cause, and the wider cause of which it is one form. While the first is open, the second is not ruled out."""
 
 
 class WeighedHypothesis(Struct, frozen=True):
@@ -26,6 +28,8 @@ class WeighedHypothesis(Struct, frozen=True):
     speaks_for: tuple[Reason, ...]
     against: tuple[Reason, ...]
     excluded: RuledOut | None
+    disproof: Reason | None = None
+    """The strongest reason against it that rests on positive evidence."""
 
 
 QuestionAnswer = tuple[
@@ -44,16 +48,16 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
     """Weigh the hypotheses: log-odds, then softmax over those that nothing excludes."""
     rows = []
     for hypothesis in hypotheses:
-        speaks_for, against = (
-            tuple(_reasons_that_hold(each, context)) for each in (hypothesis.speaks_for, hypothesis.against)
-        )
+        speaks_for = tuple(reason for _, reason in _reasons_that_hold(hypothesis.speaks_for, context))
+        objections = list(_reasons_that_hold(hypothesis.against, context))
+        against = tuple(reason for _, reason in objections)
         log_odds = (
             hypothesis.prior + sum(reason.weight for reason in speaks_for) - sum(reason.weight for reason in against)
         )
-        proof = next(_reasons_that_hold(hypothesis.excluded_by, context), None)
+        _, proof = next(_reasons_that_hold(hypothesis.excluded_by, context), (None, None))
         excluded = RuledOut(hypothesis.cause, proof.text, proof.evidence) if proof else None
         filled = replace(hypothesis, decided_by=context.sentence_words().fill(hypothesis.decided_by))
-        rows.append(WeighedHypothesis(filled, log_odds, speaks_for, against, excluded))
+        rows.append(WeighedHypothesis(filled, log_odds, speaks_for, against, excluded, _find_disproof(objections)))
     top = max((row.confidence for row in rows if not row.excluded), default=0.0)
     total = math.fsum(math.exp(row.confidence - top) for row in rows if not row.excluded)
     weighed = [replace(row, confidence=0.0 if row.excluded else math.exp(row.confidence - top) / total) for row in rows]
@@ -64,17 +68,31 @@ def causes_and_ruled_out(answer: QuestionAnswer) -> tuple[tuple[Cause, ...], tup
     """Causes best first, and those ruled out with why; hypotheses that stand for one cause are one row, open as long as one of them is."""
     still_open: dict[str, list[WeighedHypothesis]] = {}
     ruled_out: dict[str, RuledOut] = {}
+    probable = (each.hypothesis.cause for each in answer if each.confidence >= RULED_OUT_BELOW)
+    implied = {_IMPLIED_CAUSES.get(cause) for cause in probable}
     for each in answer:
         name = each.hypothesis.cause
         if each.excluded is not None:
             ruled_out.setdefault(name, each.excluded)
-        elif each.confidence < RULED_OUT_BELOW and each.against:
-            strongest = max(each.against, key=lambda reason: reason.weight)
-            ruled_out.setdefault(name, RuledOut(name, strongest.text, strongest.evidence))
+        elif each.confidence < RULED_OUT_BELOW and each.disproof and name not in implied:
+            ruled_out.setdefault(name, RuledOut(name, each.disproof.text, each.disproof.evidence))
         else:
             still_open.setdefault(name, []).append(each)
     causes = sorted((_cause(name, rows) for name, rows in still_open.items()), key=lambda cause: -cause.confidence)
-    return tuple(causes), tuple(row for name, row in ruled_out.items() if name not in still_open and name != "unknown")
+    not_ruled_out = {*still_open, *implied, "unknown"}
+    return tuple(causes), tuple(row for name, row in ruled_out.items() if name not in not_ruled_out)
+
+
+def _find_disproof(objections: Sequence[tuple[Clause, Reason]]) -> Reason | None:
+    strong = (reason for clause, reason in objections if reason.weight >= DISPROVING_WEIGHT and _is_evidence(clause))
+    return max(strong, key=lambda reason: reason.weight, default=None)
+
+
+def _is_evidence(clause: Clause) -> bool:
+    """Return False for a clause that may hold merely because the logs are incomplete."""
+    if isinstance(clause, AllClause | AnyClause):
+        return all(map(_is_evidence, clause.parts))
+    return not (isinstance(clause, AbsenceClause) and clause.best_effort)
 
 
 def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
@@ -89,9 +107,10 @@ def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
     )
 
 
-def _reasons_that_hold(reasons: Sequence[ReasonedClause], context: RuleContext) -> Iterator[Reason]:
+def _reasons_that_hold(reasons: Sequence[ReasonedClause], context: RuleContext) -> Iterator[tuple[Clause, Reason]]:
     """Those whose clause holds; what cannot be told weighs nothing, and a proof needs no weight."""
     for each in reasons:
         result = evaluate(each.clause, context)
         if isinstance(result, Holds):
-            yield Reason(context.sentence_words().fill(each.because), each.weight, first_evidence(result.matches))
+            text = context.sentence_words().fill(each.because)
+            yield each.clause, Reason(text, each.weight, first_evidence(result.matches))

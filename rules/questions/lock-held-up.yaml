@@ -13,13 +13,13 @@ hypotheses:
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "tasks hung or storage failed", event: [hung_task, disk_io_error, zfs_pool_suspended, ha_loop_too_long], on: same, between: [close.start - 5m, close.end]}
+      - {weight: 3.0, because: "tasks hung, storage failed, or the HA loop took too long", event: [hung_task, disk_io_error, zfs_pool_suspended, ha_loop_too_long], on: same, between: [close.start - 5m, close.end]}
     decided_by: "the kernel log of the minutes before"
   - name: starved-host
     cause: starved_host
     prior: -0.5
     for:
-      - {weight: 3.0, because: "corosync or the kernel reports that the host was starved", event: [corosync_sched_miss, totem_process_pause, soft_lockup, rcu_stall], on: same, between: [close.start - 5m, close.end]}
+      - {weight: 3.0, because: "corosync or the kernel reported that the node stalled", event: [corosync_sched_miss, totem_process_pause, soft_lockup, rcu_stall], on: same, between: [close.start - 5m, close.end]}
     decided_by: "load and memory history of the node"
   - name: unknown
     cause: unknown

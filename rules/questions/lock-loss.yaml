@@ -8,27 +8,27 @@ hypotheses:
     for:
       - {weight: 3.5, because: "the node's cluster network failed before its watchdog expired", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
       - {weight: 1.5, because: "the node lost quorum before its watchdog expired", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
-      - {weight: 2.0, because: "the cluster network had come apart elsewhere at the time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost}, between: [end.start - 3m, end.start]}
-      - {weight: 2.0, because: "its network card lost the carrier", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], on: same, between: [end.start - 5m, end.start]}
+      - {weight: 2.0, because: "other nodes lost quorum in a network failure at the same time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost}, between: [end.start - 3m, end.start]}
+      - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], on: same, between: [end.start - 5m, end.start]}
     against:
-      - {weight: 2.0, because: "its metrics show that it had run out of memory, and a node that stands still looks cut off", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
-      - {weight: 2.0, because: "corosync itself was not running when quorum was lost", state: service.down, on: same, where: {ended: [crash, clean]}, between: [end.start - 5m, end.start]}
+      - {weight: 2.0, because: "its metrics show that it had run out of memory, and a stalled node looks disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
+      - {weight: 2.0, because: "a service of the node had stopped or crashed shortly before", state: service.down, on: same, where: {ended: [crash, clean]}, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "another node went down at that time, as its BMC recorded", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}
     decided_by: "switch logs and port counters, `ip -s link` and `ethtool -S` of the cluster interfaces of all nodes"
   - name: others-down
     cause: others_down
     prior: -2.0
     for:
-      - {weight: 5.0, because: "it lost quorum when another node went down, as that one's BMC recorded", all: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start - 30s]}, {state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}]}
+      - {weight: 5.0, because: "the node lost quorum when another node went down, according to that node's BMC", all: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start - 30s]}, {state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}]}
     decided_by: "the logs of the node that went down first, and the votes of each (`pvecm status`)"
   - name: storage-stall
     cause: storage_stall
     prior: -1.5
     for:
-      - {weight: 3.0, because: "processes hung in the kernel or the root storage reported errors before", event: [hung_task, zfs_pool_suspended, zfs_deadman, disk_io_error, filesystem_readonly, zfs_panic], on: same, between: [end.start - 10m, end.start]}
-      - {weight: 1.0, because: "the LRM could not write its status or its rounds took too long before", event: [lrm_status_write_failed, ha_loop_too_long, ha_cluster_fs_unavailable], on: same, between: [end.start - 5m, end.start]}
+      - {weight: 3.0, because: "processes hung in the kernel or storage reported errors shortly before", event: [hung_task, zfs_pool_suspended, zfs_deadman, disk_io_error, filesystem_readonly, zfs_panic], on: same, between: [end.start - 10m, end.start]}
+      - {weight: 1.0, because: "the LRM could not write its status or its loop took too long shortly before", event: [lrm_status_write_failed, ha_loop_too_long, ha_cluster_fs_unavailable], on: same, between: [end.start - 5m, end.start]}
     against:
-      - {weight: 2.5, because: "quorum was lost first, which a stalled disk does not do", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 2.5, because: "the node lost quorum, which stalled storage does not usually cause", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
     decided_by: "`zpool status`, `smartctl -a` of the root disks and the kernel log of the minutes before"
   - name: starved-host
     cause: starved_host
@@ -41,52 +41,52 @@ hypotheses:
     cause: daemon_crash
     prior: -1.5
     for:
-      - {weight: 4.0, because: "corosync on the node ended without being stopped", state: service.down, on: same, where: {ended: crash}, between: [end.start - 5m, end.start]}
+      - {weight: 4.0, because: "a service on the node crashed shortly before", state: service.down, on: same, where: {ended: crash}, between: [end.start - 5m, end.start]}
       - {weight: 4.0, because: "a watchdog client died without closing its watchdog", event: watchdog_client_died, on: same, between: [end.start - 3m, end.end]}
-      - {weight: 2.0, because: "systemd saw a cluster service die", event: service_failed, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 2.0, because: "systemd reported a failed service", event: service_failed, on: same, between: [end.start - 5m, end.start]}
     decided_by: "`coredumpctl list` and the journal of corosync, pve-cluster and pve-ha-lrm"
   - name: blocked-cluster-fs
     cause: daemon_crash
     prior: -1.5
     for:
-      - {weight: 3.5, because: "pmxcfs could not get its messages through although the node kept its quorum", event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [end.start - 3m, end.start]}
+      - {weight: 3.5, because: "pmxcfs could not send its cluster messages", event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [end.start - 3m, end.start]}
       - {weight: 0.5, because: "the members of the cluster had changed just before", event: totem_membership_changed, on: same, between: [end.start - 3m, end.start]}
     against:
-      - {weight: 3.5, because: "quorum was lost, which stops the cluster file system by itself", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
-      - {weight: 3.5, because: "corosync was not running, without which the cluster file system reaches nobody", state: service.down, on: same, where: {unit: corosync, ended: [crash, clean]}, between: [end.start - 5m, end.start]}
-    decided_by: "the journal of pve-cluster of all nodes, and their versions of corosync (3.1.5-pve2 and 3.1.10-pve3 mend such blocks)"
+      - {weight: 3.5, because: "quorum was lost, which alone blocks pmxcfs", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 3.5, because: "corosync was not running, and pmxcfs depends on it", state: service.down, on: same, where: {unit: corosync, ended: [crash, clean]}, between: [end.start - 5m, end.start]}
+    decided_by: "the journal of pve-cluster of all nodes, and their versions of corosync (3.1.5-pve2 and 3.1.10-pve3 fix such hangs)"
   - name: slow-membership
     cause: configuration
     prior: -2.0
     for:
-      - {weight: 5.0, because: "token and consensus of this cluster take so long that healthy nodes miss the renewal of their lock meanwhile", event: totem_token_lost, where: {token_ms: {above: 15000}}, on: any, between: [end.start - 3m, end.start]}
+      - {weight: 5.0, because: "the token and consensus timeouts are so long that healthy nodes can miss their lock renewal", event: totem_token_lost, where: {token_ms: {above: 15000}}, on: any, between: [end.start - 3m, end.start]}
     decided_by: "totem.token and totem.token_coefficient in corosync.conf, and the number of nodes"
   - name: out-of-memory
     cause: out_of_memory
     prior: -2.0
     for:
       - {weight: 8.5, because: "its metrics show that memory ran out before the end", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
-      - {weight: 4.0, because: "the kernel killed a cluster daemon for lack of memory", event: oom_kill, where: {comm: [corosync, pmxcfs, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 4.0, because: "the OOM killer terminated a cluster daemon", event: oom_kill, where: {comm: [corosync, pmxcfs, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [end.start - 5m, end.start]}
     decided_by: "the kernel log of the minutes before"
   - name: full-disk
     cause: disk_full
     prior: -1.5
     for:
-      - {weight: 5.5, because: "the cluster file system had no room for its database just before, and without it the lock cannot be renewed", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 5.5, because: "pmxcfs had no free space for its database, which prevents lock renewal", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [end.start - 3m, end.start]}
     decided_by: "`df` of the root file system in the minutes before, from its monitoring"
   - name: clock-step
     cause: clock_step
     prior: -2.0
     for:
       - {weight: 3.0, because: "the wall clock was stepped, and watchdog-mux compares wall clocks", event: [clock_stepped, clock_jump], on: same, between: [end.start - 3m, end.start]}
-      - {weight: 4.0, because: "it was stepped forward by more than the 50 seconds that a client has", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
-      - {weight: 7.0, because: "somebody set it forward by more than the 50 seconds that a client has", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 4.0, because: "the clock was stepped forward by more than the 50 seconds that a watchdog client has left", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 7.0, because: "the clock was manually set forward by more than the 50 seconds that a watchdog client has left", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the log of chrony or systemd-timesyncd"
   - name: operator
     cause: operator
     prior: -2.0
     for:
-      - {weight: 4.0, because: "corosync was stopped in an orderly way while HA was armed", state: service.down, on: same, where: {ended: clean}, between: [end.start - 5m, end.start]}
+      - {weight: 4.0, because: "corosync was stopped cleanly shortly before", state: service.down, on: same, where: {unit: corosync, ended: clean}, between: [end.start - 5m, end.start]}
     decided_by: "the shell history and the task log of the node"
   - name: unknown
     cause: unknown

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from pveforensics.clocks.dating.file_clock import FileClock, KernelStart
@@ -21,6 +21,8 @@ _PSTORE = re.compile(
 _DUMP_US = 60 * SECOND  # the kernel that writes the dump has to start first
 _OF_EARLIER_BOOT = re.compile(r"(?:^|/)dmesg\.\d+(?:\.gz)?$", re.ASCII)
 """So Debian keeps the messages of the boots before, and nothing in them tells which."""
+_SLACK_US = 5 * SECOND  # Timestamps and kernel seconds of one boot disagree by up to this much.
+_SHUTDOWN_KINDS = frozenset({"clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested"})
 _RECORDS = frozenset({"last", "last_json", "wtmp", "wtmpdb", "utmpdump", "boot_list"})
 
 
@@ -68,7 +70,8 @@ def kernel_starts_by_log(
         if not own and any(
             record.kind == "kernel_panic" for record in scan.records
         ):  # a boot that panicked runs no more
-            starts[scan.path] = _start_of_crashed_boot(scan, clocks[scan.path], others)
+            lines = _dated_lines_of_node(naming.node_of_path.get(scan.path, ""), scans, clocks, naming)
+            starts[scan.path] = _start_of_crashed_boot(scan, clocks[scan.path], others, lines)
         else:  # a file of kernel seconds alone (dmesg) holds the running boot only
             near = own or (
                 []
@@ -98,7 +101,21 @@ def _starts_of_boots(pairs: Iterable[tuple[Instant, int]]) -> list[KernelStart]:
     return starts
 
 
-def _start_of_crashed_boot(scan: ScannedLog, clock: FileClock, of_node: Sequence[KernelStart]) -> KernelStart | None:
+def _dated_lines_of_node(
+    node: str, scans: Sequence[ScannedLog], clocks: Mapping[str, FileClock], naming: NodeNames
+) -> Iterator[tuple[int, str]]:
+    """Yield the time and the kind of each recognized line in the logs of a node."""
+    for scan in scans:
+        if naming.node_of_path.get(scan.path, "") != node:
+            continue
+        for record in scan.records:
+            if (at := clocks[scan.path].instant(record.line, record.stamp)) is not None:
+                yield at.us, record.kind
+
+
+def _start_of_crashed_boot(
+    scan: ScannedLog, clock: FileClock, of_node: Sequence[KernelStart], lines: Iterable[tuple[int, str]]
+) -> KernelStart | None:
     """Kernel second zero of the boot that crashed: by the name of the record, else by the one boot that was as long."""
     uptimes = [
         record.stamp.uptime_us
@@ -109,14 +126,28 @@ def _start_of_crashed_boot(scan: ScannedLog, clock: FileClock, of_node: Sequence
         return None
     if start := _start_by_name(scan.path, clock, max(uptimes)):
         return start
-    # the record's last second comes nearest to the end of its boot, and the next one began within an hour
-    near = [
-        (later.us - start.us - max(uptimes), start)
-        for start, later in pairwise(sorted(of_node, key=lambda start: start.us))
-    ]
-    return min((pair for pair in near if -5 * SECOND <= pair[0] <= HOUR), key=lambda pair: pair[0], default=(0, None))[
-        1
-    ]
+    return _boot_that_ended_at(max(uptimes), of_node, list(lines))
+
+
+def _boot_that_ended_at(
+    uptime: int, starts: Sequence[KernelStart], lines: Sequence[tuple[int, str]]
+) -> KernelStart | None:
+    """Return the boot that logged nothing after this uptime and was followed by another within an hour.
+
+    Of several, one without a shutdown is preferred, and then the one whose successor began soonest.
+    """
+    candidates = []
+    for start, later in pairwise(sorted(starts, key=lambda start: start.us)):
+        crash_us = start.us + uptime
+        gap_us = later.us - crash_us
+        if not -_SLACK_US <= gap_us <= HOUR:
+            continue
+        own = [(us, kind) for us, kind in lines if start.us <= us < later.us - later.error_us - _SLACK_US]
+        if any(us > crash_us + start.error_us + _SLACK_US for us, _ in own):
+            continue
+        was_shut_down = any(kind in _SHUTDOWN_KINDS for _, kind in own)
+        candidates.append((was_shut_down, gap_us, start))
+    return min(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None
 
 
 def _start_by_name(path: str, clock: FileClock, uptime: int) -> KernelStart | None:

@@ -12,6 +12,7 @@ from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_marks import NODE_SHUTDOWN
 from pveforensics.history.trackers.boot_records import BootRecord, BootStart, end_in_wtmp
+from pveforensics.history.trackers.last_contact import has_left_cleanly
 from pveforensics.history.trackers.undated_lines import stated_moment
 from pveforensics.model import Event, Evidence
 from pveforensics.resources import read_table
@@ -211,14 +212,9 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
         e.kind == "journal_stopped" and life.end.us - at.us <= SECOND for at, e in marks
     )
     unclean = _unclean_marks(view, life, life.end, life.next)
-    # without corosync nothing ran any more that an end could break off: there a shutdown hung
-    # rsyslog is among the first to stop: its exit is the last word only where the journal does not go on behind it
-    last_words = {e.kind for at, e in marks if e.kind != "rsyslog_stopped" or life.end.us - at.us <= 15 * SECOND}
-    is_ended = (recorded is not None and recorded.what == "shutdown") or not last_words.isdisjoint(
-        {*FINAL, "corosync_stopped"}
-    )
-    if has_begun and not is_ended and len(unclean.keys() & _LEFT_OPEN) >= 2:
-        ended_by = f"nothing tells that it came to its end, which left its marks ({_marker_names(unclean)})"
+    left_files_open = len(unclean.keys() & _LEFT_OPEN) >= 2
+    if has_begun and left_files_open and not _is_shutdown_complete(view, life, life.end, marks, recorded):
+        ended_by = f"the next boot shows that it did not finish ({_marker_names(unclean)})"
         ending = _cut(life, marks, ended_by, unclean, (line for lines in unclean.values() for line in lines))
         return replace(ending, asked=_when_asked(marks))
     if has_begun or (recorded is not None and recorded.what == "shutdown") or stack_stopped:
@@ -235,6 +231,20 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
     ):
         return _clean(marks, None, expired=False)
     return _not_clean(view, life, kinds_of_marks(marks), unclean, expired=expiry is not None)
+
+
+def _is_shutdown_complete(
+    view: TimelineIndex, life: NodeLife, end: Instant, marks: ShutdownMarks, recorded: BootRecord | None
+) -> bool:
+    """Return whether a shutdown got as far as stopping corosync, after which no guest is left to interrupt."""
+    if recorded is not None and recorded.what == "shutdown":
+        return True
+    # rsyslog is among the first to stop, so its exit is final only if the journal does not continue after it.
+    last_kinds = {e.kind for at, e in marks if e.kind != "rsyslog_stopped" or end.us - at.us <= 15 * SECOND}
+    if not last_kinds.isdisjoint({*FINAL, "corosync_stopped"}):
+        return True
+    # A text log ends before corosync stops, but the peers log that the node left.
+    return life.next_at is not None and has_left_cleanly(view, life.node, marks[0][0], life.next_at)
 
 
 def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
@@ -351,7 +361,9 @@ def _not_clean(
 ) -> BootEnd:
     """Unclean if something says so, or if the log that would have shown a shutdown shows none; else unknown, with the reason."""
     following = life.next.evidence[:1] if life.next is not None else ()
-    evidence = (*tuple(dict.fromkeys(line for lines in unclean.values() for line in lines))[:5], *following)
+    # The line that shows the end itself comes before the traces that the next boot found.
+    kinds = sorted(unclean, key=lambda kind: kind in _LEFT_OPEN)
+    evidence = (*tuple(dict.fromkeys(line for kind in kinds for line in unclean[kind]))[:5], *following)
     if unclean:
         why = f"no shutdown stands before the next boot, and the end left its marks ({_marker_names(unclean)})"
         return BootEnd("unclean", why, markers=markers, unclean=tuple(unclean), expired=expired, evidence=evidence)
@@ -365,14 +377,14 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
     """Empty if a whole log shows the end of the boot and the start of the next; else why the silence proves nothing."""
     end, start = life.end, life.next
     if start is not None and start.by == "ha_daemons":
-        return "both daemons of HA came up anew after silence; nothing else tells of a boot"
+        return "both HA daemons started again after a gap in the log, and nothing else indicates a boot"
     stops = view.events_between(life.node, end.us - 90 * SECOND, end.us, DAEMON_STOP) if end is not None else ()
     if "rsyslog_stopped" in markers or any(_stays_away(view, life, at, event) for at, event in stops):
-        return "daemons were being stopped as the log ends, which an upgrade does, and a shutdown too"
+        return "daemons were being stopped when the log ended, which happens in an upgrade as well as in a shutdown"
     if view.is_cut(life.node) and not (
         end and view.times_of(life.node, "ha_lock_lost").any_between(end.us - 120 * SECOND, end.us)
     ):
-        return "many lines of the log lack their ends: one of them may have told of a shutdown"
+        return "many lines of the log are truncated, and one of them may have reported a shutdown"
     # a log that would show a shutdown: a whole one, or one of the journal with the kernel's and cron's lines of priority info
     whole = [
         c for c in view.coverage_of(life.node) if c.whole or {"kernel", "cron"} <= {name.lower() for name in c.programs}
@@ -380,7 +392,7 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
     if _would_show_stop(view, life):
         return ""
     if end is None or not any(c.start.us <= end.us <= c.end.us + SECOND for c in whole):
-        return "the logs of the boot that ended show only some daemons or priorities: a shutdown may have left no line in them"
+        return "the logs of the boot that ended show only some daemons or priorities, so a shutdown may have left no line in them"
     if start is None or start.at is None:
         return ""
     ending = {c.path for c in whole if c.start.us <= end.us <= c.end.us + SECOND}
@@ -390,9 +402,9 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
         c.path for c in whole if c.start.us - SECOND <= (start.last or start.at).us and start.at.us <= c.end.us
     }
     if not beginning:
-        return "no whole log holds the next boot: the lines between may be missing from it"
+        return "no complete log contains the next boot, so the lines before it may be missing"
     if not ending & beginning and start.at.us - end.us > HOLE_US:
-        return "the logs have a hole before the next boot in which a shutdown may have stood"
+        return "the logs have a gap before the next boot that may hide a shutdown"
     return ""
 
 

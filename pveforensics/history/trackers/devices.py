@@ -75,6 +75,7 @@ def _suspect_core(view: TimelineIndex, node: str) -> Iterator[Interval]:
     if len(here) >= max(CRASHES, SHARE * sum(map(len, crashes.values()))) and len(programs) >= PROGRAMS:
         cpus = join_names(sorted({event.fields.get("cpu", "") for event in here}))
         fields = {"core": core, "cpu": cpus, "programs": join_names(programs, 6), "count": str(len(here))}
+        fields["closed_by"] = "last_message"
         dated = [event.at for event in here if event.at is not None]
         start, end = (dated[0], dated[-1]) if dated else (None, None)
         yield Interval(f"processor:{socket}/{core}@{node}", "suspect", start, end, fields, first_lines(here, 12))

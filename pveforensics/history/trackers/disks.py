@@ -99,6 +99,7 @@ def _failed_at_once(node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequ
         if len(devs) >= SEVERAL:
             count = sum(int(disk.fields["count"]) for disk in members)
             fields = {"devs": join_names(devs, 8), "number": str(len(devs)), "dev": devs[0], "count": str(count)}
+            fields["closed_by"] = "last_message"
             end = last_end([disk.end for disk in members])
             yield (
                 members,
@@ -120,7 +121,7 @@ def _share_controller(
     if len(shared) == 1 and controller and well:
         numbers = {"number": str(len(names)), "well": str(len(well)), "count": str(len(disks))}
         start = min((disk.start for disk in disks if disk.start is not None), default=None)
-        fields = {"device": controller, "disks": join_names(names, 8), **numbers}
+        fields = {"device": controller, "disks": join_names(names, 8), "closed_by": "last_message", **numbers}
         end = last_end([disk.end for disk in disks])
         yield disks, Interval(f"controller:{controller}@{node}", "suspect", start, end, fields, first_lines(disks, 12))
 

@@ -22,11 +22,13 @@ from pveforensics.history.trackers.boot_records import (
 )
 from pveforensics.history.trackers.episodes import FOREVER_US
 from pveforensics.history.trackers.ha_daemons import watchdog_armed_at
+from pveforensics.history.trackers.last_contact import LastContact, find_last_contact
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
-from pveforensics.model import Boot, Interval
+from pveforensics.model import Boot, Interval, join_names
 from pveforensics.sources.logs.coverage import HOLE_US
 from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import sort_names
 
 _TRIGGERS = {
     "power button": "button",
@@ -36,6 +38,8 @@ _TRIGGERS = {
     SCHEDULE: "schedule",
     CRON: "cron",
 }
+_FATAL_MARKS = frozenset({"kernel_panic", "softdog_reboot", "kernel_watchdog_pretimeout", "sysrq_reboot"})
+_TOGETHER_US = 30 * SECOND  # Machines that get their power back at the same time boot within this time of each other.
 LogLine = tuple[Instant, str]
 """When some log of a node holds a line, and the id of its boot if the line states it."""
 
@@ -49,7 +53,7 @@ def find_boots(view: TimelineIndex) -> tuple[Boot, ...]:
             Boot(
                 life.node,
                 life.start,
-                life.end,
+                _last_sign_of_life(view, life, ending),
                 ending.manner,
                 ending.why,
                 life.next_at,
@@ -61,7 +65,10 @@ def find_boots(view: TimelineIndex) -> tuple[Boot, ...]:
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """`node:<n>` running, stopping (from the order to shut down to the last sign), ended and no_log (`logs`: none, daemons, silent)."""
+    """`node:<n>` running, stopping (from the order to shut down to the last sign), ended and no_log (`logs`: none, daemons, silent).
+
+    `ended` spans the gap in the node's own log. `outlived_log` is the part of it in which the node was still a member.
+    """
     found: list[Interval] = []
     for node in view.nodes:
         lives = lives_with_ends(view, node)
@@ -182,9 +189,32 @@ def _fence_by_lost_lock(view: TimelineIndex, life: NodeLife, ending: BootEnd) ->
     lost = [event for _, event in changes if event.fields.get("to") == "lost_agent_lock"]
     if not lost or watchdog_armed_at(view, life.node, life.end) is not True:
         return ending
-    why = "the LRM had lost its lock while it was armed, the log stops, and both daemons of HA came up anew without having been stopped"
+    why = "the LRM lost its lock while HA was armed, the log ends, and both HA daemons started again without having been stopped"
     lines = (*lost[-1].evidence[:1], *life.next.evidence[:2])
     return replace(ending, manner="unclean", why=why, unclean=("lrm_lost_agent_lock",), evidence=lines)
+
+
+def _contact_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> LastContact | None:
+    """Return the peers' last contact with a node that kept running after its log ended."""
+    logged_its_end = ending.manner == "clean" or ending.expired or not _FATAL_MARKS.isdisjoint(ending.unclean)
+    if logged_its_end or life.end is None or life.next_at is None:
+        return None
+    return find_last_contact(view, life.node, life.end, life.next_at)
+
+
+def _last_sign_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant | None:
+    contact = _contact_after_last_line(view, life, ending)
+    return contact.at if contact is not None else life.end
+
+
+def _nodes_booted_with(view: TimelineIndex, life: NodeLife) -> str:
+    """Return the other nodes that booted within seconds of this one without a clean shutdown before."""
+    back = life.next_at
+    if back is None:
+        return ""
+    others = (boot for boot in view.boots if boot.node != life.node and boot.manner != "clean")
+    names = {boot.node for boot in others if boot.next_start and abs(boot.next_start.us - back.us) <= _TOGETHER_US}
+    return join_names(sort_names(names))
 
 
 def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator[Interval]:
@@ -196,7 +226,7 @@ def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator
     last = max((span.end for span in view.timeline.coverage), default=None)
     # other logs go on after the last line of this one for so long that a node that ran would have written
     ends_early = life.end is not None and last is not None and last.us - life.end.us > HOLE_US
-    running_end = None if ending.manner == "open" and not ends_early else life.end
+    running_end = None if ending.manner == "open" and not ends_early else _last_sign_of_life(view, life, ending)
     yield Interval(
         subject,
         "running",
@@ -214,6 +244,8 @@ def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator
         _fields(view, life, ending),
         distinct_lines(*ending.evidence, *following),
     )
+    if contact := _contact_after_last_line(view, life, ending):
+        yield Interval(subject, "outlived_log", life.end, contact.at, {}, contact.evidence)
     if ending.asked is not None:
         yield Interval(subject, "stopping", ending.asked, life.end, {"by": ending.by}, ending.evidence[:1])
 
@@ -236,6 +268,7 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
         "armed": {True: "yes", False: "no", None: "unknown"}[armed],
         "expired": "yes" if ending.expired else "no",
         "restarted_by": life.next.by if life.next is not None else "",
+        "booted_with": _nodes_booted_with(view, life) if ending.manner == "unclean" else "",
         "followed": "yes" if life.next is not None else "no",
     }
 

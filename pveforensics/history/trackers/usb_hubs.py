@@ -23,6 +23,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for hub, losses in losses_by_hub(view, node).items():
         ports = sorted({event.fields["port"] for _, event in losses})
         fields = {"hub": hub, "ports": join_names(ports, 8), "number": str(len(ports)), "count": str(len(losses))}
+        fields["closed_by"] = "last_message"
         yield Interval(
             f"hub:{hub}@{node}",
             "suspect",

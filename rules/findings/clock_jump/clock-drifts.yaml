@@ -1,13 +1,19 @@
 id: clock-drifts
 class: clock_jump
-title: "The clock of {node} drifts: it {off.fields.way} {off.fields.rate} s an hour"
-summary: "What {node} logged together with {off.fields.against} ({off.fields.anchors} rings and sync rounds) comes apart by {off.fields.rate} s more each hour, up to {off.fields.duration}. {node}'s times are shifted by that in this report (± {off.fields.error} s); the evidence shows them as written."
+title: "The clock of {node} {off.fields.way} {off.fields.rate} s per hour"
+summary: "Compared with {off.fields.against}, the clock of {node} {off.fields.way} {off.fields.rate} s per hour and was off by up to {off.fields.duration} (measured on {off.fields.anchors} shared cluster events). This report corrects the times of {node} (± {off.fields.error} s); quoted lines keep their original timestamps."
 headline:
-  subject: "The clock of {node}"
-  says: "{off.fields.way} {off.fields.rate} s an hour"
-  reason: "its clock was wrong"
+  subject: "The clock[[ of {node}]]"
+  says: "drifted by {off.fields.rate} s per hour"
+  since: "has been drifting by {off.fields.rate} s per hour"
+  now: "is drifting by {off.fields.rate} s per hour"
+  reason: "the clock[[ of {elsewhere}]] drifted"
+course: fault
 criticality: low
+severity_reason: "a drifting clock eventually disturbs Ceph, logins and scheduled jobs"
 confidence: 0.9
+check: "Clock drift between nodes"
+component: cluster
 per: node
 find:
   - {as: off, state: clock.off, where: {drift: {not: ""}}, on: same}

@@ -1,15 +1,22 @@
 id: clock-far-off
 class: clock_jump
-title: "The clock of {node} was {off.fields.duration} off"
-summary: "What {node} logged together with {off.fields.against} ({off.fields.anchors} rings and sync rounds) carries stamps that are {off.fields.seconds} s apart (± {off.fields.error} s). {node}'s times are shifted by that in this report; the evidence shows them as written."
+title: "The clock of {node} was off by {off.fields.duration}"
+summary: "The timestamps of {node} differ from those of {off.fields.against} by {off.fields.seconds} s (± {off.fields.error} s, measured on {off.fields.anchors} shared cluster events). This report corrects the times of {node}; quoted lines keep their original timestamps."
 headline:
-  subject: "The clock of {node}"
-  says: "was {off.fields.duration} wrong"
-  reason: "its clock was wrong"
+  subject: "The clock[[ of {node}]]"
+  says: "was off by {off.fields.duration}"
+  since: "has been off by {off.fields.duration}"
+  now: "is off by {off.fields.duration}"
+  recovered: "returned to the correct time"
+  reason: "the clock[[ of {elsewhere}]] was off by {off.fields.duration}"
+course: fault
 criticality: medium
+severity_reason: "Ceph, logins and scheduled jobs depend on synchronized clocks"
 criticality_when:
-  - {to: info, because: "the clock was set right within minutes of a boot, before much depended on it", when: {state: clock.stepped, where: {at_boot: "yes"}, on: same, between: [off.end - 1s, off.end + 1s]}}
+  - {to: info, because: "the clock was corrected within minutes of a boot", when: {state: clock.stepped, where: {at_boot: "yes"}, on: same, between: [off.end - 1s, off.end + 1s]}}
 confidence: 0.9
+check: "Clock offset between nodes"
+component: cluster
 per: node
 find:
   - {as: off, state: clock.off, where: {size: {above: 30}, drift: ""}, on: same}

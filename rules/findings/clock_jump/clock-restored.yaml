@@ -1,13 +1,16 @@
 id: clock-restored
 class: clock_jump
-title: "{node} started with a wrong clock"
-summary: "The hardware clock of {node} was behind when it started, so the last known time was taken instead: {restored.fields.time}. Lines written before carry the wrong time."
+title: "{node} booted with a wrong clock"
+summary: "The clock of {node} was unset or behind at boot, so the last recorded time was used instead[[ ({restored.fields.time})]]. Timestamps are unreliable until the clock is synchronized."
 headline:
-  says: "started with a clock that was behind"
-  many: "started with clocks that were behind"
-  reason: "its clock was behind"
+  says: "booted with a wrong clock"
+  many: "booted with wrong clocks"
+  reason: "the node[[ {elsewhere}]] booted with a wrong clock"
+course: event
 criticality: medium
+severity_reason: "services started with a wrong time, and the hardware clock may be failing"
 confidence: 0.95
+check: "Wrong hardware clock at boot"
 per: node
 merge: 10m
 find:
@@ -21,7 +24,8 @@ hold:
   - text: "Do not compare this node's first lines after a start with the logs of others"
 press: []
 later:
-  - text: "If it comes back after each time without power: change the battery of the mainboard"
+  - text: "Replace the mainboard battery if the clock is wrong after every power-off"
+    follows_check: true
 why: |
   A node with a wrong clock may refuse certificates and tickets, and other nodes may refuse its own, until a time server was reached.
 not_to_confuse:

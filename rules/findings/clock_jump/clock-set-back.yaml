@@ -1,13 +1,17 @@
 id: clock-set-back
 class: clock_jump
-title: "The clock of {node} was set back by {back.fields.duration}"
-summary: "{node} refuses its own new statistics[[ since {back.start}]], as the last ones that it wrote are {back.fields.duration} ahead of its clock."
+title: "The clock of {node} was set back by at least {back.fields.duration}"
+summary: "{node} rejected updates of its own RRD statistics[[, first at {back.start},]] because the last stored values were {back.fields.duration} ahead of its clock."
 headline:
-  subject: "The clock of {node}"
-  says: "was set back by {back.fields.duration}"
-  reason: "its clock was set back"
+  subject: "The clock[[ of {node}]]"
+  says: "was set back by at least {back.fields.duration}"
+  reason: "the clock[[ of {elsewhere}]] was set back"
+  consequence: "The RRD graphs are not updated until the clock catches up."
+course: event
 criticality: medium
+severity_reason: "statistics are lost until the clock catches up"
 confidence: 0.9
+check: "Clock set back"
 per: node
 find:
   - {as: back, state: clock.set_back, on: same}

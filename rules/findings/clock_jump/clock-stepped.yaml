@@ -1,28 +1,31 @@
 id: clock-stepped
 class: clock_jump
-title: "The clock of {node} was set by {step.fields.seconds} s while it ran"
-summary: "At {step.end} the wall clock of {node} changed by {step.fields.seconds} s at once: {step.fields.shown_by}. Times before and after it do not compare, and whatever measures with the wall clock was misled."
+title: "The clock of {node} jumped by {step.fields.seconds} s"
+summary: "The system clock of {node} jumped by {step.fields.seconds} s[[ at {step.end}]]. {step.fields.shown_by}. Timestamps before and after the jump are not comparable."
 headline:
-  subject: "The clock of {node}"
-  says: "was set by {step.fields.seconds} s while it ran"
-  reason: "its clock was set"
+  subject: "The clock[[ of {node}]]"
+  says: "jumped by {step.fields.seconds} s"
+  reason: "the clock[[ of {elsewhere}]] jumped by {step.fields.seconds} s"
 phrases:
   step.fields.shown_by:
-    time_service: "the time service set it"
-    typed: "somebody set it by hand"
-    boot_clock: "it moved against the clock since boot"
-    kernel_seconds: "it ran apart from the kernel's seconds"
-    other_nodes: "it ran apart from the other nodes' clocks"
-    stamps: "its stamps fell back"
+    time_service: "The time service stepped it"
+    typed: "It was set manually"
+    boot_clock: "The jump shows against the monotonic clock"
+    kernel_seconds: "The jump shows against the kernel's uptime"
+    other_nodes: "The jump shows against the clocks of the other nodes"
+    stamps: "The timestamps in the log go backward"
+course: event
 criticality: medium
+severity_reason: "a clock jump disturbs timers, including the HA watchdog"
 criticality_when:
   - to: high
-    because: "the watchdog of this node ran out or the node went down within two minutes of the step"
+    because: "the watchdog expired or the node went down within two minutes of the jump"
     when: {any: [{event: [watchdog_expired, watchdog_client_died], on: same, between: [step.end - 10s, step.end + 2m]}, {state: node.ended, where: {manner: unclean}, on: same, between: [step.end - 10s, step.end + 2m]}]}
-  - {to: info, because: "the clock was set right within minutes of a boot, before much depended on it", when: {state: clock.stepped, where: {at_boot: "yes"}, on: same, between: [step.end - 1s, step.end + 1s]}}
+  - {to: info, because: "the clock was corrected within minutes of a boot", when: {state: clock.stepped, where: {at_boot: "yes"}, on: same, between: [step.end - 1s, step.end + 1s]}}
 confidence: 0.95
 confidence_when:
-  - {add: -0.25, because: "no line of the time service tells the step; it follows from how stamps and other counts ran apart", when: {state: clock.stepped, where: {shown_by: [kernel_seconds, other_nodes, stamps]}, on: same, between: [step.end - 1s, step.end + 1s]}}
+  - {add: -0.25, because: "no time service logged the jump; it is inferred from the timestamps", when: {state: clock.stepped, where: {shown_by: [kernel_seconds, other_nodes, stamps]}, on: same, between: [step.end - 1s, step.end + 1s]}}
+check: "Clock jumps"
 per: node
 merge: 10m
 find:
@@ -30,18 +33,25 @@ find:
 start: step.end
 end: step.end
 causes:
-  - name: clock-step
-    cause: clock_step
-    prior: 1.0
+  - name: time-service
+    cause: configuration
+    prior: -2.0
     for:
-      - {weight: 3.0, because: "the time service says that it set the clock", event: clock_stepped, on: same, between: [step.start - 5s, step.end + 5s]}
-    decided_by: "the time service's own log (`journalctl -u chrony -u systemd-timesyncd`)"
+      - {weight: 3.0, because: "the time service stepped the clock instead of slewing it", event: clock_stepped, on: same, between: [step.start - 5s, step.end + 5s]}
+    decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`) and its `makestep` setting"
+  - name: typed
+    cause: operator
+    prior: -2.0
+    for:
+      - {weight: 7.0, because: "the clock was set manually", state: clock.stepped, where: {shown_by: typed}, on: same, between: [step.end, step.end]}
+    decided_by: "the shell history of the node"
   - name: frozen
     cause: starved_host
     prior: -1.0
     for:
       - {weight: 2.0, because: "corosync was not scheduled at that time", event: [corosync_sched_miss], on: same, between: [step.start - 2m, step.end + 2m]}
-    decided_by: "was the machine suspended, paused by its hypervisor, or migrated live?"
+    decided_by: "whether the machine was suspended, paused by its hypervisor, or live-migrated"
+  - {name: unknown, cause: unknown, prior: 1.0, decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`)"}
 look:
   - text: "See who set the clock"
     on: "{node}"

@@ -1,12 +1,14 @@
 id: boot-end-unknown
 class: evidence_gap
-title: "How {node}'s boot ended cannot be told"
-summary: "{node} booted again at {end.end}, but the log of the boot before (last line {end.start}) cannot show a shutdown: {end.fields.why}."
+title: "The logs do not show how a boot of {node} ended"
+summary: "The logs do not show whether {node} shut down cleanly[[ before it started again at {end.end}]], because {end.fields.why}.[[ The last line before that is from {end.start}.]]"
 headline:
-  says: "may have gone off, which its log does not tell,"
-  many: "may have gone off, which their logs do not tell,"
+  says: "may have gone down unexpectedly"
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 1.0
+check: "Boots whose end is not in the logs"
 per: node
 find:
   - {as: end, state: node.ended, where: {manner: unknown}, on: same}

@@ -1,9 +1,12 @@
 id: messages-dropped
 class: evidence_gap
-title: "The logger of {node} dropped messages"
-summary: "The journal of {node} says that messages were suppressed or missed around {drop.at}: lines that would have told more are not in the log."
+title: "Log messages were dropped on {node}"
+summary: "The log of {node} reports that messages were suppressed or lost[[ around {drop.at}]]. Evidence from that time may be missing."
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 1.0
+check: "Dropped log messages"
 per: node
 merge: 1h
 find:

@@ -1,9 +1,13 @@
 id: node-without-log
 class: evidence_gap
 title: "The bundle has no log of {node}"
-summary: "{node} belongs to the cluster, but none of its logs is in the bundle. What it saw, and how its boots ended, is not known."
+summary: "{node} belongs to the cluster, but none of its logs is in the bundle. Only the other nodes' view of it is known."
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 1.0
+check: "Nodes without logs"
+component: cluster
 per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: none}, on: same}
@@ -11,6 +15,7 @@ look:
   - text: "Collect the logs of {node} and analyze them together with these; the script only reads, and leaves secrets out"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 hold: []
 press: []
 why: |

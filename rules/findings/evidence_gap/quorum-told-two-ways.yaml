@@ -1,11 +1,15 @@
 id: quorum-told-two-ways
 class: evidence_gap
-title: "{node}: what its files show of its quorum does not fit together"
-summary: "At {dispute.start} the log or status of {node} shows it {dispute.fields.shown}; by {dispute.fields.by} it was {dispute.fields.computed}. One of the two is from another time or another configuration than it seems."
+title: "The evidence about the quorum of {node} is contradictory"
+summary: "The log or status of {node} shows it as {dispute.fields.shown}[[ at {dispute.start}]], but according to {dispute.fields.by} it was {dispute.fields.computed}. One of the two may come from a different time or configuration."
 phrases:
-  dispute.fields.by: {votes: "the votes of its group", dump: "a status dump", "its own votes": "the votes in the same dump"}
+  dispute.fields.by: {votes: "the votes of its partition", dump: "saved command output", "its own votes": "the votes in the same output"}
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 0.9
+check: "Contradictory evidence about quorum"
+component: cluster
 per: node
 merge: 10m
 find:
@@ -22,6 +26,7 @@ press:
   - text: "Collect fresh logs of {node} and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   Quorum follows from votes. Where the log, a status dump and the votes of corosync.conf differ, a node ran with another
   configuration, votes were forced, or a file of the bundle belongs to another day; conclusions from it may be wrong.

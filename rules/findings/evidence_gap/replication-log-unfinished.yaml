@@ -1,11 +1,18 @@
 id: replication-log-unfinished
 class: evidence_gap
-title: "The log of replication job {job.fields.jobid} on {node} has no end"
-summary: "The last run of replication job {job.fields.jobid} on {node} began[[ at {job.start}]], and its log does not tell how it ended: it was cut off, still ran when it was collected, or its node died. Neither success nor a reason for a failure can be read from it."
+title: "The log of replication job {job.fields.jobid} on {node} is incomplete"
+summary: "The log of the last run of replication job {job.fields.jobid} on {node}[[, which began at {job.start},]] shows neither success nor failure. The log was truncated, the job was still running when it was collected, or the node went down."
+headline:
+  subject: "The log of replication job {job.fields.jobid}[[ on {node}]]"
+  says: "ended without a result"
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 criticality_when:
   - {to: low, because: "the node went down after its last line", when: {state: job.unfinished, where: {jobid: "{job.fields.jobid}", died: "yes"}, on: same}}
 confidence: 0.9
+check: "Incomplete replication logs"
+component: replication
 per: node
 find:
   - {as: job, state: job.unfinished, on: same}

@@ -1,11 +1,14 @@
 id: silent-hole
 class: evidence_gap
-title: "{node}'s log has a hole of {gap.duration}"
-summary: "Between {gap.start} and {gap.end} no whole log of {node} holds a line ({gap.fields.logs}). What happened then is not known; silence proves nothing."
+title: "The log of {node} has a gap of {gap.duration}"
+summary: "No complete log of {node} has a line between {gap.start} and {gap.end} ({gap.fields.logs}). Events in that period may be missing from this report."
 phrases:
-  gap.fields.logs: {daemons: "only logs of single daemons cover it", silent: "none was written, or the lines are missing"}
+  gap.fields.logs: {daemons: "only logs of single daemons cover it", silent: "nothing was logged, or the lines are missing"}
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 0.95
+check: "Gaps in the logs"
 per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: [daemons, silent]}, on: same}

@@ -1,18 +1,21 @@
 id: started-unseen
 class: evidence_gap
-title: "{nodes} started at {run.start}, and no log tells why"
-summary: "{nodes} had run for {run.duration} only when the status was saved at {run.end}. The bundle has no log of that start and of what came before: it may have been a reboot on purpose or a reset."
+title: "{nodes} booted at {run.start} for an unknown reason"
+summary: "The uptime of {nodes} was only {run.duration} when the status was saved. The bundle has no log of that boot or of the time before it, so it may have been a planned reboot or a reset."
 headline:
-  says: "was started anew for an unknown reason"
-  many: "were started anew for an unknown reason"
+  says: "booted for an unknown reason"
+course: event
 criticality: info
+severity_reason: "this is a gap in the evidence, not a proven failure"
 confidence: 0.95
+check: "Recent boots that no log covers"
 per: node
 merge: {within: 10m, on: any}
 find:
   - {as: run, state: node.up_since, where: {logged: "no"}, max: 1d, on: same}
   - {as: untold, absence: {state: node.ended, on: same, between: [run.start - 1h, run.start + 10m]}, coverage: best_effort}
   - {as: unheard, absence: {state: node.unreachable, where: {meanwhile: restarted}, on: same, between: [run.start, run.start]}, coverage: best_effort}
+end: run.start
 look:
   - text: "Save what the journal of {node} has of the boot before: its last lines tell a reboot from a reset"
     on: "{node}"

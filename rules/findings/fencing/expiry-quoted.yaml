@@ -1,20 +1,24 @@
 id: expiry-quoted
 class: fencing
-title: "{node} was reset by its watchdog, at a time that is not told"
-summary: "A line of {node} says that its watchdog expired ({expiry.quote}). From then on nothing feeds the device, and it resets the machine within 10 s. The line carries no time."
+title: "{node} was reset by its watchdog at an unknown time"
+summary: "The watchdog of {node} expired or was no longer updated (\"{expiry.quote}\"). Without updates, it resets the node within 10 s. The line has no timestamp."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
-  reason: "its watchdog reset it"
+  reason: "the watchdog reset the node[[ {elsewhere}]]"
+course: event
 criticality: catastrophic
+severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
 confidence: 0.85
+component: ha
+check: "Watchdog expiry in lines without a timestamp"
 per: node
 find:
   - {as: expiry, state: node.watchdog_expiring, where: {outcome: quoted}, on: same}
   - {as: told, absence: {state: node.expired_undated, on: same}, coverage: best_effort}
 causes: lock-loss
 look:
-  - text: "See when {node} was reset: its last boot but one ended then"
+  - text: "List the boots of {node} to find the time of the reset"
     on: "{node}"
     command: "journalctl --list-boots"
 hold:
@@ -23,6 +27,7 @@ press:
   - text: "Collect the logs of {node}, which tell when it was and what came before, and analyze them"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   Once the multiplexer disables the updates there is no way back. What made HA lose its lock a minute before stands in the lines around the quoted one.
 not_to_confuse:

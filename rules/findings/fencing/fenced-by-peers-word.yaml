@@ -1,15 +1,19 @@
 id: fenced-by-peers-word
 class: fencing
-title: "{node} was fenced, as the others say"
-summary: "The HA manager declared {node} lost at {claim.start}, waited for its lock to run out and took it over at {claim.end}. {node}'s own log of that time is not in the bundle: a reset by its watchdog and a cut of its power look the same from outside[[; the others' copy of its state holds its last sign of life at {word.start}]][[: LRM {word.fields.lrm}, mode {word.fields.mode}]][[: {word.fields.entry}]].[[ It has not come back, and these guests on it are started nowhere else: {left.fields.guests}.]]"
+title: "{node} was fenced, according to the other nodes"
+summary: "The HA manager fenced {node}[[ at {claim.start}]][[ and acquired its lock at {claim.end}]]. The log of {node} for that time is not in the bundle, and a watchdog reset and a power loss look the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ The logs do not show it rejoining, or these of its guests starting elsewhere: {left.fields.guests}.]]"
 headline:
-  says: "was fenced (as the other nodes say)"
-  many: "were fenced (as the other nodes say)"
-  reason: "it was fenced"
+  says: "was fenced"
+  many: "were fenced"
+  reason: "the node[[ {elsewhere}]] was fenced"
+course: event
 criticality: catastrophic
+severity_reason: "HA declared a node dead, which interrupts every guest on it"
 confidence: 0.6
 confidence_when:
-  - {add: 0.17, because: "the others' copy of its LRM's status shows that HA was active there when it was lost", when: {state: node.last_word, where: {lrm: active}, on: same, between: [claim.start - 3m, claim.start + 1m]}}
+  - {add: 0.17, because: "the last LRM status shows that HA was active on the node", when: {state: node.last_word, where: {lrm: active}, on: same, between: [claim.start - 3m, claim.start + 1m]}}
+check: "Fencing reported by the HA manager"
+component: ha
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes", planned: "no", own_log: "no"}, on: same}
@@ -17,6 +21,7 @@ find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished]}, on: same, between: [claim.start - 1h, claim.start + 1m], pick: last, optional: true}
   - {as: word, state: node.last_word, on: same, between: [claim.start - 3m, claim.start + 1m], pick: last, optional: true}
   - {as: left, state: node.bearing, on: same, between: [claim.start - 1h, claim.end], optional: true}
+proof: [claim]
 start: gone.start
 end: claim.end
 causes:
@@ -24,8 +29,8 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 1.5, because: "the others lost the links to it before the membership changed", state: link.down, on: other, where: {to: "{node}"}, between: [claim.start - 2m, claim.start]}
-    decided_by: "the node's own journal: did it see its links and quorum fail?"
+      - {weight: 1.5, because: "the other nodes lost their corosync links to the node before it was fenced", state: link.down, on: other, where: {to: "{node}"}, between: [claim.start - 2m, claim.start]}
+    decided_by: "the node's own journal, which shows whether it lost its links and quorum"
   - name: power-loss
     cause: power_loss
     prior: -0.5
@@ -37,15 +42,19 @@ causes:
     prior: 0.5
     decided_by: "the node's own journal of that boot and the BMC's event log"
 look:
+  - text: "Check the power state, the console and the event log of {node} on its BMC"
   - text: "Read the last lines of {node} before it was reset"
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
 hold:
   - text: "Do not let {node} join again before its network is known to work"
 press:
+  - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"
+    haste: off
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   `fencing: acknowledged` says that the manager got the dead node's lock, two minutes after its last renewal. It proves that the
   node was gone, not what ended it.

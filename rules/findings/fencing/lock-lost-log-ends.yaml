@@ -1,19 +1,24 @@
 id: lock-lost-log-ends
 class: fencing
-title: "{node} lost its HA lock while armed, and the others fenced it"
-summary: "{node}'s LRM lost its lock at {lock.start} and its log ends soon after; the HA manager of the other nodes took its lock over. That is how a self-fence looks when the last lines did not reach the disk."
+title: "{node} lost its HA lock and was fenced"
+summary: "The LRM of {node} lost its lock[[ at {lock.start}]], and the node's log ends soon afterward. The HA manager then acquired the lock. This pattern is typical of a watchdog reset whose last messages did not reach the disk."
 headline:
-  says: "was reset by its watchdog (fenced)"
-  many: "were reset by their watchdogs (fenced)"
-  reason: "its watchdog reset it"
+  says: "was fenced"
+  many: "were fenced"
+  reason: "the node[[ {elsewhere}]] was fenced"
+course: event
 criticality: catastrophic
+severity_reason: "HA declared a node dead, which interrupts every guest on it"
 confidence: 0.85
+check: "Lost HA lock followed by fencing"
+component: ha
 per: node
 find:
   - {as: lock, state: ha.lost_agent_lock, on: same}
   - {as: end, state: node.ended, where: {manner: [open, unknown]}, on: same, between: [lock.start, lock.start + 3m]}
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [lock.start - 2m, lock.start + 10m]}
   - {as: ended, absence: {state: node.up_since, on: same, between: [claim.start, claim.start]}, coverage: best_effort}
+proof: [lock, claim]
 start: lock.start
 end: claim.end
 causes: lock-loss
@@ -25,9 +30,10 @@ look:
 hold:
   - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
 press:
-  - text: "Collect the logs of {node}, which now hold its next boot, and analyze again"
+  - text: "Collect the logs of {node} once it is running again, and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   An armed LRM without its lock cannot feed the watchdog; 60 seconds after the last renewal the node resets. Before PVE 9 the
   watchdog's own lines rarely reach the disk, so the lost lock and the acknowledged fence are the proof that remains.

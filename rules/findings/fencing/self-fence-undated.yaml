@@ -1,13 +1,17 @@
 id: self-fence-undated
 class: fencing
-title: "{node} was reset by its own watchdog; the log has no dates"
-summary: "The watchdog of {node} expired, and the next lines are those of a new boot. The log counts seconds since the boot, so the date is not known."
+title: "{node} was reset by its watchdog at an unknown time"
+summary: "The watchdog of {node} expired, and the next lines belong to a new boot. The log has no dates, so the time of the reset is unknown."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
-  reason: "its watchdog reset it"
+  reason: "the watchdog reset the node[[ {elsewhere}]]"
+course: event
 criticality: catastrophic
+severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
 confidence: 0.95
+component: ha
+check: "Watchdog reset in a log without dates"
 per: node
 find:
   - {as: reset, state: node.expired_undated, on: same}

@@ -1,12 +1,16 @@
 id: self-fence
 class: fencing
-title: "{node} was reset by its own watchdog"
-summary: "{node} wrote its last line at {end.start} and booted again at {end.end} without having been shut down; the evidence says that its HA watchdog reset it.[[ Its log lacks the last minute: others show that it lived on without quorum from {alive.start} to {alive.end}.]][[ The node was not overloaded: its last recorded load was {burden.fields.load}, with {burden.fields.memory} percent of its memory in use.]]"
+title: "{node} was reset by its watchdog"
+summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line is from {end.start}.]][[ It remained a cluster member until {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ It booted again at {end.end}.]][[ The node was not overloaded: its last recorded load was {burden.fields.load}, with {burden.fields.memory} percent of its memory in use.]]"
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
-  reason: "its watchdog reset it"
+  reason: "the watchdog reset the node[[ {elsewhere}]]"
+course: event
 criticality: catastrophic
+severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
+component: ha
+check: "Watchdog reset (self-fencing)"
 per: node
 find:
   - {as: end, verdict: boot-end, is: [watchdog], at_least: 0.4}
@@ -17,6 +21,11 @@ find:
   - {as: exit, event: [watchdog_mux_exit_active, kernel_watchdog_not_stopped], on: same, between: [end.start - 1m, end.end], optional: true}
   - {as: alive, state: node.cut_off_alive, on: same, between: [end.start, end.end], optional: true}
   - {as: burden, state: node.burdened, where: {how: none}, on: same, between: [end.start - 30m, end.end], optional: true}
+  - {as: expired, event: [watchdog_expired, watchdog_client_died, softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end], optional: true}
+  - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+  - {as: memory, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
+start: member.end
+proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
 look:
   - text: "Read the last lines before the reset: which came first, link, quorum, lock or load"
@@ -31,7 +40,9 @@ hold:
   - text: "Do not start the guests of {node} by hand elsewhere while HA recovers them: a guest that runs twice destroys its disk"
     caution: "`ha-manager status` shows what HA is doing with each of them."
 press:
-  - text: "Mend what came first before guests go back to {node}"
+  - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
+  - text: "Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {node}"
+    follows_check: true
 later:
   - text: "Give corosync a second link on other hardware, so that one switch or card cannot take the lock away"
 why: |

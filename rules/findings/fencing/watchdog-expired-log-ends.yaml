@@ -1,16 +1,20 @@
 id: watchdog-expired-log-ends
 class: fencing
-title: "{node}'s watchdog expired, and its log ends there"
-summary: "The watchdog of {node} expired at {expiry.at}: nothing feeds the device any more, and it resets the machine within 10 s. The following boot is not in the bundle."
+title: "The watchdog of {node} expired at the end of its log"
+summary: "The watchdog of {node} expired or was no longer updated[[ at {expiry.at}]]. Without updates, it resets the node within 10 s. The logs do not show the reset itself."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
-  reason: "its watchdog reset it"
+  reason: "the watchdog reset the node[[ {elsewhere}]]"
+course: event
 criticality: catastrophic
+severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
 confidence: 0.9
 confidence_when:
-  - {add: 0.07, because: "the multiplexer left, or the kernel says that the watchdog was left running", when: {event: [watchdog_mux_exit_active, kernel_watchdog_not_stopped], on: same, between: [expiry.at - 5s, expiry.at + 30s]}}
-  - {add: 0.05, because: "the HA manager of the others fenced it", when: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [expiry.at - 3m, expiry.at + 5m]}}
+  - {add: 0.07, because: "watchdog-mux exited, or the kernel reported that the watchdog was left running", when: {event: [watchdog_mux_exit_active, kernel_watchdog_not_stopped], on: same, between: [expiry.at - 5s, expiry.at + 30s]}}
+  - {add: 0.05, because: "the HA manager fenced the node", when: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [expiry.at - 3m, expiry.at + 5m]}}
+component: ha
+check: "Watchdog expiry at the end of a log"
 per: node
 find:
   - {as: expiry, event: [watchdog_expired, watchdog_client_died, softdog_reboot], on: same}
@@ -28,9 +32,10 @@ look:
 hold:
   - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
 press:
-  - text: "Collect the logs of {node}, which now hold its next boot, and analyze again"
+  - text: "Collect the logs of {node} once it is running again, and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   Once the multiplexer disables the updates there is no way back: the device resets the machine within 10 seconds.
 not_to_confuse:

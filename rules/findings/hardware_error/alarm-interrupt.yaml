@@ -1,20 +1,22 @@
 id: alarm-interrupt
 class: hardware_error
-title: "The hardware of {node} raised an alarm that its kernel cannot name"
-summary: "{node} got an alarm interrupt (NMI) of its hardware or management controller[[ at {alarm.start}]] ({times} times): \"{alarm.quote}\"."
+title: "{node} received an NMI of unknown origin"
+summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first at {alarm.start}]] ({times} times): \"{alarm.quote}\"."
 headline:
-  subject: "The hardware of {node}"
-  says: "raised an alarm (NMI) that its kernel cannot name"
-  reason: "its hardware raised an alarm"
+  says: "received a non-maskable interrupt (NMI) of unknown origin"
+  reason: "the hardware[[ of {elsewhere}]] raised an NMI"
+course: event
 criticality: medium
+severity_reason: "an unexplained NMI often indicates a hardware fault"
 confidence: 0.8
+check: "Unexplained NMIs"
 per: node
 merge: 1h
 find:
   - {as: alarm, event: nmi_unknown, on: same}
 causes:
-  - {name: hardware, cause: hardware, prior: 0.5, decided_by: "the event log of the management controller at that minute"}
-  - {name: operator, cause: operator, prior: -0.5, decided_by: "whether somebody pressed the NMI button or sent it from the management controller"}
+  - {name: hardware, cause: hardware, prior: 0.5, decided_by: "the BMC's event log for that minute"}
+  - {name: operator, cause: operator, prior: -0.5, decided_by: "whether the NMI button was pressed or an NMI was sent from the BMC"}
 look:
   - text: "Read the event log of the management controller (BMC) of {node}, on its own web page"
 hold: []

@@ -1,15 +1,22 @@
 id: bmc-names-hardware
 class: hardware_error
-title: "The management controller of {node} recorded failed hardware"
-summary: "The event log of the management controller (BMC) of {node} says[[ at {record.start}]]: {record.fields.record}."
+title: "The BMC of {node} recorded {record.fields.part}"
+summary: "The BMC event log of {node} has this entry[[ at {record.start}]]: {record.fields.record}."
 headline:
-  says: "has faulty hardware by the word of its management controller (BMC)[[: {record.fields.record}]]"
-  many: "have faulty hardware by the word of their management controllers (BMC)"
-  reason: "{record.fields.part}"
+  subject: "The BMC[[ of {node}]]"
+  says: "recorded {record.fields.part}"
+  since: "has been reporting {record.fields.part}"
+  now: "reports {record.fields.part}"
+  detail: "{record.fields.record}"
+  reason: "the node[[ {elsewhere}]] had {record.fields.part}"
 phrases:
-  record.fields.part: {memory: "of a memory error", processor: "of an error of its processor", "": "its hardware failed"}
+  record.fields.part: {memory: "a memory error", processor: "a CPU error", "": "a hardware fault"}
+course: fault
 criticality: high
+severity_reason: "a hardware or temperature fault can crash the node"
 confidence: 0.9
+check: "Hardware faults in the BMC event log"
+component: bmc
 per: node
 merge: 1h
 find:

@@ -1,14 +1,20 @@
 id: bmc-reports-hardware
 class: hardware_error
-title: "The hardware of {node} has a fault: {record.fields.event}"
-summary: "The management controller (BMC) of {node} reported[[ at {record.start}]]: {record.fields.event}."
+title: "The BMC of {node} reported a hardware fault: {record.fields.event}"
+summary: "The BMC of {node} reported this event[[ at {record.start}]]: {record.fields.event}."
 headline:
-  says: "has a hardware fault by the word of its management controller (BMC)"
-  many: "have hardware faults by the word of their management controllers (BMC)"
-  reason: "its hardware failed"
+  subject: "The BMC[[ of {node}]]"
+  says: "reported a hardware fault"
+  since: "has been reporting a hardware fault"
+  now: "reports a hardware fault"
+  reason: "the node[[ {elsewhere}]] had a hardware fault"
   detail: "{record.fields.event}"
+course: fault
 criticality: medium
+severity_reason: "a component failed or is outside its limits"
 confidence: 0.9
+check: "Hardware faults reported by the BMC"
+component: bmc
 per: node
 merge: 1h
 find:

@@ -1,14 +1,19 @@
 id: device-reads-foreign-memory
 class: hardware_error
-title: "PCI device {part.fields.device} of {node} accessed memory that is not its own"
-summary: 'The IOMMU of {node} refused accesses of PCI device {part.fields.device}[[ from {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]]. Its driver, its firmware or its passing through to a guest is at fault.'
+title: "PCI device[[ {part.fields.device}]] on {node} caused IOMMU faults"
+summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.fields.device})]][[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]]. The usual causes are its driver, its firmware or its passthrough configuration.'
 headline:
-  subject: "PCI device {part.fields.device} of {node}"
-  says: "was refused access to foreign memory"
-  many: "were refused access to foreign memory"
-  reason: "a device misbehaved"
+  subject: "PCI device[[ {part.fields.device}]][[ on {node}]]"
+  says: "caused IOMMU faults"
+  since: "has been causing IOMMU faults"
+  now: "is causing IOMMU faults"
+  reason: "a PCI device[[ on {elsewhere}]] caused IOMMU faults"
+course: fault
+intermittent: true
 criticality: low
+severity_reason: "the IOMMU blocked the accesses, but the device may malfunction"
 confidence: 0.85
+check: "IOMMU faults"
 per: node
 merge: 1h
 find:

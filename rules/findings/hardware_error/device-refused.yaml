@@ -1,14 +1,18 @@
 id: device-refused
 class: hardware_error
-title: "The driver {part.fields.driver} does not accept device {part.fields.device} of {node}"
-summary: 'Device {part.fields.device} of {node} stays unused because its driver {part.fields.driver} gave up[[ at {part.start}]][[: "{part.quote}"]]. Disks or networks behind it are not there.'
+title: "The driver[[ {part.fields.driver}]] failed to initialize a device[[ ({part.fields.device})]] on {node}"
+summary: 'The driver[[ {part.fields.driver}]] failed to initialize a device[[ ({part.fields.device})]] on {node}[[ at {part.start}]][[: "{part.quote}"]]. Disks or networks attached to an uninitialized device are unavailable.'
 headline:
-  subject: "Device {part.fields.device} of {node}"
-  says: "is not accepted by its driver ({part.fields.driver})"
-  many: "are not accepted by their driver"
-  reason: "the driver did not accept one of its devices"
+  subject: "Device[[ {part.fields.device}]][[ on {node}]]"
+  says: "was rejected by its driver[[ ({part.fields.driver})]]"
+  since: "has been rejected by its driver[[ ({part.fields.driver})]]"
+  now: "is rejected by its driver[[ ({part.fields.driver})]]"
+  reason: "a driver[[ on {elsewhere}]] failed to initialize a device"
+course: fault
 criticality: medium
+severity_reason: "a device without a working driver cannot be used"
 confidence: 0.85
+check: "Devices rejected by their driver"
 per: node
 merge: 1h
 find:
@@ -21,6 +25,7 @@ look:
 hold: []
 press:
   - text: "If it came with an update, start the kernel before it from the boot menu; else update the firmware of the device"
+    follows_check: true
 why: |
   The kernel found the device but cannot use it: the fault is in its firmware, the driver, or a setting of the BIOS.
 not_to_confuse:

@@ -1,14 +1,19 @@
 id: disk-controller-fails
 class: hardware_error
-title: "Disk controller {part.fields.device} of {node} failed"
-summary: 'The controller of several disks ({part.fields.device}) of {node} crashed, was restarted or did not answer[[ from {part.start}]][[ to {part.end}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
+title: "Disk controller[[ {part.fields.device}]] on {node} failed"
+summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors, was reset or stopped responding[[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
 headline:
-  subject: "Disk controller {part.fields.device} of {node}"
-  says: "failed, and its disks hang with it"
-  many: "failed, and their disks hang with them"
-  reason: "its disk controller failed"
+  subject: "Disk controller[[ {part.fields.device}]][[ on {node}]]"
+  says: "failed"
+  since: "has been failing"
+  now: "is failing"
+  reason: "a disk controller[[ on {elsewhere}]] failed"
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "a failing controller affects every disk attached to it"
 confidence: 0.9
+check: "Disk controller failures"
 per: node
 merge: 1h
 find:

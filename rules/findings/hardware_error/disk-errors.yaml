@@ -1,16 +1,21 @@
 id: disk-errors
 class: hardware_error
-title: "Disk {disk.fields.dev} of {node} failed I/O"
-summary: '{node} met errors on {disk.fields.dev}[[ from {disk.start}]][[ to {disk.end}]] ({disk.fields.count} lines)[[: "{disk.quote}"]].'
+title: "Disk {disk.fields.dev} on {node} had I/O errors"
+summary: '{node} logged errors for disk {disk.fields.dev}[[, first at {disk.start}]] ({disk.fields.count} lines)[[: "{disk.quote}"]].'
 headline:
-  subject: "Disk {disk.fields.dev} of {node}"
-  says: "is failing"
-  many: "are failing"
-  reason: "its disk {disk.fields.dev} is failing"
+  subject: "Disk {disk.fields.dev}[[ on {node}]]"
+  says: "had I/O errors"
+  since: "has had I/O errors"
+  now: "has I/O errors"
+  reason: "disk {disk.fields.dev}[[ on {elsewhere}]] had I/O errors"
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "I/O errors can lose data and often precede a disk failure"
 confidence: 0.9
 confidence_when:
-  - {add: -0.15, because: "there is only one line of it", when: {all: [{state: disk.failing, where: {dev: "{disk.fields.dev}", count: {below: 2}}, on: same, between: [disk.start, disk.start]}]}}
+  - {add: -0.15, because: "only one error was logged", when: {all: [{state: disk.failing, where: {dev: "{disk.fields.dev}", count: {below: 2}}, on: same, between: [disk.start, disk.start]}]}}
+check: "Disk I/O errors"
 per: node
 merge: 1h
 find:
@@ -30,6 +35,7 @@ hold:
   - text: "On a pool without redundancy start no scrub and no full backup before the most important data is copied"
 press:
   - text: "Copy what matters, then replace the disk, its cable or its slot, whichever the counters point to"
+    follows_check: true
 why: |
   A dying disk slows its whole pool down first; without redundancy it takes data with it.
 not_to_confuse:

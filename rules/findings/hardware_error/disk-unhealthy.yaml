@@ -1,24 +1,29 @@
 id: disk-unhealthy
 class: hardware_error
-title: "Disk {disk.fields.dev} of {node} {disk.fields.how}"
-summary: "Disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] of {node} {disk.fields.how}[[, seen first at {disk.start}]]: {disk.fields.detail}."
+title: "Disk {disk.fields.dev} on {node} reported {disk.fields.how}"
+summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] on {node} reported {disk.fields.how}[[: {disk.fields.detail}]].[[ The first warning is from {disk.start}.]]"
 headline:
-  subject: "Disk {disk.fields.dev} of {node}"
-  says: "{disk.fields.how}"
-  reason: "its disk {disk.fields.dev} is failing"
+  subject: "Disk {disk.fields.dev}[[ on {node}]]"
+  says: "reported {disk.fields.how} (SMART)"
+  since: "has been reporting {disk.fields.how} (SMART)"
+  now: "reports {disk.fields.how} (SMART)"
+  reason: "disk {disk.fields.dev}[[ on {elsewhere}]] reported {disk.fields.how}"
 phrases:
   disk.fields.how:
-    failing: "is failing by its own report (SMART)"
-    sectors: "has sectors that cannot be read (SMART)"
-    worn: "is worn out (SMART)"
-    errors: "reports new errors (SMART)"
-    hot: "is too hot"
-    silent: "no longer answers questions about its health (SMART)"
+    failing: "failing health"
+    sectors: "unreadable sectors"
+    worn: "worn-out media"
+    errors: "errors"
+    hot: "a high temperature"
+    silent: "no readable health data"
+course: fault
 criticality: high
+severity_reason: "SMART predicts that the disk will fail"
 criticality_when:
-  - {to: medium, because: "it still works", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, worn, hot, silent]}, on: same}}
-  - {to: low, because: "only its counters grew", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
+  - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, worn, hot, silent]}, on: same}}
+  - {to: low, because: "only error counters have risen", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
 confidence: 0.95
+check: "Disk health (SMART)"
 per: node
 merge: 1d
 find:

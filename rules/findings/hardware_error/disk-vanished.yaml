@@ -1,13 +1,18 @@
 id: disk-vanished
 class: hardware_error
-title: "Disk {disk.fields.dev} of {node} vanished"
-summary: 'The kernel of {node} lost {disk.fields.dev}[[ at {disk.start}]] without an error of the disk before: it was pulled, or its cable, slot or power let it down[[: "{disk.quote}"]].'
+title: "Disk {disk.fields.dev} on {node} disappeared"
+summary: 'The kernel of {node} lost disk {disk.fields.dev}[[ at {disk.start}]] without logging an I/O error first[[: "{disk.quote}"]]. The disk was probably removed, or its cable, slot or power failed.'
 headline:
-  subject: "Disk {disk.fields.dev} of {node}"
-  says: "vanished"
-  reason: "its disk {disk.fields.dev} vanished"
+  subject: "Disk {disk.fields.dev}[[ on {node}]]"
+  says: "disappeared"
+  since: "has been missing or unstable"
+  now: "is missing or unstable"
+  reason: "disk {disk.fields.dev}[[ on {elsewhere}]] disappeared"
+course: fault
 criticality: high
+severity_reason: "a missing disk costs its pool redundancy or data"
 confidence: 0.9
+check: "Disappearing disks"
 per: node
 merge: 1h
 find:
@@ -21,6 +26,7 @@ hold:
   - text: "Do not throw the disk away before its own report (`smartctl -x`) says that it is at fault"
 press:
   - text: "If nobody pulled it on purpose, put it back or change its cable or slot, and see that its pool takes it again"
+    follows_check: true
 why: |
   A disk that dies mostly says so first, with errors and resets. One that goes without a word was pulled, perhaps in place of its neighbour, or lost its contact.
 not_to_confuse:

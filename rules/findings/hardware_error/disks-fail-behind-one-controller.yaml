@@ -1,14 +1,21 @@
 id: disks-fail-behind-one-controller
 class: hardware_error
-title: "The disks of {node} that fail all hang on one controller"
-summary: "{part.fields.number} disks of {node} ({part.fields.disks}) had errors[[ from {part.start}]][[ to {part.end}]], {part.fields.count} times in all. They share the controller {part.fields.device}; {part.fields.well} disks on other controllers had none. Suspect that controller, its cables or its power, not the disks."
+title: "All failing disks on {node} share one controller"
+summary: "{part.fields.number} disks on {node} ({part.fields.disks}) had errors in {part.fields.count} episodes[[, the first at {part.start}]]. They share controller {part.fields.device}, while {part.fields.well} disks on other controllers had none. Suspect that controller, its cables or its power supply rather than the disks."
 headline:
-  subject: "The disk controller {part.fields.device} of {node}"
-  says: "is suspect: all {part.fields.number} disks with errors hang on it"
-  reason: "its disk controller fails"
+  subject: "{part.fields.number} disks on controller {part.fields.device}[[ of {node}]]"
+  says: "had I/O errors"
+  since: "have had I/O errors"
+  now: "have I/O errors"
+  consequence: "Suspect the controller, because no other disk had errors."
+  reason: "the disks on controller {part.fields.device}[[ of {elsewhere}]] had I/O errors"
   weight: 10
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "one controller can take down several disks of a pool at once"
 confidence: 0.85
+check: "Disk errors on a shared controller"
 per: node
 find:
   - {as: part, state: controller.suspect, on: same}

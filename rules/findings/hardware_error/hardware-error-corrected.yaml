@@ -1,13 +1,16 @@
 id: hardware-error-corrected
 class: hardware_error
-title: "{node} corrected a memory or processor error"
-summary: "The hardware of {node} met an error and corrected it[[ at {error.start}]][[, in memory module {part.fields.part}]][[ ({error.fields.label})]]: nothing failed by it."
+title: "{node} corrected a memory or CPU error"
+summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in memory module {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data."
 headline:
-  says: "corrected a hardware error[[ in memory module {part.fields.part}]]; nothing failed by it"
-  many: "corrected hardware errors; nothing failed by them"
-  reason: "its hardware corrects errors"
+  says: "corrected a hardware error[[ in memory module {part.fields.part}]]"
+  many: "corrected hardware errors"
+  consequence: "A corrected error does not damage data."
+course: event
 criticality: low
+severity_reason: "the hardware corrected the error"
 confidence: 0.95
+check: "Corrected hardware errors"
 per: node
 merge: 1d
 find:

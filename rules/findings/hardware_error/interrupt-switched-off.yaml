@@ -1,14 +1,19 @@
 id: interrupt-switched-off
 class: hardware_error
-title: "The kernel of {node} switched off interrupt {part.fields.device}"
-summary: 'Nothing on {node} answered interrupt (IRQ) {part.fields.device}[[ at {part.start}]], so the kernel switched it off[[: "{part.quote}"]]. The devices behind it work slowly or not at all until the node is restarted.'
+title: "The kernel of {node} disabled IRQ {part.fields.device}"
+summary: 'No driver on {node} handled interrupt (IRQ) {part.fields.device}, so the kernel disabled it[[ at {part.start}]][[: "{part.quote}"]]. Devices that use it are slow or unusable until the node is rebooted.'
 headline:
-  subject: "Interrupt (IRQ) {part.fields.device} of {node}"
-  says: "was switched off, as no driver answered it"
-  many: "were switched off, as no driver answered them"
-  reason: "one of its interrupts was switched off"
+  subject: "Interrupt (IRQ) {part.fields.device}[[ on {node}]]"
+  says: "was disabled"
+  since: "has been disabled"
+  now: "is disabled"
+  because: "no driver handled it"
+  reason: "the kernel[[ of {elsewhere}]] disabled IRQ {part.fields.device}"
+course: fault
 criticality: medium
+severity_reason: "devices that use a disabled interrupt are slow or unusable"
 confidence: 0.95
+check: "Disabled interrupts"
 per: node
 merge: 1h
 find:
@@ -21,6 +26,7 @@ look:
 hold: []
 press:
   - text: "If a guest has one of these devices passed through, take it away from the guest or move the card to another slot, then restart {node} when it suits"
+    follows_check: true
 why: |
   A disk controller or network card without its interrupt answers after seconds or never.
 not_to_confuse:

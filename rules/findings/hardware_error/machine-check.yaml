@@ -1,13 +1,19 @@
 id: machine-check
 class: hardware_error
-title: "The hardware of {node} reported an error"
-summary: "Processor, memory or chipset of {node} reported a machine check [[at {error.start}]] ({times} times)."
+title: "{node} reported a hardware error (machine check)"
+summary: "The CPU, memory or chipset of {node} reported a machine check[[, first at {error.start}]] ({times} times)."
 headline:
-  says: "reported faulty hardware (machine check)"
-  many: "reported faulty hardware (machine check)"
-  reason: "its hardware reported an error (machine check)"
+  says: "reported a hardware error (machine check)"
+  since: "has reported hardware errors (machine checks)"
+  since_many: "have reported hardware errors (machine checks)"
+  now: "reports a hardware error (machine check)"
+  now_many: "report hardware errors (machine checks)"
+  reason: "the node[[ {elsewhere}]] had a hardware error (machine check)"
+course: fault
 criticality: high
+severity_reason: "a machine check that is not reported as corrected can crash the node or corrupt data"
 confidence: 0.9
+check: "Machine check errors"
 per: node
 merge: 1h
 find:

@@ -1,13 +1,20 @@
 id: memory-corrected-often
 class: hardware_error
-title: "Memory of {node} corrects many errors"
-summary: "The memory controller of {node} corrected errors again and again[[ from {error.start}]][[ to {error.end}]] ({error.count} reports): {error.fields.label}."
+title: "The memory of {node} had repeated corrected errors"
+summary: "The memory controller of {node} repeatedly corrected errors[[ from {error.start} to {error.end}]] ({error.count} reports)[[: {error.fields.label}]]."
 headline:
-  says: "has memory that is failing"
-  many: "have memory that is failing"
-  reason: "its memory is failing"
+  subject: "The memory[[ of {node}]]"
+  says: "had repeated corrected ECC errors"
+  since: "has had repeated corrected ECC errors"
+  now: "has repeated corrected ECC errors"
+  consequence: "A memory module is probably failing."
+  reason: "the memory[[ of {elsewhere}]] had repeated ECC errors"
+course: fault
+intermittent: true
 criticality: medium
+severity_reason: "repeated corrected errors often precede an uncorrectable one"
 confidence: 0.9
+check: "Repeated corrected memory errors"
 per: node
 merge: 1d
 find:

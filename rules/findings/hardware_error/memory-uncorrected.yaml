@@ -1,13 +1,19 @@
 id: memory-uncorrected
 class: hardware_error
-title: "Memory of {node} is failing"
-summary: "Memory of {node} gave back what was never written, and nothing corrected it[[ at {error.start}]][[: {error.fields.label}]]."
+title: "The memory of {node} had an uncorrected error"
+summary: "{node} reported a memory error that was not corrected[[ at {error.start}]][[: {error.fields.label}]]."
 headline:
-  says: "has faulty memory"
-  many: "have faulty memory"
-  reason: "of a memory error"
+  says: "had an uncorrected memory error"
+  since: "has had faulty memory"
+  since_many: "have had faulty memory"
+  now: "has faulty memory"
+  now_many: "have faulty memory"
+  reason: "the node[[ {elsewhere}]] had an uncorrected memory error"
+course: fault
 criticality: high
+severity_reason: "an uncorrected memory error can corrupt data or crash the node"
 confidence: 0.95
+check: "Uncorrected memory errors"
 per: node
 merge: 1h
 find:

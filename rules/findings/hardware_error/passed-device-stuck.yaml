@@ -1,14 +1,18 @@
 id: passed-device-stuck
 class: hardware_error
-title: "Passed-through device {part.fields.device} of {node} does not come back after a reset"
-summary: 'PCI device {part.fields.device} of {node}, which is passed through to a guest, did not answer after its reset[[ at {part.start}]][[: "{part.quote}"]]. No guest can use it until {node} is restarted, often only after its power was off.'
+title: "Passthrough device[[ {part.fields.device}]] on {node} did not respond after a reset"
+summary: 'A PCI passthrough device[[ ({part.fields.device})]] on {node} did not respond after a reset[[ at {part.start}]][[: "{part.quote}"]]. Usually no guest can use it until the node is rebooted or power-cycled.'
 headline:
-  subject: "Passed-through PCI device {part.fields.device} of {node}"
-  says: "does not answer after a reset"
-  many: "do not answer after a reset"
-  reason: "a passed-through device is stuck"
+  subject: "PCI passthrough device[[ {part.fields.device}]][[ on {node}]]"
+  says: "stopped responding after a reset"
+  since: "has not responded to resets"
+  now: "does not respond after a reset"
+  reason: "a passthrough device[[ on {elsewhere}]] stopped responding"
+course: fault
 criticality: medium
+severity_reason: "a guest cannot use a passthrough device that does not respond"
 confidence: 0.95
+check: "Unresponsive passthrough devices"
 per: node
 merge: 1h
 find:

@@ -1,18 +1,23 @@
 id: pcie-errors
 class: hardware_error
-title: "PCIe device {part.fields.device} of {node} reports bus errors"
-summary: 'The kernel of {node} met {part.fields.how} errors on the PCIe bus at {part.fields.device}[[ from {part.start}]][[ to {part.end}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
+title: "PCIe device[[ {part.fields.device}]] on {node} reported bus errors"
+summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for device {part.fields.device}]][[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
 headline:
-  subject: "PCIe device {part.fields.device} of {node}"
-  says: "reports bus errors"
-  many: "report bus errors"
-  reason: "one of its PCIe devices failed"
+  subject: "PCIe device[[ {part.fields.device}]][[ on {node}]]"
+  says: "reported {part.fields.how} bus errors"
+  since: "has been reporting {part.fields.how} bus errors"
+  now: "reports {part.fields.how} bus errors"
+  reason: "a PCIe device[[ on {elsewhere}]] reported bus errors"
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "uncorrected PCIe errors can take a device offline or crash the node"
 confidence: 0.9
+check: "PCIe bus errors"
 per: node
 merge: 1h
 criticality_when:
-  - {to: low, because: "all of them were corrected", when: {state: device.failing, where: {kind: pcie, device: "{part.fields.device}", how: corrected}, on: same}}
+  - {to: low, because: "all errors were corrected", when: {state: device.failing, where: {kind: pcie, device: "{part.fields.device}", how: corrected}, on: same}}
 find:
   - {as: part, state: device.failing, where: {kind: pcie, how: {not: few}}, on: same}
 look:

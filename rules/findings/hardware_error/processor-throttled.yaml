@@ -1,13 +1,19 @@
 id: processor-throttled
 class: hardware_error
-title: "The processors of {node} ran too hot"
-summary: "The processors of {node} slowed themselves down for heat again and again[[ from {heat.start}]][[ to {heat.end}]] ({heat.count} reports)."
+title: "The CPUs of {node} were thermally throttled"
+summary: "The CPUs of {node} repeatedly reduced their clock speed because of high temperature[[ from {heat.start} to {heat.end}]] ({heat.count} reports)."
 headline:
-  says: "was too hot and slowed down"
-  many: "were too hot and slowed down"
-  reason: "it was too hot"
+  subject: "The CPUs[[ of {node}]]"
+  says: "overheated and were throttled"
+  since: "have been overheating"
+  now: "are overheating"
+  reason: "the CPUs[[ of {elsewhere}]] overheated"
+course: fault
+intermittent: true
 criticality: low
+severity_reason: "throttling protects the CPU, but slows the node down"
 confidence: 0.9
+check: "CPU thermal throttling"
 per: node
 merge: 1d
 find:

@@ -1,14 +1,21 @@
 id: programs-crash-on-one-core
 class: hardware_error
-title: "Programs of {node} crash on one core of its processor"
-summary: "Programs of {node} crashed {core.fields.count} times[[ from {core.start}]][[ to {core.end}]] ({core.fields.programs}). They have nothing in common but the core that they ran on: core {core.fields.core}, CPU {core.fields.cpu}. A faulty program crashes on any core, so suspect the processor."
+title: "Processes on {node} crashed on the same CPU core"
+summary: "Different processes on {node} ({core.fields.programs}) crashed {core.fields.count} times[[ from {core.start} to {core.end}]] on the same core: core {core.fields.core}, CPU {core.fields.cpu}. A software bug would crash on any core, so suspect the processor."
 headline:
-  subject: "A core of the processor of {node} (CPU {core.fields.cpu})"
-  says: "makes programs crash"
-  reason: "a core of its processor is faulty"
+  subject: "Processes[[ on {node}]]"
+  says: "crashed repeatedly on one core (CPU {core.fields.cpu})"
+  since: "have been crashing on one core (CPU {core.fields.cpu})"
+  now: "are crashing on one core (CPU {core.fields.cpu})"
+  consequence: "The processor is probably faulty."
+  reason: "a CPU core[[ of {elsewhere}]] malfunctioned"
   weight: 12
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "a faulty CPU core can crash any process and corrupt data"
 confidence: 0.85
+check: "Crashes on a single CPU core"
 per: node
 find:
   - {as: core, state: processor.suspect, on: same}

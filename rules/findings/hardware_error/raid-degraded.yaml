@@ -1,16 +1,23 @@
 id: raid-degraded
 class: hardware_error
-title: "{store.fields.kind} {store.fields.storage} of {node} {store.fields.how}"
-summary: '{store.fields.kind} {store.fields.storage} of {node} {store.fields.how}[[, seen first at {store.start}]][[: {store.fields.devices}]][[: "{store.quote}"]].'
+title: "{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}"
+summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}[[, first at {store.start}]][[ ({store.fields.devices})]][[: "{store.quote}"]].'
 headline:
-  subject: "{store.fields.kind} {store.fields.storage} of {node}"
-  says: "{store.fields.how}"
-  reason: "its RAID {store.fields.storage} lost a disk"
+  subject: "{store.fields.kind} {store.fields.storage}[[ on {node}]]"
+  says: "reported {store.fields.how}"
+  since: "has had {store.fields.how}"
+  now: "has {store.fields.how}"
+  recovered: "recovered"
+  reason: "{store.fields.kind} {store.fields.storage}[[ on {elsewhere}]] reported {store.fields.how}"
 phrases:
   store.fields.kind: {raid: RAID, btrfs: Btrfs}
-  store.fields.how: {"": "lost a disk (degraded)", errors: "found errors on its disks"}
+  store.fields.how: {"": "a failed or missing disk (degraded)", errors: "disk errors"}
+course: fault
 criticality: medium
+severity_reason: "another disk failure could lose data"
 confidence: 0.95
+check: "Degraded RAID or Btrfs volumes"
+component: raid
 per: node
 merge: 1h
 find:

@@ -1,13 +1,20 @@
 id: several-disks-fail
 class: hardware_error
-title: "{disk.fields.number} disks of {node} failed one right after the other"
-summary: "{disk.fields.devs} of {node} failed I/O[[ from {disk.start}]] within seconds or minutes of each other. So many disks do not die at once: look at what they share, which is a controller, a cable or backplane, or the power."
+title: "{disk.fields.number} disks on {node} had I/O errors at the same time"
+summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of each other[[, starting at {disk.start}]]. Disks rarely fail together, so suspect a shared controller, cable, backplane or power supply."
 headline:
-  subject: "Disks {disk.fields.devs} of {node}"
-  says: "failed together: what they share (controller, cable, power) is at fault"
-  reason: "several of its disks failed together"
+  subject: "Disks {disk.fields.devs}[[ on {node}]]"
+  says: "failed together"
+  since: "have been failing together"
+  now: "are failing together"
+  consequence: "Suspect a shared controller, cable or power supply."
+  reason: "several disks[[ on {elsewhere}]] failed together"
+course: fault
+intermittent: true
 criticality: high
+severity_reason: "several failing disks can exceed the redundancy of a pool"
 confidence: 0.85
+check: "Simultaneous disk failures"
 per: node
 merge: 1h
 find:

@@ -1,19 +1,21 @@
 id: thermal-shutdown
 class: hardware_error
-title: "{node} shut itself down for heat"
-summary: "The kernel of {node} met a critical temperature [[at {heat.start}]][[ ({heat.fields.temp} °C)]] and powered the node off."
+title: "{node} shut down because of overheating"
+summary: "The kernel of {node} detected a critical temperature[[ ({heat.fields.temp} °C)]][[ at {heat.start}]] and began an emergency shutdown."
 headline:
-  says: "went off because it was too hot"
-  many: "went off because they were too hot"
-  reason: "it was too hot"
+  says: "overheated and shut down"
+  reason: "the node[[ {elsewhere}]] overheated"
+course: event
 criticality: high
+severity_reason: "an emergency shutdown stops every guest on the node"
 confidence: 0.97
+check: "Thermal shutdown"
 per: node
 merge: 10m
 find:
   - {as: heat, event: thermal_shutdown, on: same}
 causes:
-  - {name: thermal, cause: thermal, prior: 1.0, decided_by: "fans, dust and room temperature of that time; the BMC's event log"}
+  - {name: thermal, cause: thermal, prior: 1.0, decided_by: "the fans, the room temperature and the BMC's event log"}
 look:
   - text: "Once {node} is on, see how warm it is; the management controller's web page shows the fans"
     on: "{node}"
@@ -21,7 +23,7 @@ look:
     expect: "Thousandths of a degree: above 90000 it will soon go off again."
 hold: []
 press:
-  - text: "Mend the cooling of {node} before it carries guests again"
+  - text: "Check the fans, air filters and room temperature of {node} before you start guests on it"
 why: |
   The power-off is orderly for the hardware and not for the guests.
 not_to_confuse:

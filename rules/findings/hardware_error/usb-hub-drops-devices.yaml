@@ -1,14 +1,20 @@
 id: usb-hub-drops-devices
 class: hardware_error
-title: "The devices of {node} that fall off all hang on one USB hub"
-summary: "{hub.fields.number} USB devices of {node} ({hub.fields.ports}) fell off {hub.fields.count} times[[ from {hub.start}]][[ to {hub.end}]] and came back. All hang on the hub {hub.fields.hub}. Suspect that hub, its cable or its power supply, not the devices."
+title: "USB devices on one hub of {node} disconnected repeatedly"
+summary: "{hub.fields.number} USB devices on {node} ({hub.fields.ports}) disconnected and reconnected {hub.fields.count} times[[ from {hub.start} to {hub.end}]]. All are attached to hub {hub.fields.hub}. Suspect that hub, its cable or its power supply rather than the devices."
 headline:
-  subject: "The USB hub {hub.fields.hub} of {node}"
-  says: "is suspect: {hub.fields.number} devices on it fell off, {hub.fields.count} times in all,"
-  reason: "its USB hub {hub.fields.hub} drops devices"
+  subject: "USB hub {hub.fields.hub}[[ on {node}]]"
+  says: "repeatedly disconnected {hub.fields.number} devices"
+  since: "has been disconnecting its devices"
+  now: "keeps disconnecting its devices"
+  reason: "USB hub {hub.fields.hub}[[ on {elsewhere}]] disconnected its devices"
   weight: 5
+course: fault
+intermittent: true
 criticality: medium
+severity_reason: "each disconnect interrupts the disks or other devices on the hub"
 confidence: 0.85
+check: "USB disconnects on a shared hub"
 per: node
 find:
   - {as: hub, state: hub.suspect, on: same}

@@ -1,15 +1,18 @@
 id: cpu-lockup
 class: kernel_crash
-title: "Processors of {node} were locked up"
-summary: "The kernel of {node} reported processors that did not schedule [[from {stuck.start}]] [[to {stuck.end}]] ({times} times)."
+title: "The kernel of {node} reported a CPU lockup or stall"
+summary: "The kernel of {node} reported a CPU lockup or RCU stall[[ from {stuck.start} to {stuck.end}]] ({times} times)."
 headline:
-  says: "had processors that hung (lockup)"
-  many: "had processors that hung (lockup)"
-  reason: "its processors hung"
+  says: "reported a CPU lockup or stall"
+  reason: "a CPU[[ of {elsewhere}]] stalled"
+course: event
+intermittent: true
 criticality: high
+severity_reason: "a stalled CPU blocks guests and cluster services, and can trigger the watchdog"
 confidence: 0.8
 confidence_when:
   - {add: -0.2, because: "the node is itself a virtual machine, and a pause of its host looks the same", when: {event: [host_is_virtual_machine, vm_pause_or_tsc], on: same}}
+check: "CPU lockups and RCU stalls"
 per: node
 merge: 10m
 find:
@@ -22,10 +25,10 @@ causes:
       - {weight: 2.0, because: "the node is itself a virtual machine", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same}
     decided_by: "load, steal time and memory pressure of that minute"
   - name: kernel
-    cause: kernel_panic
+    cause: unknown
     prior: 0.3
     for:
-      - {weight: 2.0, because: "the kernel hit a fault of its own before", event: kernel_oops, on: same, between: [stuck.start - 1h, stuck.start + 1m]}
+      - {weight: 2.0, because: "the kernel logged an oops before, which suggests a kernel bug", event: kernel_oops, on: same, between: [stuck.start - 1h, stuck.start + 1m]}
     decided_by: "the call trace of the lockup"
   - name: storage
     cause: storage_stall

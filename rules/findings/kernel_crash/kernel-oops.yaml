@@ -1,13 +1,16 @@
 id: kernel-oops
 class: kernel_crash
-title: "The kernel of {node} hit a fault of its own"
-summary: "An oops or BUG in the kernel of {node}[[ at {oops.start}]][[, in {oops.fields.module}]][[ (function {oops.fields.function})]][[, while {oops.fields.comm} ran]]. The node may run on, without the thread that hit it and with whatever locks that held."
+title: "The kernel of {node} logged an oops"
+summary: "The kernel of {node} logged an oops or BUG[[ at {oops.start}]][[ in {oops.fields.module}]][[ (function {oops.fields.function})]][[ while {oops.fields.comm} was running]]. A node can keep running after an oops, but may be unstable until it is rebooted."
 headline:
-  says: "had a fault in its kernel (oops[[ in {oops.fields.module}]])"
-  many: "had faults in their kernels (oops)"
-  reason: "its kernel had a fault[[ in {oops.fields.module}]]"
+  says: "had a kernel oops[[ in {oops.fields.module}]]"
+  many: "had a kernel oops"
+  reason: "the kernel[[ of {elsewhere}]] had an oops[[ in {oops.fields.module}]]"
+course: event
 criticality: high
+severity_reason: "a kernel oops can leave the node unstable until it is rebooted"
 confidence: 0.96
+check: "Kernel oops"
 per: node
 merge: 2m
 find:
@@ -15,13 +18,13 @@ find:
 phrases:
   oops.fields.module: {zfs: "ZFS", zcommon: "ZFS", spl: "ZFS", nfs: "the NFS client", nfsv3: "the NFS client", nfsv4: "the NFS client", nfsd: "the NFS server", ceph: "the Ceph client", libceph: "the Ceph client", rbd: "the Ceph client", cifs: "the SMB client", usb_storage: "the USB storage driver", uas: "the USB storage driver", xhci_hcd: "the USB driver", kvm: "KVM", kvm_intel: "KVM", kvm_amd: "KVM"}
 causes:
-  - {name: kernel, cause: kernel_panic, prior: 0.5, decided_by: "the lines of the oops: the module in RIP and in the call trace, beside known bugs of this kernel"}
+  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the module in the RIP line and the call trace of the oops, compared with known bugs of this kernel"}
   - name: hardware
     cause: hardware
     prior: 0.0
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same}
-    decided_by: "a memory test, and whether the faults differ from time to time"
+    decided_by: "a memory test, and whether each oops is in a different place"
 look:
   - text: "Read the fault: its first lines name the place, and the modules that were in it"
     on: "{node}"
@@ -37,6 +40,8 @@ press:
     where: {rebooted: {not: "yes"}}
 later:
   - text: "If this began with a new kernel, boot the one before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`), and report the fault"
+    where: {function: {not: sysrq_handle_crash}}
+    follows_check: true
 why: |
   After an oops parts of the kernel may hang for ever: storage, a guest, or `reboot` itself.
 not_to_confuse:

@@ -1,23 +1,34 @@
 id: kernel-panicked
 class: kernel_crash
 title: "The kernel of {node} panicked"
-summary: "The kernel of {node} stopped with a panic[[ at {panic.start}]]: {panic.fields.reason}[[, in {place.fields.module}]][[ (function {place.fields.function})]]."
+summary: "The kernel of {node} panicked[[ at {panic.start}]][[ in {place.fields.module}]][[ (function {place.fields.function})]]: {panic.fields.reason}."
 headline:
-  says: "crashed (kernel panic[[ in {place.fields.module}]])"
-  many: "crashed (kernel panic)"
-  reason: "its kernel crashed[[ in {place.fields.module}]]"
+  says: "crashed with a kernel panic[[ in {place.fields.module}]]"
+  many: "crashed with a kernel panic"
+  reason: "the kernel[[ of {elsewhere}]] panicked[[ in {place.fields.module}]]"
+  detail: "{panic.fields.reason}"
   weight: 15
+course: event
 criticality: high
+severity_reason: "a kernel panic stops the node and every guest on it"
 confidence: 0.97
+check: "Kernel panic"
 per: node
 merge: 2m
 find:
   - {as: panic, event: kernel_panic, on: same}
   - {as: place, state: node.kernel_fault, on: same, between: [panic.start - 10s, panic.start + 1s], pick: last, optional: true}
+proof: [panic, place]
 phrases:
   place.fields.module: {zfs: "ZFS", zcommon: "ZFS", spl: "ZFS", nfs: "the NFS client", nfsv3: "the NFS client", nfsv4: "the NFS client", nfsd: "the NFS server", ceph: "the Ceph client", libceph: "the Ceph client", rbd: "the Ceph client", cifs: "the SMB client", usb_storage: "the USB storage driver", uas: "the USB storage driver", xhci_hcd: "the USB driver", kvm: "KVM", kvm_intel: "KVM", kvm_amd: "KVM"}
 causes:
-  - {name: kernel, cause: kernel_panic, prior: 0.5, decided_by: "the lines before the panic, and `/var/lib/systemd/pstore`"}
+  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the lines before the panic, and `/var/lib/systemd/pstore`"}
+  - name: sysrq
+    cause: operator
+    prior: -5.0
+    for:
+      - {weight: 9.0, because: "the panic was triggered through SysRq", any: [{event: kernel_panic, where: {reason: {contains: sysrq}}, on: same, between: [panic.start, panic.start]}, {event: sysrq_reboot, where: {action: "Trigger a crash"}, on: same, between: [panic.start - 10s, panic.start]}]}
+    decided_by: "the shell history and the console log of the node"
   - name: hardware
     cause: hardware
     prior: 0.0
@@ -25,6 +36,9 @@ causes:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [panic.start - 1d, panic.start]}
     decided_by: "the BMC's event log, a memory test"
 look:
+  - text: "Check who or what wrote to /proc/sysrq-trigger on {node}, or sent SysRq from its console"
+    on: "{node}"
+    where: {reason: {contains: sysrq}}
   - text: "See what the firmware saved of the panic"
     on: "{node}"
     command: "ls -l /var/lib/systemd/pstore /sys/fs/pstore"
@@ -33,6 +47,8 @@ hold: []
 press: []
 later:
   - text: "If this began with a new kernel, boot the one before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`)"
+    where: {reason: {not: "sysrq triggered crash"}}
+    follows_check: true
 why: |
   Nothing runs after a panic; with `kernel.panic` set the node reboots by itself, and all its guests were cut off.
 not_to_confuse:

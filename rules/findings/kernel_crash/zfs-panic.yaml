@@ -1,13 +1,20 @@
 id: zfs-panic
 class: kernel_crash
 title: "ZFS on {node} panicked"
-summary: "The ZFS module of {node} met a state that it cannot go on from[[ at {panic.start}]]; threads that touch the pool hang until the node is rebooted."
+summary: "The ZFS module on {node} panicked[[ at {panic.start}]]. After such a panic, I/O to the pool usually hangs until the node is rebooted."
 headline:
-  says: "has a ZFS that hangs (panic)"
-  many: "have a ZFS that hangs (panic)"
-  reason: "its ZFS stopped (panic)"
+  subject: "ZFS[[ on {node}]]"
+  says: "panicked"
+  since: "has been in a panic state"
+  now: "is in a panic state"
+  reason: "ZFS[[ on {elsewhere}]] panicked"
+  consequence: "I/O to the pool usually hangs until the node is rebooted."
+course: fault
 criticality: high
+severity_reason: "I/O to the pool usually hangs until the node is rebooted"
 confidence: 0.95
+check: "ZFS panic"
+component: zfs
 per: node
 merge: 10m
 find:
@@ -22,6 +29,7 @@ press:
   - text: "Move the guests of {node} to other nodes, then reboot it: threads that touched the pool hang until then"
 later:
   - text: "If this began with an upgrade, boot the kernel before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`)"
+    follows_check: true
 why: |
   The pool looks fine, but what hangs on it never ends; a clean shutdown hangs as well.
 not_to_confuse:

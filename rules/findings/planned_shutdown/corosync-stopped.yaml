@@ -1,13 +1,16 @@
 id: corosync-stopped
 class: planned_shutdown
-title: "corosync was stopped in good order on {node}"
-summary: "corosync left the cluster cleanly on {node} at {stop.start}; the others lost its links and its vote because of that, not because of a fault."
+title: "corosync was stopped cleanly on {node}"
+summary: "corosync was stopped cleanly on {node}[[ at {stop.start}]]. Link and membership messages on the other nodes at that time are expected."
 headline:
-  says: "had its cluster service stopped on purpose"
-  many: "had their cluster services stopped on purpose"
-  reason: "its cluster service was stopped on purpose"
+  says: "left the cluster in a planned corosync stop"
+  reason: "corosync was stopped[[ on {elsewhere}]]"
+course: event
 criticality: info
+severity_reason: "the stop was planned"
 confidence: 0.95
+check: "Planned corosync stop"
+component: cluster
 per: node
 find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: clean}, on: same}

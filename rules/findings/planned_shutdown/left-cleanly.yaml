@@ -1,15 +1,18 @@
 id: left-cleanly
 class: planned_shutdown
-title: "{node} left the cluster in good order"
-summary: "{node} left at {gone.start} with a leave message (seen by {gone.fields.seen_by}); its own log of that time is not in the bundle.[[ Its uptime shows that it has run since {run.start}.]] Its links went down because of that.[[ HA had put it into {maintained.fields.to} mode at {maintained.at}: its guests were moved away before.]][[ It was removed from the cluster at {removed.at}.]]"
+title: "{node} left the cluster cleanly"
+summary: "{node} left the cluster cleanly[[ at {gone.start}]][[ (observed on: {gone.fields.seen_by})]]. No log of its own shows the stop. Link messages at that time are expected.[[ Its uptime shows that it has been running since {run.start}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]][[ It was removed from the cluster at {removed.at}.]]"
 headline:
-  says: "was {gone.fields.meanwhile} on purpose"
-  many: "were {gone.fields.meanwhile} on purpose"
-  reason: "it was {gone.fields.meanwhile} on purpose"
+  says: "{gone.fields.meanwhile}"
+  reason: "the node[[ {elsewhere}]] {gone.fields.meanwhile}"
 phrases:
-  gone.fields.meanwhile: {"": "stopped", ran_on: "taken out of the cluster", restarted: "rebooted"}
+  gone.fields.meanwhile: {"": "left the cluster in a planned stop", ran_on: "left the cluster in a planned corosync stop", restarted: "went through a planned reboot"}
+course: event
 criticality: info
+severity_reason: "the stop was planned"
 confidence: 0.9
+check: "Planned departure from the cluster"
+component: cluster
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: clean}, on: same}

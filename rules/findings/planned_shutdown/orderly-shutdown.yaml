@@ -1,22 +1,26 @@
 id: orderly-shutdown
 class: planned_shutdown
-title: "{node} was {end.fields.by} in good order"
-summary: "{node} went down in good order[[, asked to at {asked.start}]][[ by {end.fields.who}]]: its last line is of {end.start}[[, it was up again at {end.end}]]. Lost links, quorum and fence words around that time follow from it.[[ HA had put it into {maintained.fields.to} mode at {maintained.at}: its guests were moved away before.]]"
+title: "{node} was {end.fields.by} cleanly"
+summary: "{node} was {end.fields.by} cleanly.[[ The shutdown began at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The node's last log line is from {end.start}.]][[ It booted again at {end.end}.]] Link, quorum and fencing messages around that time are expected.[[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
   says: "was {end.fields.by} {end.fields.trigger}"
   many: "were {end.fields.by} {end.fields.trigger}"
-  reason: "it was {end.fields.by} {end.fields.trigger}"
+  reason: "the node[[ {elsewhere}]] was {end.fields.by} {end.fields.trigger}"
 phrases:
-  end.fields.by: {reboot: "rebooted", kexec: "rebooted", poweroff: "switched off", unknown: "shut down"}
+  end.fields.by: {reboot: "rebooted", kexec: "rebooted", poweroff: "powered off", unknown: "shut down"}
+  end.fields.who: {"power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
-    "": "on purpose"
-    button: "at its power button"
-    heat: "by its kernel because it was too hot"
-    updates: "on purpose by automatic updates (unattended-upgrades)"
-    schedule: "on purpose, as it was scheduled"
-    cron: "on purpose by a job of cron"
+    "": "as planned"
+    button: "with the power button"
+    heat: "by the kernel's overheating protection"
+    updates: "as planned by automatic updates (unattended-upgrades)"
+    schedule: "as planned by a scheduled shutdown"
+    cron: "as planned by a cron job"
+course: event
 criticality: info
+severity_reason: "the node shut down cleanly"
 confidence: 0.97
+check: "Planned shutdown or reboot"
 per: node
 find:
   - {as: end, state: node.ended, where: {manner: clean, trigger: {not: ups}}, on: same}

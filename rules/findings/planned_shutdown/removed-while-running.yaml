@@ -1,20 +1,31 @@
 id: removed-while-running
 class: planned_shutdown
-title: "{node} was removed from the cluster while it ran"
-summary: "Somebody removed {node} from the cluster on {removed.node} at {removed.at} (`pvecm delnode`), though it ran: its corosync was told to exit. {node} and its guests run on, but its /etc/pve is read-only, and nothing there can be started or managed."
+title: "{node} was removed from the cluster while it was running"
+summary: "`pvecm delnode` on {removed.node} removed {node} from the cluster[[ at {removed.at}]] while it was still running, and its corosync was told to exit. Without corosync, /etc/pve on {node} is read-only, and its guests cannot be started or managed."
 headline:
-  says: "was removed from the cluster (pvecm delnode on {removed.node}) while it ran"
-  many: "were removed from the cluster (pvecm delnode) while they ran"
-  reason: "it was removed from the cluster"
+  says: "was removed from the cluster (pvecm delnode) while running"
+  many: "were removed from the cluster (pvecm delnode) while running"
+  since: "has been removed from the cluster (pvecm delnode)"
+  since_many: "have been removed from the cluster (pvecm delnode)"
+  now: "is no longer a cluster member"
+  now_many: "are no longer cluster members"
+  recovered: "started corosync again"
+  reason: "the node[[ {elsewhere}]] was removed from the cluster"
+  consequence: "The command was run on {removed.node}."
+course: outage
 criticality: medium
+severity_reason: "a running node lost its cluster membership, so its guests cannot be managed"
 criticality_when:
-  - {to: catastrophic, because: "HA was armed there, and its watchdog resets a node that lost the cluster", when: {state: ha.armed, on: same, between: [killed.at - 1m, killed.at]}}
+  - {to: catastrophic, because: "HA was armed on the node, and the watchdog resets an armed node that leaves the cluster", when: {state: ha.armed, on: same, between: [killed.at - 1m, killed.at]}}
 confidence: 0.97
+check: "Removal of a running node"
+component: cluster
 per: node
 find:
   - {as: killed, event: corosync_killed_by_peer, on: same}
   - {as: removed, event: change.node_removed, where: {node: "{node}"}, on: other, between: [killed.at - 30s, killed.at + 30s]}
   - {as: down, state: service.down, where: {unit: corosync}, on: same, between: [killed.at - 5s, killed.at + 30s], optional: true}
+proof: [removed, killed]
 start: killed.at
 end: down.end
 causes:
@@ -31,11 +42,14 @@ hold:
 press:
   - text: "If it was a mistake: on {removed.node}, put the entry of {node} back into the node list of /etc/pve/corosync.conf with its old `nodeid`, and raise `config_version` by one"
     caution: "Edit a copy and move it over, as the handbook describes: a typo stops corosync on all nodes."
+    follows_check: true
     while: lasting
   - text: "Then give {node} that file, and start its corosync"
     on: "{node}"
     command: "ssh root@{removed.node} cat /etc/pve/corosync.conf > /etc/corosync/corosync.conf && systemctl start corosync"
     caution: "Not before the entry is back: the others refuse a node that is not in their list."
+    follows_check: true
+    reaches: "{removed.node}"
     while: lasting
 why: |
   A node has to be shut down for good before it is removed. One that runs keeps its guests and its old list of members, and belongs to nobody.

@@ -1,13 +1,18 @@
 id: shut-down-by-ups
 class: planned_shutdown
 title: "{node} was shut down by its UPS monitor"
-summary: "The program on {node} that watches the UPS shut the node down[[ at {asked.start}]][[, as it had lost contact with {end.fields.silent_ups}]]: nobody did it by hand. Its last line is of {end.start}[[, it was up again at {end.end}]]."
+summary: "The UPS monitor on {node} shut the node down[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The node's last log line is from {end.start}.]][[ It booted again at {end.end}.]]"
 headline:
-  says: "was shut down by its UPS monitor[[, which had lost contact with {end.fields.silent_ups},]]"
+  says: "was shut down by its UPS monitor"
   many: "were shut down by their UPS monitors"
-  reason: "its UPS monitor shut it down"
+  because: "[[contact with {end.fields.silent_ups} was lost]]"
+  reason: "the UPS monitor shut down the node[[ {elsewhere}]]"
+course: event
 criticality: low
+severity_reason: "the shutdown was clean, but no administrator planned it"
 confidence: 0.97
+check: "Shutdown by a UPS monitor"
+component: ups
 per: node
 find:
   - {as: end, state: node.ended, where: {manner: clean, trigger: ups}, on: same}

@@ -1,19 +1,22 @@
 id: shutdown-hung
 class: planned_shutdown
-title: "{node} hung while it was shut down on purpose"
-summary: "{node} was being shut down in good order ({hung.fields.by})[[, asked to at {asked.start}]], and did not come to its end: its last line is of {hung.start}[[, and {hung.fields.unit} had not stopped]]. {hung.fields.reset_by} at {hung.end}."
+title: "{node} hung during a planned shutdown"
+summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The node's last log line is from {hung.start}[[, and {hung.fields.unit} had not stopped]]. {hung.fields.reset_by} at {hung.end}."
 headline:
-  says: "hung while it was shut down on purpose"
-  many: "hung while they were shut down on purpose"
-  reason: "it hung while it was shut down on purpose"
+  says: "hung during a planned {hung.fields.by}"
+  because: "[[{hung.fields.unit} did not stop]]"
+  reason: "the node[[ {elsewhere}]] hung during a planned {hung.fields.by}"
 phrases:
-  hung.fields.by: {unknown: "a reboot or a power-off"}
+  hung.fields.by: {unknown: "shutdown", poweroff: "shutdown", kexec: "reboot"}
   hung.fields.reset_by:
-    "": "It was not started again until"
-    watchdog: "Its hardware watchdog reset it, as its BMC recorded,"
-    hand: "Somebody reset it by hand, as its BMC recorded,"
+    "": "It booted again"
+    watchdog: "Its BMC recorded a reset by the hardware watchdog"
+    hand: "Its BMC recorded a manual reset or power cycle"
+course: event
 criticality: medium
+severity_reason: "a planned shutdown did not finish, which prolonged the downtime"
 confidence: 0.9
+check: "Hang during a shutdown"
 per: node
 find:
   - {as: hung, state: node.hung, on: same}

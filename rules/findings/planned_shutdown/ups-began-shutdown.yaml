@@ -1,19 +1,25 @@
 id: ups-began-shutdown
 class: planned_shutdown
-title: "The UPS monitor of {node} began to shut it down"
-summary: "The program on {node} that watches the UPS gave the order to shut down[[ at {asked.start}]][[; it was on battery since {battery.start}]]. The log does not tell whether the node went down."
+title: "The UPS monitor of {node} requested a shutdown"
+summary: "The UPS monitor on {node} requested a shutdown[[ at {asked.start}]].[[ The UPS had switched to battery at {battery.start}.]] The log does not show whether the node completed it."
 headline:
-  subject: "The UPS monitor of {node}"
-  says: "began to shut it down, as the battery was nearly empty"
-  reason: "its UPS battery was nearly empty"
+  subject: "The UPS monitor[[ on {node}]]"
+  says: "requested a shutdown"
+  detail: "[[{battery.quote}]]"
+  reason: "the UPS monitor[[ on {elsewhere}]] requested a shutdown"
+course: event
 criticality: low
+severity_reason: "a UPS monitor requested a shutdown that no administrator planned"
 confidence: 0.9
+check: "Shutdown request by a UPS monitor"
+component: ups
 per: node
 merge: 10m
 find:
   - {as: asked, event: ups_shutdown_started, on: same}
   - {as: told, absence: {state: node.ended, where: {manner: [clean, unclean], trigger: ups}, on: same, between: [asked.start - 10m, asked.end + 30m]}, coverage: best_effort}
   - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], optional: true}
+proof: [asked, battery]
 look:
   - text: "See whether {node} went down, and since when it is up again"
     on: "{node}"

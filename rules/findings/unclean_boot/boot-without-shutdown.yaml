@@ -1,14 +1,17 @@
 id: boot-without-shutdown
 class: unclean_boot
 title: "{node} went down {end.fields.cut}"
-summary: "[[{node} wrote its last line at {end.start}. ]]{node} booted again at {end.end}, having gone down {end.fields.cut}; nothing shows that its watchdog did it. The moment of the failure lies between the two.[[ The others' copy of its state holds its last sign of life at {word.start}.]][[ Its metrics show how memory filled from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]][[ HA was disarmed since {disarmed.start}, so it started none of its guests elsewhere.]]"
+summary: "{node} went down {end.fields.cut}.[[ Its last log line is from {end.start}.]][[ It remained a cluster member until {member.end}.]][[ Its last status update is from {word.start}.]][[ It booted again at {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start}, so it did not recover the node's guests.]]"
 headline:
-  says: "went off {end.fields.cut}"
-  many: "went off without a shutdown"
-  reason: "it went off {end.fields.cut}"
+  says: "went down {end.fields.cut}"
+  reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
+  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]]"
 phrases:
-  end.fields.cut: {"": "without a shutdown", "yes": "in the middle of a shutdown"}
+  end.fields.cut: {"": "unexpectedly (unclean shutdown)", "yes": "in the middle of a shutdown"}
+course: event
 criticality: high
+severity_reason: "a node stopped without a clean shutdown, which can lose unwritten data"
+check: "Unclean shutdown"
 per: node
 find:
   - {as: end, verdict: boot-end, is: [power-loss, kernel-panic, hardware, thermal, reset, hypervisor-reset, starved-host, out-of-memory, unknown]}
@@ -20,8 +23,15 @@ find:
   - {as: bmc, state: node.bmc_record, on: same, between: [end.start - 10m, end.end + 10m], optional: true}
   - {as: burden, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: disarmed, state: ha.disarmed, on: any, between: [end.start, end.start], optional: true}
+  - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+start: member.end
+proof: [end, bmc]
 causes: boot-end
 look:
+  - text: "[[Check what uses the memory of {node}, which began to fill up at {burden.start}]]"
+    on: "{node}"
+    command: "grep -e Mem -e Swap /proc/meminfo; ps -eo rss,pid,comm --sort=-rss | head -n 15"
+    expect: "Expected: `MemAvailable` is several GiB while all guests are running."
   - text: "Read the last lines of {node} before it went down"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
@@ -32,7 +42,11 @@ look:
     expect: "Files named `dmesg-...` hold the last kernel messages: add them to the bundle."
 hold:
   - text: "Keep the management controller as it is until its event log is saved: some drop the oldest events when new ones come"
-press: []
+press:
+  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them: its memory filled up from {burden.start}]]"
+    haste: again
+  - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
+    haste: cause
 why: |
   A node that stops without a shutdown takes its guests with it and may leave file systems and replicas behind. Without a trace the
   cause must be decided by what lies outside the node: BMC, UPS, serial console.

@@ -1,16 +1,22 @@
 id: nodes-fall-with-guest
 class: unclean_boot
-title: "{nodes} went down one after the other, each with {fallen.fields.guest}"
-summary: "{fallen.fields.guest} ran on {nodes} when each of them went down, the first at {fallen.start}: HA took it from each to the next, and that went down within the hour."
+title: "{nodes} went down in turn while running {fallen.fields.guest}"
+summary: "{fallen.fields.guest} was running on {nodes} when each of them went down[[, the first at {fallen.start}]]. Each time the guest was started on the next node, that node went down within an hour."
 headline:
-  says: "went down with {fallen.fields.guest} on it"
-  many: "went down in turn, each with {fallen.fields.guest},"
-  reason: "{fallen.fields.guest} had come to it, with which others had gone down"
+  says: "went down while running {fallen.fields.guest}"
+  many: "went down in turn while running {fallen.fields.guest}"
+  reason: "{fallen.fields.guest} moved over from another failed node"
   weight: 30
+course: event
+intermittent: true
 criticality: high
+severity_reason: "one guest may be crashing every node that it is started on"
 confidence: 0.6
 confidence_when:
   - {add: 0.25, because: "it happened to more than two nodes", when: {state: node.fallen_in_turn, where: {guest: "{fallen.fields.guest}"}, count: 3, on: any}}
+check: "Nodes that fail in turn with the same guest"
+component: cluster
+impact: {effect: down, text: "Went down with each node"}
 per: node
 merge: {within: 1h, on: any}
 find:

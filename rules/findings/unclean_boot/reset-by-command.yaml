@@ -1,16 +1,20 @@
 id: reset-by-command
 class: unclean_boot
-title: "{node} was reset by a typed command"
-summary: "{typed.fields.user} typed `{typed.fields.command}` on {node} at {typed.at}. It resets the machine at once: no guest and no service was stopped.[[ {node} booted again at {end.end}.]]"
+title: "{node} was reset by a forced reboot command"
+summary: "{typed.fields.user} ran `{typed.fields.command}` on {node}[[ at {typed.at}]]. This command resets the machine without shutting down its guests and services.[[ {node} booted again at {end.end}.]]"
 headline:
-  says: "was reset by a typed command, without a shutdown"
-  many: "were reset by typed commands, without a shutdown"
-  reason: "somebody typed a command that reset it at once"
+  says: "was reset by a forced reboot command"
+  many: "were reset by forced reboot commands"
+  reason: "a forced reboot command reset the node[[ {elsewhere}]]"
+course: event
 criticality: high
+severity_reason: "a node stopped without a clean shutdown, which can lose unwritten data"
+check: "Forced reboot command"
 per: node
 find:
   - {as: end, verdict: boot-end, is: [reset]}
   - {as: typed, event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end], pick: last}
+proof: [typed, end]
 causes:
   - {name: operator, cause: operator, prior: 3.0, decided_by: "who was logged in"}
   - {name: unknown, cause: unknown, prior: -1.0, decided_by: "the shell history of the node"}
@@ -20,7 +24,7 @@ look:
     command: "timeout -k 5 20 zpool status -x"
     expect: "`all pools are healthy`, or `no pools available` on a node without ZFS."
 press:
-  - text: "Look at the guests that ran on {node}: for them it was a power cut"
+  - text: "Check the file systems and databases of the guests on {node}, which were not shut down"
 later:
   - text: "Reboot with `systemctl reboot`, which stops guests and services first; by force only if that hangs"
 why: |

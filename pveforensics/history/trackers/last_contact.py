@@ -1,0 +1,50 @@
+"""When the peers of a node last had contact with it, which can be long after its own last log line."""
+
+from msgspec import Struct
+
+from pveforensics.history.rings import RingMembership, orderly_leaves, ring_memberships
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
+from pveforensics.timebase import SECOND, Instant
+
+_DETECTION_US = 15 * SECOND  # Peers notice a dead node within this time, so a smaller difference proves nothing.
+_BEFORE_RING_US = 60 * SECOND  # Links and token fail at most this long before the new membership is formed.
+
+
+class LastContact(Struct, frozen=True):
+    """The first sign that a peer had lost a node. Until then, the node was a working member of the cluster."""
+
+    at: Instant
+    evidence: tuple[Evidence, ...]
+
+
+def find_last_contact(view: TimelineIndex, node: str, last_line: Instant, next_boot: Instant) -> LastContact | None:
+    """Return when the first peer lost a node, if that was clearly after its last line and before its next boot."""
+    losses = (_first_loss(view, peer, node, last_line, next_boot) for peer in view.nodes if peer != node)
+    first = min(filter(None, losses), key=lambda loss: loss.at.us, default=None)
+    if first is None:
+        return None
+    doubt_us = _DETECTION_US + first.at.error_us + last_line.error_us
+    return first if first.at.us - last_line.us > doubt_us else None
+
+
+def has_left_cleanly(view: TimelineIndex, node: str, since: Instant, until: Instant) -> bool:
+    """Return whether a peer saw the node's corosync stop cleanly between two times."""
+    return any(name == node and since.us <= at.us < until.us for name, at in orderly_leaves(view))
+
+
+def _first_loss(view: TimelineIndex, peer: str, node: str, since: Instant, until: Instant) -> LastContact | None:
+    for ring in ring_memberships(view, peer):
+        if node in ring.departed and since.us <= ring.at.us < until.us:
+            return _first_sign_of_loss(view, ring, node)
+    return None
+
+
+def _first_sign_of_loss(view: TimelineIndex, ring: RingMembership, node: str) -> LastContact:
+    """Return the last link failure or the first token timeout before a membership, whichever is earlier."""
+    window = ring.node, ring.at.us - _BEFORE_RING_US, ring.at.us
+    links = view.events_between(*window, "knet_link_down", "knet_no_active_links")
+    links_to_node = [(at, event) for at, event in links if view.resolve(event.fields.get("node", "")) == node]
+    timeouts = view.events_between(*window, "totem_token_warning", "totem_token_lost")
+    signs = [LastContact(at, event.evidence[:1]) for at, event in (*links_to_node[-1:], *timeouts[:1])]
+    return min(signs, key=lambda sign: sign.at.us, default=LastContact(ring.at, ring.evidence[:1]))
