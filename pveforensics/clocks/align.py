@@ -177,7 +177,7 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
             yield note, Interval(f"clock:{node}", "off", start, end, fields, offset.evidence)
 
 
-def _how_offset_ended(following: ClockOffset | None) -> str:
+def _how_offset_ended(following: ClockError | None) -> str:
     """Return `corrected` only if the next offset shows the clock right again; otherwise the log merely ends."""
     return "corrected" if following is not None and abs(following.seconds) < 1 else "last_message"
 

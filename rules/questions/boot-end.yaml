@@ -110,7 +110,7 @@ hypotheses:
     for:
       - {weight: 3.5, because: "the node is itself a virtual machine", event: host_is_virtual_machine, on: same, between: [end.start - 30d, end.end + 15m]}
     against:
-      - {weight: 3.0, because: "the kernel's first lines do not name a hypervisor: the node is not a virtual machine", all: [{event: boot_started, on: same, between: [end.end - 10s, end.end + 1m]}, {absence: {event: host_is_virtual_machine, on: same, between: [end.end, end.end + 1m]}, coverage: required}]}
+      - {weight: 3.0, because: "the kernel's first lines do not name a hypervisor", all: [{event: boot_started, on: same, between: [end.end - 10s, end.end + 1m]}, {absence: {event: host_is_virtual_machine, on: same, between: [end.end, end.end + 1m]}, coverage: required}, {absence: {event: host_is_virtual_machine, on: same}, coverage: best_effort}]}
     decided_by: "the log of the hypervisor under this node"
   - name: starved-host
     cause: starved_host

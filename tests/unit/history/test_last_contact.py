@@ -4,6 +4,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 BOOT = "kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+LINK_UP = "kernel: [   75.000000] igb 0000:03:00.0 eno1: igb: eno1 NIC Link is Up 1000 Mbps Full Duplex"
 CRON = "CRON[2201]: (root) CMD (true)"
 MEMBERSHIP = "corosync[1532]:   [TOTEM ] A new membership (2.1e) was formed. Members left: 1"
 UNCLEAN_BOOT = [
@@ -85,11 +86,16 @@ def test_nodes_that_boot_together_suggest_a_power_loss(tmp_path):
 
 
 def test_a_panic_on_the_console_belongs_to_the_boot_that_ended_at_its_uptime(tmp_path):
-    later_boot = [*UNCLEAN_BOOT, ("02:34:00", "systemd-logind[702]: System is rebooting."), ("02:35:00", BOOT)]
+    later_boot = [
+        *UNCLEAN_BOOT,
+        ("02:31:15", LINK_UP),
+        ("02:34:00", "systemd-logind[702]: System is rebooting."),
+        ("02:35:00", BOOT),
+    ]
     console = (
         "[  120.000000] sysrq: Trigger a crash\n[  120.000100] Kernel panic - not syncing: sysrq triggered crash\n"
     )
-    case = analyze_logs(tmp_path, console, alpha=[("02:00:00", BOOT), ("02:01:50", CRON), *later_boot])
+    case = analyze_logs(tmp_path, console, alpha=[("02:00:00", BOOT), ("02:01:15", LINK_UP), *later_boot])
     panic = finding_of(case, "kernel-panicked")
     assert time_of(panic.start) == "02:02:00"
     assert panic.causes[0].cause == "operator"
