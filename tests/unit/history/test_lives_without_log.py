@@ -103,4 +103,4 @@ Mar 14 02:24:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@p
         for each in case({"alpha/var/log/syslog": log, "alpha/sel.txt": RESET.format(at=at)}).findings
         if each.class_ == "planned_shutdown"
     ]
-    assert ["hardware watchdog reset it" in summary for summary in told] == [True, False]
+    assert ["reset by the hardware watchdog" in summary for summary in told] == [True, False]
