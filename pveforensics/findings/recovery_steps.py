@@ -45,9 +45,8 @@ def write_recovery_steps(
         if node.name not in losses or _was_removed(node.name, losses[node.name], cluster):
             continue
         blocks_guests = is_quorum_missing or any(guest.node == node.name for guest in down)
-        if reasons := _reasons_to_restore(node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests):
-            remedy = Remedy(_node_text(node), caution=caution, restores="node")
-            yield AdvisedStep(remedy, "off" if blocks_guests else "unprotected", _ids(reasons))
+        remedy = Remedy(_node_text(node), caution=caution, restores="node")
+        yield from _node_step(remedy, node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests)
     yield from _guest_steps(down, findings, steps, losses)
 
 
@@ -75,15 +74,19 @@ def _was_removed(name: str, loss: Sequence[Finding], cluster: Cluster) -> bool:
     return "node_removed" in causes or any(finding.rule == "removed-while-running" for finding in loss)
 
 
-def _reasons_to_restore(
-    node: NodeAtEnd, loss: Sequence[Finding], waiting: Sequence[Finding], *, blocks: bool
-) -> list[Finding]:
-    """Return the findings that ask for a node. After a planned shutdown, something has to depend on the node."""
-    dependent = [finding for finding in waiting if _is_failure(finding) and finding.end is None]
+def _node_step(
+    remedy: Remedy, node: NodeAtEnd, loss: Sequence[Finding], waiting: Sequence[Finding], *, blocks: bool
+) -> Iterator[AdvisedStep]:
+    """Yield the step for a node if a finding asks for it. After a planned shutdown, something has to depend on it."""
+    failures = [finding for finding in waiting if _is_failure(finding)]
+    dependent = [finding for finding in failures if finding.end is None]
     is_planned = node.state is NodeState.SHUT_DOWN or (bool(loss) and not any(map(_is_failure, loss)))
-    if is_planned:
-        return [*loss, *dependent] if blocks or dependent else []
-    return [*loss, *dependent] or list(waiting)
+    if blocks or dependent or not is_planned:
+        haste, reasons = "off" if blocks else "unprotected", [*loss, *dependent] or list(waiting)
+    else:
+        haste, reasons = "cause", failures  # The node is needed only to examine failures that have ended.
+    if reasons:
+        yield AdvisedStep(remedy, haste, _ids(reasons))
 
 
 def _node_text(node: NodeAtEnd) -> str:

@@ -1,6 +1,7 @@
 """What to do now, seen over all findings: nothing that another finding holds back, nothing that cannot work yet, the most urgent first."""
 
 from facts import at, line, span
+from msgspec.structs import replace
 
 from pveforensics.findings.advice import give_advice
 from pveforensics.model import (
@@ -84,6 +85,9 @@ def test_a_node_that_was_shut_down_is_powered_on_only_if_something_depends_on_it
     assert advise(planned, beta=NodeState.SHUT_DOWN)[1] == ()
     _, (step,) = advise(planned, alpha=NodeState.NO_QUORUM, beta=NodeState.SHUT_DOWN)
     assert (step.remedy.restores, step.haste) == ("node", "off")
+    crash = replace(finding("crash", "kernel_crash", look, node="beta"), end=at(5))
+    _, (step,) = advise(crash, planned, beta=NodeState.SHUT_DOWN)
+    assert (step.remedy.restores, step.haste, step.findings) == ("node", "cause", (crash.id,))
 
 
 def test_a_node_that_was_removed_from_the_cluster_is_not_powered_on():
