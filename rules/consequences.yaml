@@ -5,6 +5,22 @@
 # a packet has waited 5 s (by some drivers 10 s), as corosync misses its peers earlier: hence `logged_late: 15s`.
 
 - causes: network_failure
+  effects: [fencing, node_lost]
+  cause_rules: lost-on
+  effect_rules: [fenced-by, vanished, lost-to-ha, fence-pending]
+  shared: same
+  within: 3m
+  because: the cluster gives up on a node that does not respond
+
+- causes: quorum_loss
+  effects: quorum_loss
+  cause_rules: [quorum-forced, both-halves]
+  effect_rules: [quorate-apart, quorum-forced]
+  shared: any
+  within: 1h
+  because: the forced quorum left two quorate partitions
+
+- causes: network_failure
   effects: quorum_loss
   shared: any
   within: 1m

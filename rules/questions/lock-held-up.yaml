@@ -6,7 +6,7 @@ hypotheses:
     cause: network
     prior: 0.0
     for:
-      - {weight: 3.0, because: "the node's cluster network failed at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
+      - {weight: 3.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
       - {weight: 1.0, because: "the node had no quorum", state: node.inquorate, on: same, between: [close.start - 2m, close.end]}
     decided_by: "switch logs and the corosync log of that minute"
   - name: storage-stall

@@ -8,7 +8,8 @@ hypotheses:
     for:
       - {weight: 3.5, because: "the node's cluster network failed before its watchdog expired", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
       - {weight: 1.5, because: "the node lost quorum before its watchdog expired", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
-      - {weight: 2.0, because: "other nodes lost quorum in a network failure at the same time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost}, between: [end.start - 3m, end.start]}
+      - {weight: 2.5, because: "the membership changed and the HA manager had been waiting for quorum just before", all: [{event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}, {event: [totem_membership_changed, corosync_sync_members], on: same, between: [end.start - 2m, end.start]}, {absence: {state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, coverage: best_effort}]}
+      - {weight: 2.0, because: "other nodes lost quorum in a network failure at the same time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}
       - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], on: same, between: [end.start - 5m, end.start]}
     against:
       - {weight: 2.0, because: "its metrics show that it had run out of memory, and a stalled node looks disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
@@ -52,7 +53,7 @@ hypotheses:
       - {weight: 3.5, because: "pmxcfs could not send its cluster messages", event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [end.start - 3m, end.start]}
       - {weight: 0.5, because: "the members of the cluster had changed just before", event: totem_membership_changed, on: same, between: [end.start - 3m, end.start]}
     against:
-      - {weight: 3.5, because: "quorum was lost, which alone blocks pmxcfs", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 3.5, because: "quorum was lost, which alone blocks pmxcfs", any: [{state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, {event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}]}
       - {weight: 3.5, because: "corosync was not running, and pmxcfs depends on it", state: service.down, on: same, where: {unit: corosync, ended: [crash, clean]}, between: [end.start - 5m, end.start]}
     decided_by: "the journal of pve-cluster of all nodes, and their versions of corosync (3.1.5-pve2 and 3.1.10-pve3 fix such hangs)"
   - name: slow-membership

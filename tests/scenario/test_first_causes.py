@@ -241,7 +241,7 @@ def test_metrics_as_pvesh_tells_them_decide_between_load_and_network(tmp_path, p
     sentence, doc = told(
         tmp_path / "calm", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda _: 30, 0.6)}
     )
-    assert "because its network failed" in sentence
+    assert "because the cluster network failed" in sentence
     assert any("was not overloaded" in finding.summary for finding in doc.findings)
     sentence, _ = told(
         tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)}
@@ -261,4 +261,4 @@ def test_a_node_that_somebody_reset_because_its_card_had_hung_for_long(tmp_path,
     log = log[:boot] + went_on + log[boot:].replace("02:16:40", "02:36:40").replace("02:17:00", "02:37:00")
     sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": log})
     assert "went down unexpectedly" in sentence
-    assert "because its network card eno1 (tg3) hung" in sentence
+    assert "because NIC eno1 (tg3) hung" in sentence

@@ -14,8 +14,9 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import runs_by_uptime
 from pveforensics.history.trackers.episodes import FOREVER_US, is_stopping
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
-from pveforensics.model import Interval
+from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import sort_names
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -58,7 +59,25 @@ def _quorate_apart(view: TimelineIndex) -> Iterator[Interval]:
                 "other_expected": other.fields.get("expected_votes", ""),
             }
             fields = {"other": other.node, **own, **others}
-            yield Interval(f"node:{dump.node}", "quorate_apart", at, None, fields, (*dump.evidence, *other.evidence))
+            start = _start_of_split(view, at, dump, other)
+            yield Interval(f"node:{dump.node}", "quorate_apart", start, None, fields, _proof_of_split(dump, other))
+
+
+def _start_of_split(view: TimelineIndex, seen: Instant, *dumps: Snapshot) -> Instant:
+    """Return when the later of two partitions became quorate, or `seen` if no log shows that."""
+    gains = []
+    for dump in dumps:
+        at_us = dump.at.us if dump.at else 0
+        rings = [ring for ring in ring_memberships(view, dump.node) if ring.at.us <= at_us]
+        windows = (each for each in windows_without_quorum(view, dump.node) if each.fields["closed_by"] == "gained")
+        gains += [each.end for each in windows if each.end and rings and rings[-1].at.us < each.end.us <= at_us]
+    return max(gains, default=seen)
+
+
+def _proof_of_split(dump: Snapshot, other: Snapshot) -> tuple[Evidence, ...]:
+    """Return the member lists, which differ, before the two lines that report quorum, which read the same."""
+    members = (*lines_of_rows(dump, *dump.rows)[:1], *lines_of_rows(other, *other.rows)[:2])
+    return distinct_lines(*members, *dump.evidence, *other.evidence)
 
 
 def _missed_in_dumps(view: TimelineIndex) -> Iterable[Interval]:
@@ -149,16 +168,32 @@ def unreachable_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
     for group in groups:
         manners = {loss.fields["manner"] for loss in group}
         manner = next((each for each in ("clean", "vanished") if each in manners), "unknown")
-        fields = {
-            **group[0].fields,
-            "manner": manner,
-            "seen_by": " ".join(sorted({loss.fields["seen_by"] for loss in group})),
-        }
+        fields = {**group[0].fields, "manner": manner, **_observers(group)}
         lines = distinct_lines(*(line for loss in group for line in loss.evidence))[:6]
         end = last_end([loss.end for loss in group])
         meanwhile, end = _what_it_did(view, replace(group[0], end=end))
-        found.append(replace(group[0], end=end, fields={**fields, "meanwhile": meanwhile}, evidence=lines))
+        fields |= {"meanwhile": meanwhile, "closed_by": _what_ended_loss(view, group[0].node, end)}
+        found.append(replace(group[0], end=end, fields=fields, evidence=lines))
     return tuple(found)
+
+
+def _observers(losses: Iterable[Interval]) -> dict[str, str]:
+    names = sorted({loss.fields["seen_by"] for loss in losses})
+    return {"seen_by": " ".join(names), "observers": join_names(sort_names(names), most=None)}
+
+
+def _what_ended_loss(view: TimelineIndex, node: str, end: Instant | None) -> str:
+    """Return `joined` if the node was a member again at that time, or `stopped` if only its observers stopped."""
+    if end is None:
+        return ""
+    joins = _times_in_rings(view).get(node)
+    return "joined" if joins is not None and joins.any_between(end.us, end.us) else "stopped"
+
+
+@remembered
+def _times_in_rings(view: TimelineIndex) -> Mapping[str, SortedTimes]:
+    rings = (ring for node in view.nodes for ring in ring_memberships(view, node))
+    return sort_times_by_name((name, ring.at) for ring in rings for name in ring.members)
 
 
 def _what_it_did(view: TimelineIndex, loss: Interval) -> tuple[str, Instant | None]:

@@ -14,10 +14,17 @@ from pveforensics.history.by_node import group_neighbours, sort_times_by_name
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.links import ALL as ALL_LINKS
+from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import sort_names
+
+_TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
+_STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
+_NEAR_A_PAUSE_US = 300 * SECOND  # Whatever starves one node of CPU time tends to recur within minutes.
 
 
 class _NetworkEpisode(Struct):
@@ -48,7 +55,9 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     windows = quorum_windows(view)
     known_losses = _known_losses(view, windows)
     signs = find_network_signs(view)
-    troubles = [_interval(view, known_losses, episode) for episode in _episodes(view, known_losses, signs)]
+    pauses = SortedTimes.build(sign.at for sign in signs if sign.kind == "pause")
+    episodes = [part for episode in _episodes(view, known_losses, signs) for part in _split_off_links(episode)]
+    troubles = [_interval(view, known_losses, episode, pauses) for episode in episodes]
     certain = [each for each in troubles if not _may_be_told_twice(view, each, troubles)]
     return (*(_paused(sign) for sign in signs if sign.kind == "pause"), *certain, *_devices(windows, troubles))
 
@@ -123,42 +132,99 @@ def _by_explanation(burst: list[NetworkSign]) -> dict[str, list[NetworkSign]]:
     return parts
 
 
-def _interval(view: TimelineIndex, known_losses: KnownLosses, episode: _NetworkEpisode) -> Interval:
+def _split_off_links(episode: _NetworkEpisode) -> list[_NetworkEpisode]:
+    """Return the episode, and a second one for a redundant link that was down for much longer than the others."""
+    links = [] if episode.explained else links_that_failed_apart(episode.signs)
+    if not links:
+        return [episode]
+    apart = set(links)
+    rest = [sign for sign in episode.signs if sign not in apart]
+    degraded = _NetworkEpisode(episode.node, "", culprits=[_blame([episode.node], "link")], signs=links)
+    return [degraded, _NetworkEpisode(episode.node, "", culprits=episode.culprits, signs=rest)]
+
+
+def _interval(
+    view: TimelineIndex, known_losses: KnownLosses, episode: _NetworkEpisode, pauses: SortedTimes
+) -> Interval:
     signs, node = episode.signs, episode.node
     start = min((sign.at for sign in signs), key=lambda at: at.us)
-    ends = [sign.until for sign in signs if sign.until is not None]
-    end = max(ends, key=lambda at: at.us) if len(ends) == len(signs) else None
-    # a node that went down has no network trouble any more
-    went_down = [
-        boot.end for boot in view.boots_of(node) if boot.manner in ("clean", "unclean") and boot.end is not None
-    ]
-    end = next((gone for gone in went_down if start.us < gone.us and (end is None or gone.us < end.us)), end)
-    last = 1 << 62 if end is None else end.us + 2 * SECOND
+    end, closed_by = find_end(view, node, signs, is_explained=bool(episode.explained))
+    last_us = 1 << 62 if end is None else end.us + 2 * SECOND
+    is_quorum_lost = any(times.any_between(start.us - SECOND, last_us) for times in known_losses.lost_quorum.values())
     flaps = max(Counter(sign.mark for sign in signs if sign.kind == "link").values(), default=0)
-    drops = sum(sign.count for sign in signs if sign.mark == "nic_link_down")
-    peers = (name for sign in signs for two in sign.pairs if node in two for name in two if name != node)
+    is_stall = _is_stall(episode, start, end, pauses)
     fields = {
-        "reporters": _sorted_names(sign.reporter for sign in signs),
-        "peers": _sorted_names(view.without_doubles(peers)),
-        "links": _sorted_names(sign.link for sign in signs if sign.link),
-        "numbers": join_names(sorted({sign.link.rpartition("/")[2] for sign in signs if sign.link})),
-        "token_losses": str(sum(sign.count for sign in signs if sign.kind == "token_lost")),
-        "token_warnings": str(sum(sign.count for sign in signs if sign.kind == "token_warning")),
-        "memberships": str(len({sign.mark for sign in signs if sign.kind in ("left", "reformed")})),
-        "retransmits": str(sum(sign.count for sign in signs if sign.kind == "storm")),
+        **_name_parties(view, episode, start, end),
+        **_name_links(signs),
+        **_count_signs(signs),
         "flaps": str(flaps),
         "redundancy": _redundancy(signs),
-        "quorum": "lost"
-        if any(moments.any_between(start.us - SECOND, last) for moments in known_losses.lost_quorum.values())
-        else "kept",
-        "shape": _describe_trouble(episode, flaps),
-        "drops": str(drops),
-        "times": f"{drops} times" if drops > 1 else "",
+        "quorum": "lost" if is_quorum_lost else "kept",
+        "shape": "token" if is_stall else _describe_trouble(episode, flaps),
         "explained_by": episode.explained,
         "decided": "yes" if all(culprit.decided for culprit in episode.culprits) else "no",
-        "nic": next((sign.card for sign in signs if sign.card and sign.reporter == node), ""),
+        "closed_by": closed_by,
     }
     return Interval(f"node:{node}", "network_trouble", start, end, fields, _evidence(signs))
+
+
+def _is_stall(episode: _NetworkEpisode, start: Instant, end: Instant | None, pauses: SortedTimes) -> bool:
+    """Return whether a brief loss of the token near a reported pause of corosync shows nothing of the network.
+
+    A corosync that stalls also misses its link heartbeats, but logs the pause only above a threshold.
+    """
+    kinds = {sign.kind for sign in episode.signs}
+    if episode.explained or end is None or end.us - start.us > _STALL_US:
+        return False
+    if kinds & {"left", "nic", "mtu", "auth"} or not kinds & {"token_warning", "token_lost"}:
+        return False
+    return pauses.any_between(start.us - _NEAR_A_PAUSE_US, end.us + _NEAR_A_PAUSE_US)
+
+
+def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant, end: Instant | None) -> dict[str, str]:
+    """Return the fields that say who lost whom, and whether the logs show that both sides were running."""
+    signs, node = episode.signs, episode.node
+    reporters = {sign.reporter for sign in signs}
+    peers = _lost_peers(view, episode)
+    nic = next((sign.card for sign in signs if sign.card and sign.reporter == node), "")
+    is_brief = end is not None and end.us - start.us <= _TOO_SHORT_FOR_A_REBOOT_US
+    is_one_silent_peer = len(peers) == 1 and peers[0] not in reporters and peers[0] not in view.nodes
+    return {
+        "reporters": _sorted_names(reporters),
+        "peers": _sorted_names(peers),
+        "peer_names": join_names(peers, most=None),
+        "nic": nic,
+        "own_log": "yes" if node in reporters else "no",
+        "peer_may_be_down": "yes" if is_one_silent_peer and not nic and not is_brief else "no",
+    }
+
+
+def _lost_peers(view: TimelineIndex, episode: _NetworkEpisode) -> list[str]:
+    paired = {name for sign in episode.signs for pair in sign.pairs if episode.node in pair for name in pair}
+    return sort_names(view.without_doubles(sorted(paired - {episode.node})))
+
+
+def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
+    links = {sign.link for sign in signs if sign.link}
+    numbers = {link.rpartition("/")[2] for link in links} - {ALL_LINKS}
+    return {"links": _sorted_names(links), "numbers": join_names(sorted(numbers))}
+
+
+def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
+    lines = Counter[str]()
+    for sign in signs:
+        lines[sign.kind] += sign.count
+    drops = sum(sign.count for sign in signs if sign.mark == "nic_link_down")
+    outages = count_outages(signs)
+    return {
+        "token_losses": str(lines["token_lost"]),
+        "token_warnings": str(lines["token_warning"]),
+        "memberships": str(len({sign.mark for sign in signs if sign.kind in ("left", "reformed")})),
+        "retransmits": str(lines["storm"]),
+        "drops": str(drops),
+        "times": f"{drops} times" if drops > 1 else "",
+        "repeated": str(outages) if outages > 1 else "",
+    }
 
 
 def _sorted_names(names: Iterable[str]) -> str:
@@ -226,9 +292,8 @@ def _devices(windows: Iterable[Interval], troubles: list[Interval]) -> Iterator[
             continue
         begun = [each for each in own if each.start is not None and each.start.us - 3 * SECOND <= at.us]
         if not any(each.end is None or at.us <= each.end.us + 20 * SECOND for each in begun):
-            yield Interval(
-                f"node:{lost.node}", "network_trouble", at, lost.end, {"reporters": lost.node, **fields}, lost.evidence
-            )
+            own_fields = {"reporters": lost.node, "closed_by": lost.fields["closed_by"], **fields}
+            yield Interval(f"node:{lost.node}", "network_trouble", at, lost.end, own_fields, lost.evidence)
 
 
 class KnownLosses(Struct, frozen=True):

@@ -4,7 +4,15 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.history.by_node import first_field, first_lines, for_every_node, group_neighbours, remembered
+from pveforensics.history.by_node import (
+    first_field,
+    first_lines,
+    for_every_node,
+    group_neighbours,
+    remembered,
+    sort_times_by_name,
+)
+from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import FOREVER_US, NodeEpisodes, events_of_kinds, is_starting, is_stopping
 from pveforensics.history.trackers.undated_lines import uptime_us
@@ -42,6 +50,7 @@ NOTHING_TOLD = {
     "decided": "no",
     "nic": "",
     "drops": "0",
+    "closed_by": "last_message",
 }
 """Fields of a `network_trouble` of which nothing but a card or a quoted line tells."""
 
@@ -157,6 +166,12 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     return "reload" if event.kind != LOST or card in ups else ""
 
 
+@remembered
+def returns_by_card(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
+    """Return when the link of each NIC came up. One that flaps for weeks does so thousands of times."""
+    return sort_times_by_name((_interface_of(event), at) for at, event in view.dated_events(node, BACK))
+
+
 def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_us: int) -> bool:
     """True if the cable seems to lead straight to a node that was off in order: the link went as that node did, and came back with it."""
     for boot in view.boots:
@@ -219,6 +234,7 @@ def _cut_off(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if len(losses) >= max(_OCCASIONS, _SHARE * len(occasions)):
             ports = sorted({event.fields.get("ifname", "") for loss in losses for _, event in loss})
             fields = {"card": card, "ports": join_names(ports, 8), "number": str(len(ports)), "count": str(len(losses))}
+            fields["closed_by"] = "last_message"
             lines = tuple(line for loss in losses[:6] for _, event in loss[:2] for line in event.evidence[:1])
             yield Interval(f"card:{card}@{node}", "cut_off", losses[0][0][0], losses[-1][-1][0], fields, lines)
 

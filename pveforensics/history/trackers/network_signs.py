@@ -48,6 +48,8 @@ class NetworkSign(Struct, frozen=True):
     last_link: bool = False
     card: str = ""
     evidence: tuple[Evidence, ...] = ()
+    is_interrupted: bool = False
+    """`until` is when the reporter's corosync stopped, and not a recovery."""
 
 
 def node_pair(one: str, other: str) -> Pair:
@@ -170,6 +172,7 @@ def _signs_of_links(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             about=gone[1],
             last_link=outage.fields.get("last_link") == "yes",
             evidence=outage.evidence,
+            is_interrupted=outage.fields["ended"] == "stopped",
         )
 
 

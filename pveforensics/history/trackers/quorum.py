@@ -379,4 +379,8 @@ def _qdevice(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
     for group in group_neighbours(view.dated_events(node, *kinds), belongs):
         lines, end = first_lines((event for _, event in group[:3]), 3), group[-1][1].last or group[-1][0]
-        yield Interval(f"qdevice:{node}", "lost", group[0][0], end, {"lines": str(len(group))}, lines)
+        # Only the retries repeat while the device is unreachable, so only their end shows that it is back.
+        is_quiet = group[-1][1].kind == "qdevice_connect_failed" and view.covered(node, end, end.plus(120))
+        is_stopped = stops.any_between(end.us, end.us + 120 * SECOND)
+        fields = {"lines": str(len(group)), "closed_by": "quiet" if is_quiet and not is_stopped else "last_message"}
+        yield Interval(f"qdevice:{node}", "lost", group[0][0], end, fields, lines)

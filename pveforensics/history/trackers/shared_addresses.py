@@ -40,6 +40,7 @@ def _shared(view: TimelineIndex, node: str, address: str, signs: list[Sign]) -> 
         other = _full_address(first.fields.get("mac", "")) if is_new else ""
         end = last if logs_end - last.us > _QUIET_US else None
         fields = {"address": address, "other": other, "how": "refused" if first.kind == REFUSED else "shared"}
+        fields["closed_by"] = "quiet" if end else ""
         yield Interval(f"node:{node}", "address_shared", group[0][0], end, fields, first_lines(events, 6))
 
 

@@ -1,22 +1,16 @@
 """Links that several nodes lose in the same moment: cards do not fail together, so it is the switch, or what lies behind it."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from pveforensics.history.by_node import (
-    first_field,
-    first_lines,
-    group_neighbours,
-    last_end,
-    remembered,
-    sort_times_by_name,
-)
-from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.history.by_node import first_field, first_lines, group_neighbours
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.network_cards import BACK, LOST, explain_lost_link
-from pveforensics.model import Event, Interval
+from pveforensics.history.trackers.links import link_outages
+from pveforensics.history.trackers.network_cards import LOST, explain_lost_link, returns_by_card
+from pveforensics.model import Event, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
+_NOTICED_US = 15 * SECOND  # Corosync reports a dead link within this time.
 _TOGETHER_US = 3 * SECOND
 
 Loss = tuple[Instant, str, Event]
@@ -39,21 +33,40 @@ def _lost_together(view: TimelineIndex, group: Sequence[Loss]) -> Iterator[Inter
     cards: dict[str, dict[str, Event]] = defaultdict(dict)
     for _, node, event in group:
         cards[node].setdefault(first_field(event, "ifname", "ifname2"), event)
-    # two nodes may be joined by a cable; where cables join all nodes with each other, the one that fails loses more links than the rest
-    if len(cards) < 3 or len({len(names) for names in cards.values()}) > 1:
-        return
     start = group[0][0]
+    # In a full mesh, the node that fails loses more links than its peers.
+    if len({len(names) for names in cards.values()}) > 1 or not _is_more_than_a_cable(view, cards, start):
+        return
     downs = (view.events_between(node, start.us, start.us + 2 * _TOGETHER_US, "bond_all_slaves_down") for node in cards)
     bonds = ({event.fields.get("bond", "") for _, event in lost} for lost in downs)
     shared = set.intersection(*bonds) or set.intersection(*(set(names) for names in cards.values()))
     for node, names in cards.items():
-        ups = _returns_by_card(view, node)
-        back = [ups[name].after(start.us) if name in ups else None for name in names]
-        fields = {"interface": " ".join(sorted(shared)), "count": str(len(cards))}
-        yield Interval(f"node:{node}", "switch_lost", start, last_end(back), fields, first_lines(names.values(), 2))
+        back = _first_return(view, node, names, start)
+        fields = {"interface": join_names(sorted(shared)), "count": str(len(cards))}
+        yield Interval(f"node:{node}", "switch_lost", start, back, fields, first_lines(names.values(), 2))
 
 
-@remembered
-def _returns_by_card(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
-    """When links came up again: one that flaps for weeks does so thousands of times."""
-    return sort_times_by_name((event.fields.get("ifname", ""), at) for at, event in view.dated_events(node, BACK))
+def _is_more_than_a_cable(view: TimelineIndex, nodes: Collection[str], start: Instant) -> bool:
+    """Return whether a direct cable cannot explain the loss.
+
+    Two nodes may be joined by a cable, or each by one to a third node that went down. Neither explains that both lose
+    each other and another node too.
+    """
+    if len(nodes) != 2:
+        return len(nodes) > 2
+    for node in nodes:
+        outages = (each for each in link_outages(view, node) if each.start is not None)
+        lost = {each.subject.split("/")[1] for each in outages if _follows(each.start, start)}
+        if lost.isdisjoint(nodes) or lost.issubset(nodes):
+            return False
+    return True
+
+
+def _follows(at: Instant | None, start: Instant) -> bool:
+    return at is not None and -SECOND <= at.us - start.us <= _NOTICED_US
+
+
+def _first_return(view: TimelineIndex, node: str, cards: Iterable[str], start: Instant) -> Instant | None:
+    """Return when the first of these NICs had a link again, which shows that the switch was running."""
+    ups = returns_by_card(view, node)
+    return min(filter(None, (ups[card].after(start.us) for card in cards if card in ups)), default=None)

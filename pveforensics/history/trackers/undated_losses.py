@@ -9,7 +9,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import FINAL
 from pveforensics.history.trackers.network_cards import network_trouble
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
-from pveforensics.model import Event, Interval
+from pveforensics.model import Event, Interval, join_names
 
 _LOSSES = ("totem_token_lost", "totem_leave_not_received", "knet_link_down")
 _EXPIRED = frozenset({"watchdog_expired", "watchdog_client_died"})
@@ -90,4 +90,5 @@ def _network(view: TimelineIndex, node: str, quoted: list[Event]) -> Iterator[In
     counted = {"token_losses": str(tokens), "retransmits": str(sum(event.count for event in storm))}
     about = {"reporters": node, **counted, "shape": "unknown" if losses else "storm"}
     for each, others in ((node, peers), *((peer, [node]) for peer in peers if len(peers) == 1)):
-        yield network_trouble(each, None, None, first_lines(signs, 6), **about, peers=" ".join(others))
+        names = {"peers": " ".join(others), "peer_names": join_names(others, most=None)}
+        yield network_trouble(each, None, None, first_lines(signs, 6), **about, **names)

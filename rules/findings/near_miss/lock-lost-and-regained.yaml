@@ -1,12 +1,20 @@
 id: lock-lost-and-regained
 class: near_miss
-title: "{node} lost its HA lock for {close.duration} and got it back"
-summary: "The LRM of {node} was armed and without its lock from {close.start} to {close.end}; had it lasted until 60 s after the last renewal, the node would have reset itself."
+check: "HA agent locks lost and regained"
+component: ha
+title: "{node} lost its HA lock[[ for {close.duration}]] and regained it"
+summary: "The LRM[[ on {node}]] was without its agent lock[[ from {close.start} to {close.end}]]. An armed watchdog resets the node 60 s after the last lock renewal."
 headline:
-  says: "nearly got reset by its watchdog"
-  many: "nearly got reset by their watchdogs"
+  says: "lost its HA lock"
+  many: "lost their HA locks"
+  since: "has been without its HA lock"
+  now: "is without its HA lock"
+  recovered: "regained the HA lock"
+  consequence: "The lock was regained before the watchdog expired."
 criticality: medium
+severity_reason: "a longer loss of the lock makes the watchdog reset the node"
 confidence: 0.9
+course: outage
 per: node
 find:
   - {as: close, state: ha.lost_agent_lock, where: {regained: "yes"}, on: same}

@@ -1,9 +1,16 @@
 id: lrm-status-blocked
 class: near_miss
-title: "The HA agent of {node} could not write to the cluster file system"
-summary: "From {block.at} the LRM of {node} could not write its status: what blocks that, also blocks the renewal of the lock that keeps the watchdog fed. No reset followed."
+check: "LRM status updates"
+component: ha
+title: "The LRM[[ on {node}]] could not write its status"
+summary: "The LRM[[ on {node}]] could not write its status to /etc/pve[[ at {block.at}]]. The same fault can block the renewal of the HA lock. The logs show no reset in the following 3 minutes."
+headline:
+  subject: "The HA LRM[[ on {node}]]"
+  says: "could not write its status"
 criticality: medium
+severity_reason: "the same fault can block the HA lock and lead to fencing"
 confidence: 0.8
+course: event
 per: node
 merge: 2m
 find:
@@ -20,7 +27,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Mend what blocked it (quorum, corosync or the root disk) before it happens under load"
+  - text: "Check quorum, the corosync links and the root disk of {node}, and fix the one that blocked the write"
 why: |
   The status is written in every round of 10 seconds. A failed write is the earliest word of a node that is on its way to a reset.
 not_to_confuse:

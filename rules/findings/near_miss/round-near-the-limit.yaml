@@ -1,9 +1,17 @@
 id: round-near-the-limit
 class: near_miss
-title: "A round of the HA agent of {node} took {slow.fields.seconds} seconds, close to the watchdog's 60"
-summary: "At {slow.at} a round of HA on {node} had taken {slow.fields.seconds} seconds. The watchdog is updated once a round and gives up after 60 seconds; no reset followed."
+check: "Duration of HA loops"
+component: ha
+title: "An HA loop[[ on {node}]] took {slow.fields.seconds} s"
+summary: "HA[[ on {node}]] reported[[ at {slow.at}]] that one loop took {slow.fields.seconds} s. The watchdog is updated once per loop and expires after 60 s. The logs show no reset in the following 3 minutes."
+headline:
+  subject: "An HA loop[[ on {node}]]"
+  says: "took {slow.fields.seconds} s"
+  consequence: "The watchdog resets a node after 60 s without an update."
 criticality: medium
+severity_reason: "the watchdog resets the node after 60 s without an update"
 confidence: 0.85
+course: event
 per: node
 merge: 5m
 find:
@@ -12,7 +20,7 @@ find:
   - {as: alive, absence: {any: [{state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [slow.at - 2m, slow.at + 3m]}, {event: [watchdog_expired, watchdog_client_died], on: same, between: [slow.at - 2m, slow.at + 2m]}]}, coverage: best_effort}
 causes:
   - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "tasks hung or storage failed before", event: [hung_task, disk_io_error, zfs_pool_suspended, zfs_deadman], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the kernel log of the minutes before"}
-  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "the cluster network was in trouble, which blocks the cluster file system", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], decided_by: "the corosync log of the minutes before"}
+  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "the cluster network had errors, which can block pmxcfs", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], decided_by: "the corosync log of the minutes before"}
   - {name: starved-host, cause: starved_host, prior: -0.5, for: [{weight: 2.5, because: "the kernel or corosync reports that the host was starved", event: [soft_lockup, rcu_stall, corosync_sched_miss, totem_process_pause], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "load and memory history of the node"}
   - {name: clock-step, cause: clock_step, prior: -1.0, for: [{weight: 5.0, because: "the clock was stepped forward, and the length is measured by the clock", event: [clock_stepped, clock_jump], on: same, between: [slow.at - 2m, slow.at + 10s]}], decided_by: "the log of chrony or systemd-timesyncd"}
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster, corosync and the kernel from five minutes before"}
@@ -24,7 +32,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Mend what the round waited for: a few seconds more, and {node} is reset"
+  - text: "Fix the slow storage or reduce the load on {node}, because a loop of more than 60 s resets the node"
 why: |
   A round of HA takes 5 to 10 seconds. One that takes more than 60 ends in a reset of the node although nothing is wrong with its
   network.

@@ -1,12 +1,15 @@
 id: watchdog-averted
 class: near_miss
-title: "{node}'s watchdog was seconds from resetting it"
-summary: "The watchdog of {node} was about to expire at {close.start}; it was fed again in time."
+check: "Watchdog expiry warnings"
+component: ha
+title: "The watchdog[[ on {node}]] almost expired"
+summary: "The watchdog[[ on {node}]] was about to expire[[ at {close.start}]]. It was updated in time."
 headline:
-  says: "was seconds from a reset by its watchdog"
-  many: "were seconds from a reset by their watchdogs"
+  says: "came within seconds of a watchdog reset"
 criticality: medium
+severity_reason: "the node was about 10 s from being fenced"
 confidence: 0.97
+course: event
 per: node
 find:
   - {as: close, state: node.watchdog_expiring, where: {outcome: averted}, on: same}

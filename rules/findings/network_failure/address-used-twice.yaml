@@ -1,16 +1,24 @@
 id: address-used-twice
 class: network_failure
-title: "Another network card[[ ({taken.fields.other})]] uses the address {taken.fields.address} of {taken.node}"
+check: "Duplicate IP addresses of nodes"
+component: cluster
+title: "Another device[[ ({taken.fields.other})]] used the IP address {taken.fields.address} of {taken.node}"
 summary: "{taken.fields.how}"
 phrases:
   taken.fields.how:
-    shared: "[[From {taken.start}]][[ until {taken.end}]] two network cards answered for {taken.fields.address}, the address of {taken.node}[[; the other one is {taken.fields.other}]]. Packets for the node went now to the one, now to the other, and it dropped out of the cluster network."
-    refused: "[[At {taken.start} ]]{taken.node} could not take its address {taken.fields.address}, as another network card[[ ({taken.fields.other})]] had it already. Without it the node reached nobody in the cluster network."
+    shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}[[, starting at {taken.start}]].[[ The new one was {taken.fields.other}.]] The node had corosync errors or no quorum at that time."
+    refused: "{taken.node} detected[[ at {taken.start}]] that another device[[ ({taken.fields.other})]] was using its IP address {taken.fields.address}. The node had corosync errors or no quorum at that time."
 headline:
-  says: "was out of the cluster network, as another device uses its address {taken.fields.address}"
-  reason: "another network card[[ ({taken.fields.other})]] used its address {taken.fields.address}"
+  says: "lost cluster network connectivity"
+  since: "has had cluster network errors"
+  now: "has cluster network errors"
+  recovered: "regained cluster network connectivity"
+  because: "another device[[ ({taken.fields.other})]] used the IP address {taken.fields.address}"
+  reason: "another device[[ ({taken.fields.other})]] used the IP address {taken.fields.address}[[ of {elsewhere}]]"
 criticality: high
+severity_reason: "traffic for the node can reach the wrong device"
 confidence: 0.95
+course: outage
 per: node
 merge: 1h
 find:
@@ -21,7 +29,7 @@ find:
       - {state: node.inquorate, where: {opened_by: start}, min: 60s, on: same, between: [taken.start, taken.start + 2m]}
 end: harm.end
 causes:
-  - {name: network, cause: network, prior: 1.0, decided_by: "whose card it is: the switch's table of MAC addresses names its port"}
+  - {name: network, cause: network, prior: 1.0, decided_by: "the switch's MAC address table, which shows the port of the other device"}
 look:
   - text: "See which cards answer for the address now"
     on: "any other node"

@@ -1,15 +1,20 @@
 id: all-ports-of-a-card
 class: network_failure
-title: "All links that {node} loses are on one network card"
-summary: "The ports {card.fields.ports} of {node} lost their links together, {card.fields.count} times[[ from {card.start}]][[ to {card.end}]], while the other cards kept theirs. They share the network card {card.fields.card}: suspect it, its driver, or the one switch that all its ports are plugged into, not {card.fields.number} cables."
+check: "Link losses on all ports of one NIC"
+title: "Ports of NIC {card.fields.card}[[ on {node}]] repeatedly lost their links together"
+summary: "The ports {card.fields.ports}[[ on {node}]] lost their links together {card.fields.count} times[[ between {card.start} and {card.end}]], while no other NIC did. They belong to NIC {card.fields.card}. The NIC, its driver or a shared switch is a more likely cause than {card.fields.number} separate cables."
 headline:
-  subject: "Network card {card.fields.card} of {node}"
-  says: "lost the links of all its ports together, again and again,"
-  many: "lost the links of all their ports together, again and again,"
-  reason: "its network card {card.fields.card} lost the links of all its ports"
+  subject: "NIC {card.fields.card}[[ on {node}]]"
+  says: "repeatedly lost the links of {card.fields.number} ports"
+  since: "has repeatedly lost the links of {card.fields.number} ports"
+  now: "repeatedly loses the links of {card.fields.number} ports"
+  reason: "NIC {card.fields.card}[[ on {elsewhere}]] lost the links of {card.fields.number} ports"
   weight: 10
 criticality: high
+severity_reason: "links that fail together provide no redundancy"
 confidence: 0.85
+course: fault
+intermittent: true
 per: node
 find:
   - {as: card, state: card.cut_off, on: same}

@@ -1,13 +1,19 @@
 id: bond-member-down
 class: network_failure
-title: "{port.fields.bond} of {node} lost its port[[ {port.fields.slave}]][[ {port.fields.slave2}]]"
-summary: "{port.fields.bond} of {node} lost its port[[ {port.fields.slave}]][[ {port.fields.slave2}]][[ at {port.start}]], and no line shows that it came back. The bond goes on with what is left."
+check: "Bond member links"
+component: bond
+title: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
+summary: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]][[ at {port.start}]]. The logs do not show that its link came up again."
 headline:
-  subject: "{port.fields.bond} of {node}"
-  says: "lost its port[[ {port.fields.slave}]][[ {port.fields.slave2}]]"
-  reason: "a port of its network bond lost its link"
+  subject: "Bond {port.fields.bond}[[ on {node}]]"
+  says: "lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
+  since: "has been degraded"
+  now: "is degraded"
+  reason: "a member of bond {port.fields.bond}[[ on {elsewhere}]] lost its link"
 criticality: medium
+severity_reason: "the bond has less redundancy, or none"
 confidence: 0.9
+course: fault
 per: node
 merge: 1h
 find:

@@ -1,13 +1,17 @@
 id: bond-without-partner
 class: network_failure
-title: "The switch did not answer {lacp.fields.bond} of {node} (LACP)"
-summary: "At {lacp.at} the kernel of {node} said that no switch answered {lacp.fields.bond} by LACP (802.3ad) any more, though no link had gone down or come up. What runs over this bond was cut off around that time."
+check: "LACP negotiation of bonds"
+component: bond
+title: "Bond {lacp.fields.bond}[[ on {node}]] received no LACP response from the switch"
+summary: "The kernel[[ on {node}]] reported[[ at {lacp.at}]] that bond {lacp.fields.bond} received no LACP (802.3ad) response from the switch. No link change was logged just before. Corosync or a storage lost connectivity at about the same time."
 headline:
-  says: "lost its network, as the switch did not answer {lacp.fields.bond} (LACP)"
-  many: "lost their network, as the switch did not answer their bonds (LACP)"
-  reason: "its switch did not answer {lacp.fields.bond} (LACP)"
+  says: "lost network connectivity"
+  because: "the switch did not respond to LACP on {lacp.fields.bond}"
+  reason: "the switch did not respond to LACP on {lacp.fields.bond}[[ of {elsewhere}]]"
 criticality: high
+severity_reason: "corosync or a storage lost connectivity at the same time"
 confidence: 0.95
+course: event
 per: node
 merge: 10m
 find:

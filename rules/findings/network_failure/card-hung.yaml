@@ -1,33 +1,39 @@
 id: card-hung
 class: network_failure
-title: "Network card[[ {hung.fields.card}]][[ ({hung.fields.driver})]] of {node} hung"
-summary: "Network card[[ {hung.fields.card}]] of {node} {hung.fields.how}[[ from {hung.start}]][[ to {hung.end}]] ({hung.fields.count} messages of the kernel); what runs over it was cut off."
+check: "NIC hangs and resets"
+title: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]] hung"
+summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}[[ at {hung.start}]]. The kernel logged {hung.fields.count} messages about it. A NIC carries no traffic while it hangs."
 headline:
-  subject: "Network card[[ {hung.fields.card}]][[ ({hung.fields.driver})]] of {node}"
+  subject: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]]"
   says: "hung"
-  many: "have network cards that hung"
-  reason: "its network card[[ {hung.fields.card}]][[ ({hung.fields.driver})]] hung"
+  since: "has been hanging"
+  now: "is hanging"
+  recovered: "came up again"
+  reason: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {elsewhere}]] hung"
   weight: 8
 criticality: high
+severity_reason: "a hung NIC interrupts all traffic that uses it"
 confidence: 0.96
+course: outage
+intermittent: {how: reset, count: {above: 1}}
 per: node
 merge: 1h
 find:
   - {as: hung, state: card.hung, on: same}
 phrases:
   hung.fields.how:
-    stopped: "stopped sending"
+    stopped: "stopped transmitting"
     reset: "was reset by its driver"
-    firmware: "did not answer its driver"
-    removed: "fell off its bus, and its driver gave it up"
+    firmware: "stopped responding to its driver"
+    removed: "dropped off its bus"
 causes:
-  - {name: network, cause: network, prior: 1.0, decided_by: "the driver's known faults, `ethtool -S`, and whether another card in its place does the same"}
+  - {name: network, cause: network, prior: 1.0, decided_by: "the driver's known bugs, `ethtool -S`, and a test with another NIC"}
   - name: hardware
     cause: hardware
     prior: -0.5
     for:
-      - {weight: 2.0, because: "the card fell off its bus", event: nic_removed, on: same, between: [hung.start, hung.end]}
-    decided_by: "another card, or the same one in another slot"
+      - {weight: 2.0, because: "the NIC dropped off its bus", event: nic_removed, on: same, between: [hung.start, hung.end]}
+    decided_by: "a test with another NIC, or with the same NIC in another slot"
 look:
   - text: "See whether network card {hung.fields.card} works now, and which driver and firmware it has"
     on: "{node}"
@@ -50,7 +56,8 @@ press:
   - text: "From the console: shut {node} down, take its power for ten seconds, and start it again"
     where: {how: removed}
     while: lasting
-  - text: "If it still hangs: reboot {node} from the console"
+  - text: "If the NIC still hangs, reboot {node} from the console"
+    follows_check: true
     where: {how: {not: removed}}
     while: lasting
 later:

@@ -1,17 +1,25 @@
 id: card-taken
 class: network_failure
-title: "{node} lost its network card {taken.fields.card}[[ to {taken.fields.guest}]]"
-summary: "The node's driver[[ ({taken.fields.driver})]] let go of network card {taken.fields.card} on {node}[[ at {taken.start}]][[, while {taken.fields.guest} was being started]]. This happens when the card, or a device of the same IOMMU group, is passed through to a guest."
+check: "NICs lost to PCI passthrough"
+title: "{node} lost NIC {taken.fields.card}[[ when {taken.fields.guest} started]]"
+summary: "The host driver[[ ({taken.fields.driver})]] released NIC {taken.fields.card}[[ on {node}]][[ at {taken.start}]][[, while {taken.fields.guest} was starting]]. This usually means that the NIC, or a device in the same IOMMU group, was passed through to a guest."
 headline:
-  says: "lost its network card {taken.fields.card}: it was taken[[ by {taken.fields.guest}]], as by passing a device through"
-  many: "lost network cards that were taken, as by passing a device through"
-  reason: "its network card {taken.fields.card} was taken[[ by {taken.fields.guest}]]"
+  says: "lost NIC {taken.fields.card}"
+  since: "has been without NIC {taken.fields.card}"
+  now: "is without NIC {taken.fields.card}"
+  recovered: "regained NIC {taken.fields.card}"
+  because: "the host driver released the NIC[[ when {taken.fields.guest} started]]"
+  consequence: "The usual cause is PCI passthrough."
+  reason: "the host driver released NIC {taken.fields.card}[[ on {elsewhere}]][[ when {taken.fields.guest} started]]"
   weight: 8
 criticality: high
+severity_reason: "the node cannot use a NIC that its driver has released"
 confidence: 0.9
+course: fault
 per: node
 merge: 1m
 guests: "{taken.fields.guest}"
+impact: {effect: unknown, text: "Was starting when the node lost its NIC"}
 find:
   - {as: taken, state: card.taken, on: same}
 causes:

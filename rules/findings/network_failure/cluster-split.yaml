@@ -1,16 +1,33 @@
 id: cluster-split
 class: network_failure
-title: "The cluster network failed around {nodes}[[ for {trouble.duration}]]"
-summary: "{nodes} and the others ({trouble.fields.peers}) did not hear each other on the cluster links[[ from {trouble.start}]][[ until {trouble.end}]]; token losses: {trouble.fields.token_losses}, new memberships: {trouble.fields.memberships}."
+check: "Cluster partitions"
+component: cluster
+title: "{nodes} lost corosync connectivity[[ {trouble.fields.repeated} times]]"
+summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]]. {trouble.fields.closed_by}"
+phrases:
+  trouble.fields.closed_by:
+    up: "Connectivity was restored at {trouble.end}."
+    boot_end: "The outage lasted at least until {trouble.end}, when the node went down."
+    stopped: "The outage lasted at least until {trouble.end}, when corosync stopped on a node that reported it."
+    quiet: "The last error was logged at {trouble.end}."
+    last_message: "The logs do not show a recovery."
+    "": "The logs do not show a recovery."
 headline:
-  says: "lost each other on the cluster network"
-  many: "lost each other on the cluster network"
-  reason: "its network failed"
+  says: "lost corosync connectivity"
+  since: "has been cut off from other cluster nodes"
+  since_many: "have been cut off from other cluster nodes"
+  now: "is cut off from other cluster nodes"
+  now_many: "are cut off from other cluster nodes"
+  recovered: "regained corosync connectivity"
+  reason: "the cluster network failed[[ on {elsewhere}]]"
 criticality: high
+severity_reason: "nodes that cannot reach a majority lose quorum, and HA fences them"
 criticality_when:
-  - {to: catastrophic, because: "quorum was lost by it", when: {state: node.inquorate, where: {opened_by: {not: start}}, on: any, between: [trouble.start - 5s, trouble.end]}}
-  - {to: catastrophic, because: "a node was lost by it", when: {state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}}
+  - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.92
+course: outage
+intermittent: {repeated: {above: 1}}
 per: node
 merge: {within: 30s, on: any, edges: both}
 find:
@@ -20,8 +37,8 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.5, because: "the node's own network card lost its carrier", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
-      - {weight: 1.0, because: "links went down before the membership changed", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
+      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
     decided_by: "switch logs and port counters, `ethtool -S` of the cluster interfaces"
   - name: starved-host
     cause: starved_host
@@ -33,14 +50,14 @@ causes:
     cause: daemon_crash
     prior: -1.5
     for:
-      - {weight: 4.0, because: "corosync ended on the node without being stopped", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
+      - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
     decided_by: "`coredumpctl list` on the node"
   - name: power-loss
     cause: power_loss
     prior: -1.5
     for:
-      - {weight: 3.5, because: "the node itself went down without a shutdown, so its links did too", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
-    decided_by: "the BMC's event log of the node"
+      - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    decided_by: "the node's BMC event log"
 look:
   - text: "See which links work now"
     on: "any node"
@@ -53,7 +70,8 @@ look:
 hold:
   - text: "Do not restart corosync on several nodes at once while links come and go"
 press:
-  - text: "Mend card, cable, port, VLAN or switch, in this order; corosync joins again by itself"
+  - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
+    acts: ["reconnect nodes"]
     while: lasting
 later:
   - text: "Give corosync a second link on another card and another switch"

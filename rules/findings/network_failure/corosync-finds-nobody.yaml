@@ -1,13 +1,18 @@
 id: corosync-finds-nobody
 class: network_failure
-title: "Corosync on {node} cannot form a cluster"
-summary: "Corosync on {node} found no other node that it could form a cluster with[[ at {alone.start}]]: its packets are blocked, go one way only, or are made with another key."
+check: "Corosync cluster formation"
+component: cluster
+title: "Corosync[[ on {node}]] could not form a cluster"
+summary: "Corosync[[ on {node}]] reported[[ at {alone.start}]] that it could not form a cluster. The usual causes are a firewall, traffic that passes in only one direction, or a different authentication key."
 headline:
-  says: "could not form a cluster with the other nodes"
-  many: "could not form a cluster with each other"
-  reason: "its corosync reached no other node"
+  says: "could not form a cluster"
+  since: "has been unable to form a cluster"
+  now: "cannot form a cluster"
+  reason: "corosync[[ on {elsewhere}]] could not form a cluster"
 criticality: high
+severity_reason: "a node without a cluster membership has no quorum"
 confidence: 0.9
+course: outage
 per: node
 merge: 10m
 find:

@@ -1,13 +1,21 @@
 id: corosync-packets-refused
 class: network_failure
-title: "Corosync on {node} refused packets that are not signed with its key"
-summary: "Corosync on {node} dropped packets[[ from {packet.start}]][[ to {packet.end}]][[ ({packet.fields.peer})]], as they were made with another key or another encryption."
+check: "Corosync packet authentication"
+component: cluster
+title: "Corosync[[ on {node}]] rejected packets that it could not authenticate"
+summary: "Corosync[[ on {node}]] rejected packets[[ from {packet.fields.peer}]] that it could not authenticate or decrypt[[, starting at {packet.start}]]. The sender probably uses a different key or different encryption settings."
 headline:
-  subject: "Corosync on {node}"
-  says: "refused packets that were made with another key"
-  reason: "its corosync key differs from the others'"
+  subject: "Corosync[[ on {node}]]"
+  says: "rejected packets that it could not authenticate"
+  since: "has been rejecting packets that it cannot authenticate"
+  now: "is rejecting packets that it cannot authenticate"
+  consequence: "The sender probably uses a different key."
+  reason: "corosync[[ on {elsewhere}]] rejected packets that failed authentication"
 criticality: medium
+severity_reason: "a node with a different key cannot join the cluster"
 confidence: 0.85
+course: outage
+intermittent: true
 per: node
 merge: 1h
 find:

@@ -1,14 +1,18 @@
 id: damaged-packets
 class: network_failure
-title: "Network card {bad.fields.card} of {node} receives damaged packets"
-summary: "Network card {bad.fields.card} of {node} counts {bad.fields.errors} damaged packets beside {bad.fields.packets} good ones ({bad.fields.percent} %). That is the cable, a plug or the port of the switch, seldom the card."
+check: "NIC receive errors"
+title: "NIC {bad.fields.card}[[ on {node}]] received damaged packets"
+summary: "NIC {bad.fields.card}[[ on {node}]] counted {bad.fields.errors} receive errors and {bad.fields.packets} good packets ({bad.fields.percent}% errors). The counters do not show when the errors occurred. The usual cause is the cable, a connector or the switch port."
 headline:
-  subject: "Network card {bad.fields.card} of {node}"
-  says: "receives damaged packets ({bad.fields.percent} % errors): look at its cable and the switch port"
-  many: "receive damaged packets"
-  reason: "its network card {bad.fields.card} received damaged packets"
+  subject: "NIC {bad.fields.card}[[ on {node}]]"
+  says: "showed {bad.fields.percent}% receive errors"
+  now: "shows {bad.fields.percent}% receive errors"
+  consequence: "The usual cause is the cable or the switch port."
+  reason: "NIC {bad.fields.card}[[ on {elsewhere}]] received damaged packets"
 criticality: medium
+severity_reason: "lost packets slow down storage and corosync traffic"
 confidence: 0.9
+course: fault
 per: node
 find:
   - {as: bad, state: card.damaged, on: same}
@@ -19,7 +23,8 @@ look:
     expect: "The same number of `errors` twice: it is over."
 hold: []
 press:
-  - text: "If they grow: change the cable of {bad.fields.card}, then the port of the switch, then the module or card"
+  - text: "If the errors keep rising, replace the cable of {bad.fields.card}, then the switch port, then the transceiver or NIC"
+    follows_check: true
 why: |
   Each damaged packet is lost and has to be sent again: storage becomes slow, and corosync may lose its token.
 not_to_confuse:

@@ -1,15 +1,21 @@
 id: firewall-drops-corosync
 class: network_failure
-title: "The firewall of {node} dropped the cluster's traffic"
-summary: "{node} refused corosync's packets from {drop.fields.src} to port {drop.fields.dpt} [[from {drop.start}]][[ to {drop.end}]], while the cluster network was in trouble."
+check: "Firewall rules for corosync"
+component: cluster
+title: "The firewall[[ on {node}]] dropped corosync traffic"
+summary: "The firewall[[ on {node}]] dropped corosync packets from {drop.fields.src} to port {drop.fields.dpt}[[, starting at {drop.start}]]. The cluster had corosync errors or lacked quorum at about the same time."
 headline:
-  says: "cut itself off by its own firewall"
-  many: "cut themselves off by their own firewalls"
-  reason: "its firewall dropped the cluster's traffic"
+  subject: "The firewall[[ on {node}]]"
+  says: "dropped corosync traffic"
+  since: "has been dropping corosync traffic"
+  now: "is dropping corosync traffic"
+  reason: "the firewall[[ on {elsewhere}]] dropped corosync traffic"
 criticality: high
+severity_reason: "blocked corosync traffic can isolate a node"
 criticality_when:
-  - {to: catastrophic, because: "nodes had no quorum meanwhile", when: {state: node.inquorate, on: any, between: [drop.start - 2m, drop.end + 5m]}}
+  - {to: catastrophic, because: "a node had no quorum at about that time", when: {state: node.inquorate, on: any, between: [drop.start - 2m, drop.end + 5m]}}
 confidence: 0.9
+course: outage
 per: node
 merge: 1h
 find:

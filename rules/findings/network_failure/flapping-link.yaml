@@ -1,21 +1,29 @@
 id: flapping-link
 class: network_failure
-title: "A cluster link failed or flapped ({nodes})"
-summary: "From {trouble.start}[[ until {trouble.end}]] cluster links ({trouble.fields.links}) went down[[, {trouble.fields.flaps} in the worst stretch]].[[ {trouble.fields.redundancy}]]"
+check: "Corosync link stability"
+component: cluster
+title: "A corosync link of {nodes} {trouble.fields.shape}"
+summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]].[[ {trouble.fields.redundancy}]]"
 phrases:
-  trouble.fields.flaps: {"0": "once", "1": "once", "2": "twice"}
+  trouble.fields.shape: {flapping: "flapped", link: "went down"}
   trouble.fields.redundancy:
-    held: "Other links held, so no node was lost by it."
-    lost: "For a while no link to another node was left."
-    unknown: "Whether other links held is not known."
+    held: "Corosync did not report losing all links to any node at that time."
+    lost: "For a time, at least one node was unreachable on all links."
+    unknown: "The logs do not show whether another link stayed up."
 headline:
-  says: "had a cluster link that failed[[ (link {trouble.fields.numbers})]]"
-  many: "had cluster links that failed[[ (link {trouble.fields.numbers})]]"
-  reason: "its cluster link failed"
+  subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]]"
+  says: "{trouble.fields.shape}"
+  since: "has been down or unstable"
+  now: "is down or unstable"
+  recovered: "came up again"
+  reason: "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
 criticality: high
+severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:
-  - {to: medium, because: "another link held, so membership and quorum were not touched", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: medium, because: "corosync did not report losing all links to any node", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.92
+course: outage
+intermittent: {flaps: {above: 1}}
 per: node
 merge: {within: 10m, on: any}
 find:
@@ -25,7 +33,9 @@ causes:
     cause: network
     prior: 1.5
     for:
-      - {weight: 2.0, because: "the network card lost its carrier", event: [nic_link_down, bond_slave_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.end + 5s]}
+      - {weight: 2.0, because: "the NIC lost its link or hung", event: [nic_link_down, bond_slave_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.end + 5s]}
+    against:
+      - {weight: 2.0, because: "the node was unreachable on all links, and no line of its own shows that it kept running", state: node.network_trouble, where: {own_log: "no", redundancy: lost, shape: link}, on: same, between: [trouble.start, trouble.start]}
     decided_by: "switch port counters and `ethtool -S` of the interface"
   - name: unknown
     cause: unknown

@@ -1,13 +1,17 @@
 id: large-packets-lost
 class: network_failure
-title: "Only small packets pass between {node} and another node"
-summary: "Corosync on {node} had to make its packets smaller[[ at {small.start}]]: {small.fields.new} bytes pass on link {small.fields.link} to node {small.fields.node}, and {small.fields.old} no longer do."
+check: "Path MTU changes on corosync links"
+component: cluster
+title: "The path MTU between {node} and another node dropped"
+summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]]. No increase was logged in the next 10 minutes."
 headline:
-  says: "can send only small packets to another node (MTU)"
-  many: "can send only small packets to other nodes (MTU)"
-  reason: "large packets were lost on its network (MTU)"
+  subject: "The path MTU of a corosync link[[ on {node}]]"
+  says: "dropped to {small.fields.new} bytes"
+  reason: "the path MTU[[ on {elsewhere}]] dropped to {small.fields.new} bytes"
 criticality: low
+severity_reason: "corosync keeps working with smaller packets, but other traffic on that path may stall"
 confidence: 0.8
+course: event
 per: node
 merge: 1h
 find:

@@ -1,13 +1,18 @@
 id: link-disconnected
 class: network_failure
-title: "{node} has cluster links that are not connected"
-summary: "corosync-cfgtool on {node} shows links to other nodes as disconnected: `{links.quote}`."
+check: "Corosync link status"
+component: cluster
+title: "{node} had disconnected corosync links"
+summary: "The output of `corosync-cfgtool`[[ on {node}]] shows at least one link to another node as disconnected. It does not show since when, or whether the link or the other node is down."
 headline:
-  says: "has cluster links that are not connected"
-  many: "have cluster links that are not connected"
-  reason: "its cluster links are not connected"
+  says: "had disconnected corosync links"
+  now: "has disconnected corosync links"
+  now_many: "have disconnected corosync links"
+  reason: "corosync links[[ of {elsewhere}]] were disconnected"
 criticality: high
+severity_reason: "a node is unreachable, or reachable with less redundancy"
 confidence: 0.95
+course: outage
 per: node
 merge: 1d
 find:
@@ -22,7 +27,8 @@ look:
 hold:
   - text: "Do not restart corosync before the links of the other nodes were looked at"
 press:
-  - text: "Start the node that is off, or mend card, cable, port or VLAN of the link that is down"
+  - text: "Start the node that is down, or fix the NIC, cable, switch port or VLAN of the disconnected link"
+    acts: ["reconnect nodes"]
     while: lasting
 why: |
   With one link left, the next fault of a cable or switch cuts the node off; with none it is cut off already.

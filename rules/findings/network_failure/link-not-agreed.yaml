@@ -1,14 +1,18 @@
 id: link-not-agreed
 class: network_failure
-title: "A network card of {node} has a cable and no link"
-summary: "`ethtool` on {node} says of a network card: no link, {card.fields.reason}. Card, cable or transceiver and the port at the other end do not agree."
+check: "NIC link negotiation"
+title: "A NIC[[ on {node}]] could not establish a link"
+summary: "`ethtool`[[ on {node}]] reports no link on a NIC: {card.fields.reason}. Check the NIC, the cable or transceiver, and the port at the other end."
 headline:
-  subject: "A network card of {node}"
-  says: "has a cable and no link"
+  subject: "A NIC[[ on {node}]]"
+  says: "could not establish a link"
+  now: "cannot establish a link"
   detail: "{card.fields.reason}"
-  reason: "its network card has no link"
+  reason: "a NIC[[ on {elsewhere}]] had no link"
 criticality: medium
+severity_reason: "a NIC without a link carries no traffic"
 confidence: 0.95
+course: fault
 per: node
 merge: 1d
 find:

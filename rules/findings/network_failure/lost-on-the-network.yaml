@@ -1,29 +1,47 @@
 id: lost-on-the-network
 class: network_failure
-title: "The others lost {trouble.node} on the cluster network"
-summary: "The others ({trouble.fields.peers}) did not hear {trouble.node} on the cluster links[[ from {trouble.start}]][[ until {trouble.end}]]; its own log of that time is not there, so the network may have failed or the node itself; token losses: {trouble.fields.token_losses}, new memberships: {trouble.fields.memberships}."
+check: "Nodes that stopped responding to corosync"
+component: cluster
+title: "{trouble.node} stopped responding to corosync"
+summary: "{trouble.node} stopped responding[[ to {trouble.fields.peer_names}]][[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]]. Its own log of that time is not in the bundle, so it is unknown whether the node or its network failed.[[ {trouble.fields.closed_by}]]"
+phrases:
+  trouble.fields.closed_by:
+    up: "It responded again at {trouble.end}."
+    boot_end: "The logs do not show that it responded again."
+    stopped: "The logs do not show that it responded again."
+    quiet: "The last error was logged at {trouble.end}."
+    last_message: "The logs do not show that it responded again."
 headline:
-  says: "was lost on the cluster network"
-  many: "were lost on the cluster network"
-  reason: "its network failed"
+  says: "stopped responding"
+  since: "has been unreachable"
+  since_many: "have been unreachable"
+  now: "is unreachable"
+  now_many: "are unreachable"
+  recovered: "responded again"
+  consequence: "The node's own log is needed to determine why."
+  reason: "the node[[ {elsewhere}]] stopped responding"
 criticality: high
+severity_reason: "the cluster cannot reach the node"
 criticality_when:
-  - {to: catastrophic, because: "quorum was lost by it", when: {state: node.inquorate, where: {opened_by: {not: start}}, on: any, between: [trouble.start - 5s, trouble.end]}}
-  - {to: catastrophic, because: "a node was lost by it", when: {state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}}
+  - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.6
+course: outage
+intermittent: {repeated: {above: 1}}
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: ""}, on: same}
   - {as: blind, absence: {state: node.running, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
   - {as: untold, absence: {state: node.unreachable, where: {meanwhile: [ran_on, restarted]}, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
 causes:
+  # To its peers, a dead node and a dead network look the same, so their lost links are no evidence for either.
   - name: network
     cause: network
-    prior: 0.5
+    prior: 0.0
     for:
-      - {weight: 2.5, because: "the node's own network card lost its carrier", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
-      - {weight: 1.0, because: "links went down before the membership changed", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
-    decided_by: "switch logs and port counters, `ethtool -S` of the cluster interfaces"
+      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 1.5, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the node's own journal, and the log of its switch port"
   - name: starved-host
     cause: starved_host
     prior: -1.0
@@ -32,16 +50,19 @@ causes:
     decided_by: "load and memory history of the node"
   - name: daemon-crash
     cause: daemon_crash
-    prior: -1.5
+    prior: -1.0
     for:
-      - {weight: 4.0, because: "corosync ended on the node without being stopped", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
+      - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
     decided_by: "`coredumpctl list` on the node"
   - name: power-loss
     cause: power_loss
-    prior: -1.5
+    prior: 0.0
     for:
-      - {weight: 3.5, because: "the node itself went down without a shutdown, so its links did too", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
-    decided_by: "the BMC's event log of the node"
+      - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    against:
+      - {weight: 3.0, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the node's BMC event log"
+  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal from five minutes before"}
 look:
   - text: "See whether {trouble.node} is back on all links"
     on: "any node"
@@ -50,9 +71,12 @@ look:
 hold:
   - text: "Do not restart corosync on several nodes at once while links come and go"
 press:
+  - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
+    while: lasting
   - text: "Collect the logs of {trouble.node}, which tell whether the network or the node itself failed, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{trouble.node} sh -s -- -o - > {trouble.node}.tgz"
+    reaches: "{trouble.node}"
 why: |
   Corosync needs every node within a few milliseconds. When a link is silent for longer than the token timeout the others form a
   membership without the node; alone it has no majority, and with armed HA it resets itself.
@@ -76,7 +100,7 @@ examples:
         Mar 14 02:13:14 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     files: {beta/etc/corosync/corosync.conf: "totem {\n  cluster_name: demo\n  version: 2\n}\nnodelist {\n  node {\n    name: alpha\n    nodeid: 1\n    quorum_votes: 1\n    ring0_addr: 192.0.2.11\n  }\n  node {\n    name: beta\n    nodeid: 2\n    quorum_votes: 1\n    ring0_addr: 192.0.2.12\n  }\n  node {\n    name: gamma\n    nodeid: 3\n    quorum_votes: 1\n    ring0_addr: 192.0.2.13\n  }\n}\nquorum {\n  provider: corosync_votequorum\n}\n"}
-    expect: {fires: {nodes: [alpha]}}
+    expect: {fires: {nodes: [alpha], cause: unknown}}
   - name: links go down after a clean leave
     lines:
       beta: |

@@ -1,13 +1,18 @@
 id: network-dead-on-several-nodes
 class: network_failure
-title: "{one.fields.ifname} has no link on several nodes"
-summary: "{one.fields.ifname} has no link on several nodes, among them {one.fields.address} and {other.fields.address}: in that network no node reaches another."
+check: "Interfaces without a link on several nodes"
+title: "{one.fields.ifname} had no link on several nodes"
+summary: "The routing tables show {one.fields.ifname} without a link on several nodes, including those with the addresses {one.fields.address} and {other.fields.address}. These nodes cannot reach each other on that network. A shared switch is the most likely cause."
 headline:
-  subject: "{one.fields.ifname}"
-  says: "has no link on several nodes, so their switch is probably off"
+  subject: "Interface {one.fields.ifname}"
+  says: "had no link on several nodes"
+  now: "has no link on several nodes"
+  consequence: "A shared switch is the most likely cause."
   reason: "{one.fields.ifname} had no link on several nodes"
 criticality: high
+severity_reason: "several nodes cannot use that network"
 confidence: 0.93
+course: fault
 per: cluster
 merge: {within: 1d, on: any}
 find:

@@ -1,13 +1,20 @@
 id: network-loop
 class: network_failure
-title: "Bridge {loop.fields.bridge} of {node} got its own packets back"
-summary: "Packets that {node} had sent came back on {loop.fields.iface}[[ from {loop.start}]][[ to {loop.end}]]: the network has a loop, two ports have one address, or the ports of a bond do not belong together on the switch."
+check: "Network loops"
+title: "Bridge {loop.fields.bridge}[[ on {node}]] received its own packets"
+summary: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address on {loop.fields.iface}[[, starting at {loop.start}]]. The usual causes are a network loop, a duplicate MAC address, or bond ports that are not aggregated on the switch."
 headline:
-  subject: "Bridge {loop.fields.bridge} of {node}"
-  says: "got its own packets back, as in a network loop"
-  reason: "its network had a loop"
+  subject: "Bridge {loop.fields.bridge}[[ on {node}]]"
+  says: "received its own packets"
+  since: "has been receiving its own packets"
+  now: "is receiving its own packets"
+  consequence: "This points to a network loop."
+  reason: "bridge {loop.fields.bridge}[[ on {elsewhere}]] showed signs of a network loop"
 criticality: medium
+severity_reason: "a network loop can flood the links that corosync uses"
 confidence: 0.85
+course: outage
+intermittent: true
 per: node
 merge: 1h
 find:

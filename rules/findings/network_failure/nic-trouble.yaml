@@ -1,14 +1,27 @@
 id: nic-trouble
 class: network_failure
-title: "Network card[[ {trouble.fields.nic}]] of {node} lost its link"
-summary: "The kernel of {node} reported that network card[[ {trouble.fields.nic}]] lost its link[[ at {trouble.start}]][[; the last sign of it is of {trouble.end}]][[ ({trouble.fields.times})]]."
+check: "NIC link state"
+title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
+summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}, first]][[ at {trouble.start}]].[[ {trouble.fields.closed_by}]]"
+phrases:
+  trouble.fields.closed_by:
+    up: "The link was up again at {trouble.end}."
+    boot_end: "The node went down at {trouble.end}."
+    stopped: "[[The last link loss was logged at {trouble.end}.]]"
+    quiet: "[[The last link loss was logged at {trouble.end}.]]"
+    last_message: "[[The last of the {trouble.fields.times} was at {trouble.end}.]]"
 headline:
-  subject: "Network card[[ {trouble.fields.nic}]] of {node}"
+  subject: "NIC[[ {trouble.fields.nic}]][[ on {node}]]"
   says: "lost its link[[ {trouble.fields.times}]]"
-  many: "have network cards that lost their links"
-  reason: "its network card[[ {trouble.fields.nic}]] lost its link"
+  since: "has had no link"
+  now: "has no link"
+  recovered: "regained its link"
+  reason: "NIC[[ {trouble.fields.nic}]][[ on {elsewhere}]] lost its link"
 criticality: high
+severity_reason: "a NIC without a link carries no cluster, storage or guest traffic"
 confidence: 0.92
+course: outage
+intermittent: {drops: {above: 1}}
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: nic, explained_by: ""}, on: same}
@@ -22,7 +35,7 @@ causes:
   - name: unknown
     cause: unknown
     prior: 0.0
-    decided_by: "whether somebody worked at the cable: the log shows the link alone"
+    decided_by: "whether someone worked on the cabling at that time"
 look:
   - text: "See the driver and the errors of network card {trouble.fields.nic}"
     on: "{node}"
@@ -31,7 +44,9 @@ look:
 hold:
   - text: "Do not move the cluster link to another card before its name and VLAN are checked"
 press:
-  - text: "If it is still down: change the cable, then the port of the switch"
+  - text: "If the link is still down, replace the cable, then try another switch port"
+    follows_check: true
+    acts: ["reconnect nodes"]
     while: lasting
 why: |
   Without its link the card carries nothing: no cluster link, storage or guest. Cable, port and the device at the other end are as

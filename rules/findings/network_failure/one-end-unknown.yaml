@@ -1,16 +1,36 @@
 id: one-end-unknown
 class: network_failure
-title: "{node} and its peers lost each other; whose fault cannot be told"
-summary: "{node} and {trouble.fields.peers} did not hear each other on the cluster links[[ from {trouble.start}]][[ until {trouble.end}]]; the logs at hand do not decide which end failed; token losses: {trouble.fields.token_losses}, new memberships: {trouble.fields.memberships}."
+check: "Corosync connectivity between pairs of nodes"
+component: cluster
+title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
+summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]]. The logs do not show which side was at fault. {trouble.fields.closed_by}"
+phrases:
+  trouble.fields.peer_names: {"": "its peers"}
+  trouble.fields.closed_by:
+    up: "Connectivity was restored at {trouble.end}."
+    boot_end: "The outage lasted at least until {trouble.end}, when the node went down."
+    stopped: "The outage lasted at least until {trouble.end}, when corosync stopped on a node that reported it."
+    quiet: "The last error was logged at {trouble.end}."
+    last_message: "The logs do not show a recovery."
+    "": "The logs do not show a recovery."
 headline:
-  says: "lost the cluster network"
-  many: "lost the cluster network"
-  reason: "its network failed"
+  says: "lost contact with {trouble.fields.peer_names}"
+  many: "lost contact with their peers"
+  since: "has been out of contact with {trouble.fields.peer_names}"
+  since_many: "have been out of contact with their peers"
+  now: "is out of contact with {trouble.fields.peer_names}"
+  now_many: "are out of contact with their peers"
+  recovered: "regained contact"
+  consequence: "The logs do not show which side was at fault."
+  reason: "the corosync connection between {node} and {trouble.fields.peer_names} failed"
 criticality: high
+severity_reason: "nodes that cannot reach each other cannot stay in one membership"
 criticality_when:
-  - {to: catastrophic, because: "quorum was lost by it", when: {state: node.inquorate, where: {opened_by: {not: start}}, on: any, between: [trouble.start - 5s, trouble.end]}}
-  - {to: catastrophic, because: "a node was lost by it", when: {state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}}
+  - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.85
+course: outage
+intermittent: {repeated: {above: 1}}
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", explained_by: ""}, on: same}
@@ -19,9 +39,23 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.5, because: "the node's own network card lost its carrier", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
-      - {weight: 1.0, because: "links went down before the membership changed", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
+      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
+    against:
+      - {weight: 1.5, because: "no line of the node itself shows that it kept running", absence: {any: [{state: node.running, on: same, between: [trouble.start, trouble.start + 1m]}, {state: node.network_trouble, where: {reporters: {has: "{node}"}}, on: same, between: [trouble.start, trouble.start]}]}, coverage: best_effort}
     decided_by: "switch logs and port counters, `ethtool -S` of the cluster interfaces"
+  - name: others-down
+    cause: others_down
+    prior: -4.0
+    for:
+      - {weight: 5.2, because: "only one peer was lost, and no log shows that it kept running", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the journal of the peer that was lost"
+  - name: unknown
+    cause: unknown
+    prior: -4.0
+    for:
+      - {weight: 5.6, because: "a lost peer and a lost network path look the same from one side", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the journal of the peer that was lost"
   - name: starved-host
     cause: starved_host
     prior: -1.0
@@ -32,14 +66,14 @@ causes:
     cause: daemon_crash
     prior: -1.5
     for:
-      - {weight: 4.0, because: "corosync ended on the node without being stopped", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
+      - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
     decided_by: "`coredumpctl list` on the node"
   - name: power-loss
     cause: power_loss
     prior: -1.5
     for:
-      - {weight: 3.5, because: "the node itself went down without a shutdown, so its links did too", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
-    decided_by: "the BMC's event log of the node"
+      - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    decided_by: "the node's BMC event log"
 look:
   - text: "See which links work now, from both ends"
     on: "{node}"
@@ -52,7 +86,8 @@ look:
 hold:
   - text: "Do not restart corosync on several nodes at once while links come and go"
 press:
-  - text: "Mend card, cable, port, VLAN or switch, in this order; corosync joins again by itself"
+  - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
+    acts: ["reconnect nodes"]
     while: lasting
 later:
   - text: "Give corosync a second link on another card and another switch"

@@ -1,13 +1,21 @@
 id: path-mtu
 class: network_failure
-title: "Path MTU discovery failed on the cluster links of {nodes}"
-summary: "knet on {nodes} could not settle the packet size of a link[[ from {trouble.start}]][[ until {trouble.end}]]. Small packets pass, big ones do not: links look up while the cluster stalls.[[ The cards are set to packets of {size.fields.mtu} bytes, which do not arrive.]]"
+check: "Path MTU discovery on corosync links"
+component: cluster
+title: "Path MTU discovery failed on the corosync links of {nodes}"
+summary: "Path MTU discovery failed on a corosync link of {nodes}[[, starting at {trouble.start}]]. If only small packets pass, the link appears to be up while cluster traffic stalls.[[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
 headline:
-  says: "loses large packets on the cluster network (MTU)"
-  many: "lose large packets on the cluster network (MTU)"
-  reason: "large packets were lost on its network (MTU)"
+  says: "had path MTU errors on the cluster network"
+  since: "has had path MTU errors on the cluster network"
+  since_many: "have had path MTU errors on the cluster network"
+  now: "has path MTU errors on the cluster network"
+  now_many: "have path MTU errors on the cluster network"
+  reason: "path MTU discovery failed on the cluster network[[ of {elsewhere}]]"
 criticality: high
+severity_reason: "corosync stalls when its large packets are dropped"
 confidence: 0.9
+course: fault
+intermittent: true
 per: node
 merge: {within: 10m, on: any}
 find:

@@ -1,13 +1,20 @@
 id: qdevice-lost
 class: network_failure
+check: "QDevice connectivity"
+component: qdevice
 title: "{node} lost contact with the QDevice"
-summary: "{node} lost the QDevice's vote[[ at {lost.start}]][[ and still missed it at {lost.end}]]. The cluster goes on while its nodes see each other; the next loss of a node would cost quorum."
+summary: "{node} lost contact with the QDevice[[ at {lost.start}]].[[ The errors continued for {lost.duration}.]] Without the QDevice vote, the loss of one node can cost the cluster its quorum."
 headline:
-  says: "lost its QDevice"
-  many: "lost their QDevice"
-  reason: "the QDevice was away"
+  says: "lost contact with the QDevice"
+  since: "has had no contact with the QDevice"
+  since_many: "have had no contact with the QDevice"
+  now: "has no contact with the QDevice"
+  now_many: "have no contact with the QDevice"
+  reason: "the QDevice was unreachable"
 criticality: medium
+severity_reason: "without the QDevice vote, the loss of one node can cost the cluster its quorum"
 confidence: 0.95
+course: outage
 per: node
 merge: 30s
 find:

@@ -1,12 +1,16 @@
 id: qdevice-server-lost-node
 class: network_failure
-title: "The QDevice's server lost the node at {client.fields.client}"
-summary: "The server of the quorum device heard nothing from {client.fields.client} for {client.fields.ms} ms[[, at {client.start},]] and dropped it. That node has no vote of the QDevice until it connects again."
+check: "Client timeouts on the QDevice server"
+component: qdevice
+title: "The QDevice server disconnected client {client.fields.client}"
+summary: "The QDevice server received nothing from {client.fields.client} for {client.fields.ms} ms and disconnected it[[ at {client.start}]]. That node has no QDevice vote until it reconnects."
 headline:
-  subject: "The QDevice's server"
-  says: "lost a node of the cluster"
+  subject: "The QDevice server"
+  says: "disconnected an unresponsive node"
 criticality: low
+severity_reason: "the node lacks the QDevice vote only until it reconnects"
 confidence: 0.9
+course: event
 per: node
 merge: 10m
 find:
@@ -18,7 +22,8 @@ look:
     expect: "`State: Connected`."
 hold: []
 press:
-  - text: "If a node has no QDevice, mend its way to the QDevice's server (port 5403)"
+  - text: "If a node is not connected, restore its network path to the QDevice server (TCP port 5403)"
+    follows_check: true
     while: lasting
 why: |
   Without the QDevice the next loss of a node may cost the quorum.

@@ -1,15 +1,23 @@
 id: retransmit-storm
 class: network_failure
-title: "Corosync had to repeat messages in a storm ({nodes})"
-summary: "{node} logged {trouble.fields.retransmits} retransmit lists[[ from {trouble.start}]][[ until {trouble.end}]]: messages of the ring were lost or late."
+check: "Corosync retransmits"
+component: cluster
+title: "Corosync retransmitted many messages[[ ({nodes})]]"
+summary: "Corosync logged at least {trouble.fields.retransmits} retransmit lists[[ from {trouble.start} to {trouble.end}]]. Cluster messages were lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
 headline:
-  says: "lost data on the cluster network (retransmits)"
-  many: "lost data on the cluster network (retransmits)"
-  reason: "its network lost data"
+  subject: "Corosync"
+  says: "retransmitted many messages"
+  since: "has been retransmitting many messages"
+  now: "is retransmitting many messages"
+  consequence: "Packets on the cluster network were lost or delayed."
+  reason: "packets on the cluster network were lost or delayed"
 criticality: high
+severity_reason: "sustained retransmits can end in a token timeout"
 criticality_when:
-  - {to: medium, because: "quorum and membership held", when: {state: node.network_trouble, where: {quorum: kept, memberships: "0"}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: medium, because: "no loss of quorum or change of membership was logged", when: {state: node.network_trouble, where: {quorum: kept, memberships: "0"}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.9
+course: outage
+intermittent: true
 per: node
 merge: {within: 2m, on: any}
 find:
@@ -19,7 +27,7 @@ causes:
     cause: network
     prior: 0.7
     for:
-      - {weight: 1.5, because: "links or token were lost in the same minutes", event: [knet_link_down, totem_token_lost, totem_token_warning], on: any, between: [trouble.start - 1m, trouble.end]}
+      - {weight: 1.5, because: "a link went down or the token was late at about the same time", event: [knet_link_down, totem_token_lost, totem_token_warning], on: any, between: [trouble.start - 1m, trouble.end]}
     decided_by: "traffic on the cluster network at that time: backup, migration, storage, Ceph"
   - name: starved-host
     cause: starved_host

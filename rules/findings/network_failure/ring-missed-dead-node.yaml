@@ -1,13 +1,17 @@
 id: ring-missed-dead-node
 class: network_failure
-title: "The others lost the token of {trouble.node} because it went down"
-summary: "The ring broke at {trouble.start} when {trouble.node} went down without leaving. That is the consequence of its end, not its cause; the network is not at fault by this."
+check: "Corosync errors caused by a node that went down"
+component: cluster
+title: "Corosync lost {trouble.node} because the node went down"
+summary: "Corosync lost {trouble.node}[[ at {trouble.start}]], when the node went down unexpectedly. These errors are a consequence of that, and do not indicate a network fault."
 headline:
-  says: "went off, so the others lost its token,"
-  many: "went off, so the others lost their tokens,"
-  reason: "it went off"
+  says: "dropped out of the cluster"
+  because: "the node went down"
+  reason: "the node[[ {elsewhere}]] went down"
 criticality: info
+severity_reason: "these corosync errors are expected when a node goes down"
 confidence: 0.9
+course: event
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {explained_by: boot_end}, on: same}
@@ -15,7 +19,7 @@ find:
   - {as: seen, event: [totem_token_lost, totem_leave_not_received, totem_token_warning, knet_no_active_links], on: other, between: [trouble.start - 5s, trouble.start + 30s], optional: true}
 nodes: [seen]
 causes:
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "what ended the node: see the finding about its boot"}
+  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the finding about the node's unclean shutdown"}
 look:
   - text: "Read the last lines of {trouble.node} before it ended: they come before all trouble on the ring"
     on: "{trouble.node}"

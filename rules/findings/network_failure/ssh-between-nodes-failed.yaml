@@ -1,12 +1,16 @@
 id: ssh-between-nodes-failed
 class: network_failure
-title: "{node} could not open an ssh connection[[ to {refused.fields.host}]]"
-summary: "{node} could not reach another node by ssh[[ at {refused.start}]]: \"{refused.quote}\". Migration, replication and the console of other nodes need it."
+check: "SSH connections between nodes"
+component: cluster
+title: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed"
+summary: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed[[ at {refused.start}]]: \"{refused.quote}\". Migration, replication and remote consoles need SSH between the nodes."
 headline:
-  says: "could not open an ssh connection[[ to {refused.fields.host}]]"
-  reason: "ssh between the nodes failed"
+  says: "could not open an SSH connection[[ to {refused.fields.host}]]"
+  reason: "an SSH connection[[ to {refused.fields.host}]] failed"
 criticality: low
+severity_reason: "no failed task or job was logged with it"
 confidence: 0.85
+course: event
 per: node
 merge: 1h
 find:

@@ -1,13 +1,23 @@
 id: switch-lost
 class: network_failure
-title: "{lost.fields.count} nodes lost their network links in the same moment[[ ({lost.fields.interface})]]"
-summary: "{nodes} lost their links[[ ({lost.fields.interface})]] in the same seconds[[ at {lost.start}]][[ and had them back at {lost.end}]]. Cards and cables of several nodes do not fail together: it was the switch, its power, or what lies behind it. What the nodes reach over it was away meanwhile."
+check: "Simultaneous link loss on several nodes"
+component: cluster
+title: "{lost.fields.count} nodes lost their network links at the same time, which points to a switch"
+summary: "{nodes} lost their network links[[ ({lost.fields.interface})]] within seconds of each other[[ at {lost.start}]].[[ Each had a link again by {lost.end}.]] NICs and cables of several nodes rarely fail together, so the likely cause is a shared switch or its power supply."
 headline:
-  says: "lost their network[[ ({lost.fields.interface})]] at once, so probably its switch failed,"
-  many: "lost their network[[ ({lost.fields.interface})]] at once, so probably its switch failed,"
-  reason: "{lost.fields.count} nodes lost their links at once[[ ({lost.fields.interface})]], as behind one switch"
+  says: "lost network links[[ ({lost.fields.interface})]]"
+  many: "lost their network links simultaneously[[ ({lost.fields.interface})]]"
+  since: "has had no network link[[ on {lost.fields.interface}]]"
+  since_many: "have had no network link[[ on {lost.fields.interface}]]"
+  now: "has no network link[[ on {lost.fields.interface}]]"
+  now_many: "have no network link[[ on {lost.fields.interface}]]"
+  recovered: "had a network link again"
+  consequence: "A shared switch is the likely cause."
+  reason: "{lost.fields.count} nodes lost their network links simultaneously (likely a switch failure)"
 criticality: high
+severity_reason: "several nodes lost a network at the same time"
 confidence: 0.9
+course: outage
 per: node
 merge: {within: 5s, on: any}
 find:
@@ -22,7 +32,8 @@ look:
 hold:
   - text: "Change no cards and restart no node for it: guests that wait for their storage go on when the network is back"
 press:
-  - text: "See whether the switch has power and lights at its ports; switch it off and on"
+  - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
+    acts: ["reconnect nodes"]
     while: lasting
 later:
   - text: "Ask the log of the switch why it went down, and give each bond ports of two switches"
@@ -48,6 +59,18 @@ examples:
         Mar 14 02:13:08 gamma kernel: igb 0000:01:00.0 eno1: igb: eno1 NIC Link is Down
         Mar 14 02:30:00 gamma CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha, beta, gamma], count: 1}}
+  - name: two nodes lose each other and the third in one second
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: igb 0000:01:00.0 eno1: igb: eno1 NIC Link is Down
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down
+      beta: |
+        Mar 14 02:13:07 beta kernel: igb 0000:01:00.0 eno1: igb: eno1 NIC Link is Down
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down
+    expect: {fires: {nodes: [alpha, beta], count: 1}}
   - name: a card fails that is joined to the others by cables
     lines:
       alpha: |

@@ -1,15 +1,21 @@
 id: token-late
 class: network_failure
-title: "The token of the ring was late ({nodes})"
-summary: "At {trouble.start} the ring waited for its token[[, and again and again for {trouble.duration}]] (warnings: {trouble.fields.token_warnings}, losses: {trouble.fields.token_losses}), seen by {trouble.fields.reporters}. No link went down for it."
+check: "Corosync token delays"
+component: cluster
+title: "The corosync token was delayed[[ ({nodes})]]"
+summary: "Corosync reported a delayed token[[ at {trouble.start}]] (warnings: {trouble.fields.token_warnings}, timeouts: {trouble.fields.token_losses}). No node was reported to leave the membership. Packet loss and a node that is short of CPU time both cause such delays."
 headline:
-  says: "waited for the others on the cluster network (token)"
-  many: "waited for each other on the cluster network (token)"
-  reason: "its network was slow"
+  subject: "The corosync token"
+  says: "was delayed"
+  nodes_after: "on"
+  reason: "the corosync token was delayed"
 criticality: medium
+severity_reason: "longer delays make a node drop out of the cluster"
 criticality_when:
-  - {to: info, because: "a single warning: the token came before its time was up", when: {state: node.network_trouble, where: {shape: token, token_warnings: "1", token_losses: "0"}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: info, because: "there was only one warning, and no token timeout was logged", when: {state: node.network_trouble, where: {shape: token, token_warnings: "1", token_losses: "0"}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.85
+course: event
+intermittent: true
 per: node
 merge: {within: 5s, on: any}
 find:
@@ -19,13 +25,14 @@ causes:
     cause: network
     prior: 0.3
     for:
-      - {weight: 1.5, because: "messages had to be repeated in the same minutes", event: totem_retransmit, on: any, between: [trouble.start - 1m, trouble.end]}
+      - {weight: 1.5, because: "corosync retransmitted messages at about the same time", event: totem_retransmit, on: any, between: [trouble.start - 1m, trouble.end]}
     decided_by: "latency and load of the cluster network at that time"
   - name: starved-host
     cause: starved_host
     prior: 0.3
     for:
       - {weight: 3.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
+      - {weight: 1.0, because: "corosync was not scheduled on a node within five minutes of it", state: node.paused, on: any, between: [trouble.start - 5m, trouble.end + 5m]}
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: any, between: [trouble.start - 1m, trouble.end + 30s]}
     decided_by: "load and memory history of all nodes at that second"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the logs of all nodes from the minute before"}

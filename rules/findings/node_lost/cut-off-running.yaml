@@ -1,18 +1,33 @@
 id: cut-off-running
 class: node_lost
-title: "{node} was cut off from the cluster[[ for {gone.duration}]] and did not restart"
-summary: "The others lost {node} at {gone.start} without a leave message (seen by {gone.fields.seen_by})[[ and had it back at {gone.end}]]. Its uptime shows that it has run since {run.start}: no watchdog, crash or power cut ended it. Its network failed, or it or its corosync stood still; its own log of that time is not in the bundle."
+check: "Nodes that left the cluster without rebooting"
+component: cluster
+title: "{node} dropped out of the cluster without rebooting"
+summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message. {gone.fields.closed_by} Its uptime shows that it had been running since {run.start}, so it was not reset and did not lose power. Either its network failed, or the node or its corosync stalled. Its own log of that time is not in the bundle."
+phrases:
+  gone.fields.closed_by:
+    joined: "It rejoined at {gone.end}."
+    stopped: "The logs do not show when it rejoined."
+    "": "The logs do not show that it rejoined."
 headline:
-  says: "was cut off from the cluster without restarting"
-  many: "were cut off from the cluster without restarting"
-  reason: "it was cut off from the cluster"
+  says: "was cut off from the cluster without rebooting"
+  many: "were cut off from the cluster without rebooting"
+  since: "has been cut off from the cluster"
+  since_many: "have been cut off from the cluster"
+  now: "is cut off from the cluster"
+  now_many: "are cut off from the cluster"
+  recovered: "rejoined the cluster"
+  reason: "the node[[ {elsewhere}]] was cut off from the cluster"
 criticality: high
+severity_reason: "the cluster could not reach the node or manage its guests"
 confidence: 0.95
+course: outage
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], side: quorate, meanwhile: ran_on}, on: same}
   - {as: blind, absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
   - {as: run, state: node.up_since, on: same, between: [gone.start, gone.start]}
+proof: [gone, run]
 start: gone.start
 end: gone.end
 causes:
@@ -20,9 +35,9 @@ causes:
     cause: network
     prior: 1.5
     for:
-      - {weight: 1.0, because: "the others lost the links to it before the membership changed", state: link.down, on: other, where: {to: "{node}"}, between: [gone.start - 30s, gone.start]}
+      - {weight: 1.0, because: "the node's corosync links went down before the membership changed", state: link.down, on: other, where: {to: "{node}"}, between: [gone.start - 30s, gone.start]}
     decided_by: "the node's own journal, and the log of the switch"
-  - {name: starved-host, cause: starved_host, prior: 0.0, decided_by: "the node's own journal: corosync says when it was not scheduled"}
+  - {name: starved-host, cause: starved_host, prior: 0.0, decided_by: "the node's own journal, where corosync logs scheduling pauses"}
   - {name: daemon-crash, cause: daemon_crash, prior: 0.0, decided_by: "the journal of corosync on the node"}
 look:
   - text: "See whether {node} is back on all links"
@@ -34,6 +49,7 @@ press:
   - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   From outside a cut network, a reset and a power cut look the same. How long the node has run tells the first from the others.
 not_to_confuse:

@@ -1,13 +1,21 @@
 id: fence-pending
 class: node_lost
-title: "HA lost {node} and waits to fence it"
-summary: "The HA manager declared {node} lost[[ at {claim.start}]] and wants to fence it; whether that succeeded is not in the logs. Until then its HA guests are started nowhere else."
+check: "Pending fencing"
+component: ha
+title: "HA lost {node} and marked it for fencing"
+summary: "The HA manager lost {node}[[ at {claim.start}]] and marked it for fencing. The logs do not show that fencing completed. HA does not recover the node's guests until it does."
 headline:
-  says: "was lost to the other nodes and is not fenced yet"
-  many: "were lost to the other nodes and are not fenced yet"
-  reason: "it was lost to the other nodes"
+  says: "became unreachable for the HA manager"
+  since: "has been unreachable for the HA manager"
+  since_many: "have been unreachable for the HA manager"
+  now: "is waiting to be fenced"
+  now_many: "are waiting to be fenced"
+  consequence: "The logs do not show that fencing completed."
+  reason: "the HA manager lost the node[[ {elsewhere}]]"
 criticality: high
+severity_reason: "HA cannot recover the node's guests until fencing completes"
 confidence: 0.85
+course: outage
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "no", planned: "no", own_log: "no"}, on: same}
@@ -25,6 +33,7 @@ press:
   - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   The manager may take a node's guests over only once it holds the node's lock, which runs out two minutes after its last renewal.
 not_to_confuse:

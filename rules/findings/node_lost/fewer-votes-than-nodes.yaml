@@ -1,15 +1,20 @@
 id: fewer-votes-than-nodes
 class: node_lost
+check: "Votes present in the cluster"
+component: cluster
 title: "{seen.fields.count} missing from the cluster"
-summary: "{seen.fields.count} missing from the cluster[[ at {seen.start}]]: {node} counts {seen.fields.votes} of {seen.fields.expected} votes[[, and {seen.fields.needed} are needed]]. Which, since when and why is not in the files."
+summary: "{seen.fields.count} missing from the cluster[[ at {seen.start}]]. `pvecm status`[[ on {node}]] counts {seen.fields.votes} of {seen.fields.expected} votes[[, and {seen.fields.needed} are needed]]. The files do not show which nodes are missing, since when, or why."
 headline:
-  subject: "{seen.fields.count}"
-  says: "missing from the cluster"
-  detail: "{seen.fields.votes} of {seen.fields.expected} votes were there[[, and {seen.fields.needed} are needed]]"
+  subject: "The cluster"
+  says: "had only {seen.fields.votes} of {seen.fields.expected} votes"
+  now: "has only {seen.fields.votes} of {seen.fields.expected} votes"
+  consequence: "At least one node is missing[[, and quorum needs {seen.fields.needed} votes]]."
 phrases:
-  seen.fields.count: {"1": "One node was", "2": "Two nodes were", "3": "Three nodes were"}
+  seen.fields.count: {"1": "One vote was", "2": "Two votes were", "3": "Three votes were", "4": "Four votes were", "5": "Five votes were", "6": "Six votes were", "7": "Seven votes were"}
 criticality: medium
+severity_reason: "the cluster is quorate, but has fewer votes to spare"
 confidence: 0.9
+course: outage
 per: node
 merge: {within: 1d, on: any}
 find:

@@ -1,13 +1,17 @@
 id: lost-to-ha
 class: node_lost
-title: "HA lost {node}; its own log stops before and does not tell why"
-summary: "The HA manager lost {node} at {claim.start} and took its lock over[[ at {claim.end}]]. {node}'s own log stops[[ at {end.start}]] in ordinary work, without a word of a lost lock, a watchdog or a shutdown: that fits a cut of its power or a freeze better than a reset by its watchdog, but proves neither."
+check: "Nodes that went silent and were fenced"
+component: ha
+title: "HA lost {node}, and the node's log does not show why"
+summary: "The HA manager lost {node}[[ at {claim.start}]] and acquired its lock[[ at {claim.end}]]. The log of {node} ends[[ at {end.start}]] without a lost lock, a watchdog message or a shutdown. That fits a power loss or a freeze better than a watchdog reset, but proves neither."
 headline:
-  says: "was lost to the other nodes without a word in its log"
-  many: "were lost to the other nodes without a word in their logs"
-  reason: "it went silent"
+  says: "stopped responding"
+  consequence: "The node's log ends without an error."
+  reason: "the node[[ {elsewhere}]] stopped responding"
 criticality: high
+severity_reason: "a node stopped responding without a shutdown"
 confidence: 0.7
+course: event
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes", planned: "no", own_log: "yes"}, on: same}
@@ -22,9 +26,9 @@ causes:
     prior: 0.2
     for:
       - {weight: 4.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [claim.start - 30m, claim.end]}
-    decided_by: "the BMC's event log of the node"
+    decided_by: "the node's BMC event log"
   - {name: kernel-panic, cause: kernel_panic, prior: -0.3, decided_by: "a crash record (`ls /sys/fs/pstore /var/lib/systemd/pstore`) or the serial console"}
-  - {name: network, cause: network, prior: -0.8, decided_by: "the node's journal: a network failure leaves a lost lock in it first"}
+  - {name: network, cause: network, prior: -0.8, decided_by: "the node's journal, where a network failure first appears as a lost HA lock"}
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal from five minutes before, and the BMC's event log"}
 look:
   - text: "Read the event log of the management controller (BMC) of {node}, on its own web page: it knows of power, temperature and resets"
@@ -37,6 +41,7 @@ press:
   - text: "Collect the logs of {node}, which now hold its next boot, and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   The manager acknowledges a fence when the dead node's lock has run out, two minutes after its last renewal. A node that loses only
   its network writes down that it lost its lock before its watchdog resets it; one that loses its power writes nothing.

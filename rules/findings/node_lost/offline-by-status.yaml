@@ -1,13 +1,19 @@
 id: offline-by-status
 class: node_lost
+check: "Nodes listed as offline"
+component: cluster
 title: "{node} was offline"
-summary: "{node} was missing to the other nodes[[ at {seen.start}]]: `{seen.quote}`. Since when and why is not in the files."
+summary: "The cluster status shows {node} as offline or missing[[ at {seen.start}]]. The files do not show since when, or why."
 headline:
   says: "was offline"
   many: "were offline"
-  reason: "it was offline"
+  now: "is offline"
+  now_many: "are offline"
+  reason: "the node[[ {elsewhere}]] was offline"
 criticality: high
+severity_reason: "the cluster cannot reach the node or manage its guests"
 confidence: 0.9
+course: outage
 per: node
 merge: 1d
 find:
@@ -22,6 +28,7 @@ press:
   - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   A node that is off, cut off or without corosync is offline to the others; its guests run nowhere unless HA starts them elsewhere.
 not_to_confuse:

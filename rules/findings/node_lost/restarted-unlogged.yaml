@@ -1,25 +1,34 @@
 id: restarted-unlogged
 class: node_lost
-title: "{node} was lost to the others and was started anew[[ at {run.start}]]"
-summary: "The others lost {node} at {gone.start} without a leave message (seen by {gone.fields.seen_by}).[[ Its uptime shows that it was started at {run.start}, before they had it back.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] Its own log of that time is not in the bundle."
+check: "Reboots of nodes without a log"
+component: cluster
+title: "{node} dropped out of the cluster and rebooted"
+summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] Its own log of that time is not in the bundle."
 headline:
-  says: "dropped out of the cluster and was started anew"
-  many: "dropped out of the cluster and were started anew"
-  reason: "it dropped out[[ {bmc.fields.what}]]"
+  says: "dropped out of the cluster"
+  since: "has been out of the cluster"
+  since_many: "have been out of the cluster"
+  now: "is out of the cluster"
+  now_many: "are out of the cluster"
+  recovered: "rejoined the cluster"
+  consequence: "The node's uptime shows that it rebooted.[[ Its BMC recorded {bmc.fields.what}.]]"
+  reason: "the node[[ {elsewhere}]] dropped out of the cluster[[ ({bmc.fields.what})]]"
 phrases:
   bmc.fields.what:
-    power_lost: "for lack of power"
-    power_cycled: "by a power cycle"
-    power_button: "at its power button"
-    reset: "by a reset from outside"
-    watchdog: "by its watchdog"
-    os_stop: "by a crash"
-    hardware: "by a fault of its hardware"
-    thermal: "by its heat"
+    power_lost: "a power loss"
+    power_cycled: "a power cycle"
+    power_button: "a press of the power button"
+    reset: "an external reset"
+    watchdog: "a watchdog reset"
+    os_stop: "an operating system crash"
+    hardware: "a hardware fault"
+    thermal: "overheating"
 criticality: high
+severity_reason: "a node left the cluster without a clean shutdown"
 confidence: 0.85
+course: outage
 confidence_when:
-  - {add: 0.1, because: "its BMC recorded what ended it", when: {state: node.bmc_record, on: same, between: [gone.start - 2m, gone.start + 2m]}}
+  - {add: 0.1, because: "the node's BMC recorded an event at that time", when: {state: node.bmc_record, on: same, between: [gone.start - 2m, gone.start + 2m]}}
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], meanwhile: restarted}, on: same}
@@ -28,6 +37,7 @@ find:
   - {as: unclaimed, absence: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [gone.start - 2m, gone.start + 10m]}, coverage: best_effort}
   - {as: run, state: node.up_since, on: same, between: [gone.start, gone.end + 10m], optional: true}
   - {as: bmc, state: node.bmc_record, on: same, between: [gone.start - 2m, gone.start + 2m], optional: true}
+proof: [gone, bmc, run]
 start: gone.start
 end: gone.end
 causes:
@@ -35,28 +45,28 @@ causes:
     cause: power_loss
     prior: 0.0
     for:
-      - {weight: 5.0, because: "the BMC's event log says that the power was lost", state: node.bmc_record, where: {what: power_lost}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+      - {weight: 5.0, because: "the BMC event log shows a power loss", state: node.bmc_record, where: {what: power_lost}, on: same, between: [gone.start - 2m, gone.start + 2m]}
       - {weight: 3.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [gone.start - 30m, gone.start]}
-    decided_by: "the BMC's event log of the node (`ipmitool sel elist`)"
+    decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: reset
     cause: reset_button_or_bmc
     prior: -1.0
     for:
-      - {weight: 5.0, because: "the BMC's event log says that the machine was reset or power-cycled from outside", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [gone.start - 2m, gone.start + 2m]}
-    decided_by: "the BMC's event log of the node (`ipmitool sel elist`)"
+      - {weight: 5.0, because: "the BMC event log shows an external reset or power cycle", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+    decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: hardware
     cause: hardware
     prior: -1.0
     for:
-      - {weight: 5.0, because: "the BMC's event log names failed hardware", state: node.bmc_record, where: {what: hardware}, on: same, between: [gone.start - 2m, gone.start + 2m]}
-    decided_by: "the BMC's event log of the node (`ipmitool sel elist`)"
+      - {weight: 5.0, because: "the BMC event log shows a hardware fault", state: node.bmc_record, where: {what: hardware}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+    decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: kernel-panic
     cause: kernel_panic
     prior: -0.5
     for:
-      - {weight: 5.0, because: "the BMC's event log says that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+      - {weight: 5.0, because: "the BMC event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [gone.start - 2m, gone.start + 2m]}
     decided_by: "a crash record on the node (`ls /sys/fs/pstore /var/lib/systemd/pstore`)"
-  - {name: network, cause: network, prior: -0.5, decided_by: "the node's own journal: who was cut off may have been restarted by hand to mend it"}
+  - {name: network, cause: network, prior: -0.5, decided_by: "the node's own journal, because an isolated node may have been rebooted manually"}
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal of the boot that ended (`journalctl -b -1`)"}
 look:
   - text: "Read the last lines of {node} before it was started again"
@@ -68,6 +78,7 @@ press:
   - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   The others see a node fall silent; its uptime tells that it was not its network alone. Whether it ended then, or was restarted by hand
   later, only its own log or its BMC knows.

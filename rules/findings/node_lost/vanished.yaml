@@ -1,13 +1,22 @@
 id: vanished
 class: node_lost
-title: "{node} vanished from the cluster; its own log does not tell why"
-summary: "The others lost {node} at {gone.start} without a leave message (seen by {gone.fields.seen_by}); its own log of that time is not in the bundle.[[ HA was disarmed since {disarmed.start}, so it started none of its guests elsewhere.]]"
+check: "Nodes that left the cluster unexpectedly"
+component: cluster
+title: "{node} dropped out of the cluster unexpectedly"
+summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message. Its own log of that time is not in the bundle.[[ HA had been disarmed since {disarmed.start}, so it did not recover the node's guests.]]"
 headline:
-  says: "vanished from the cluster"
-  many: "vanished from the cluster"
-  reason: "it vanished"
+  says: "dropped out of the cluster"
+  since: "has been unreachable"
+  since_many: "have been unreachable"
+  now: "is unreachable"
+  now_many: "are unreachable"
+  recovered: "rejoined the cluster"
+  consequence: "The node's own log is needed to determine why."
+  reason: "the node[[ {elsewhere}]] dropped out of the cluster"
 criticality: high
+severity_reason: "the cluster could not reach the node or manage its guests"
 confidence: 0.8
+course: outage
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], side: quorate, meanwhile: ""}, on: same}
@@ -18,13 +27,8 @@ find:
 start: gone.start
 end: gone.end
 causes:
-  - name: network
-    cause: network
-    prior: 0.0
-    for:
-      - {weight: 1.0, because: "it came back without a word of a boot in between, as far as the others tell", state: link.down, on: other, where: {to: "{node}"}, between: [gone.start - 30s, gone.start]}
-    decided_by: "the node's own journal"
-  - {name: power-loss, cause: power_loss, prior: 0.0, decided_by: "the BMC's event log of the node"}
+  - {name: network, cause: network, prior: 0.0, decided_by: "the node's own journal"}
+  - {name: power-loss, cause: power_loss, prior: 0.0, decided_by: "the node's BMC event log"}
   - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal from five minutes before"}
 look:
   - text: "See whether {node} is up again, and since when"
@@ -32,9 +36,12 @@ look:
     command: "uptime -s; journalctl --list-boots"
 hold: []
 press:
+  - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
+    while: lasting
   - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    reaches: "{node}"
 why: |
   From outside a cut network, a reset and a power cut look the same: the node stops answering.
 not_to_confuse:

@@ -1,13 +1,23 @@
 id: both-halves-write
 class: quorum_loss
-title: "{nodes} were both given quorum by hand while they could not see each other"
-summary: "{nodes} had lost each other and with that quorum. Then somebody lowered the expected votes on both sides (`pvecm expected`), on {forced.node} at {forced.start} and on {other.node} at {other.start}. Since then both halves write to their own /etc/pve and may start the same guests."
+check: "Quorum forced in two partitions"
+component: cluster
+title: "Split-brain: quorum was forced on {nodes} in separate partitions"
+summary: "{nodes} were in separate partitions without quorum. Both partitions became quorate without enough votes, {forced.node} at {forced.start} and {other.node} at {other.start}. This happens when the expected votes are lowered (`pvecm expected`). Each partition could then change its own /etc/pve and start the same guests."
 headline:
-  subject: "{forced.fields.members} on one side, {other.fields.members} on the other"
-  says: "were given quorum by hand (expected votes) while apart, and both write"
+  says: "entered a split-brain"
+  since: "has been in a split-brain"
+  since_many: "have been in a split-brain"
+  now: "is in a split-brain"
+  now_many: "are in a split-brain"
+  recovered: "rejoined one partition"
+  because: "quorum was forced in both partitions (`pvecm expected`)"
+  consequence: "Both partitions can change /etc/pve and start the same guests."
   weight: 50
 criticality: catastrophic
+severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
+course: outage
 per: node
 nodes: other
 merge: {within: 30d, on: any}
@@ -15,15 +25,21 @@ find:
   - {as: forced, state: node.quorum_forced, on: same}
   - {as: apart, state: node.unreachable, on: same, between: [forced.start - 1m, forced.start]}
   - {as: other, state: node.quorum_forced, where: {members: {not: "{forced.fields.members}"}}, on: other, between: [forced.start, forced.end]}
+start: other.start
+proof: [forced, other]
 look:
-  - text: "See which guests run on each node: none may run on two"
+  - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
 hold:
-  - text: "Do not mend the network yet: when the halves meet, the changes of one side to /etc/pve are lost"
-  - text: "Start no guest that may run in the other half"
+  - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
+    while: lasting
+    forbids: ["reconnect nodes"]
+  - text: "Do not start a guest that may be running in the other partition"
+    while: lasting
 press:
-  - text: "Choose the half that is to stay. On the other one, save /etc/pve to another folder and stop its guests; only then connect them again"
+  - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
+    while: lasting
     haste: overwritten
 later:
   - text: "Give the cluster a QDevice or a third node: then one half keeps quorum by itself, and nobody has to force it"

@@ -1,13 +1,19 @@
 id: etc-pve-read-only
 class: quorum_loss
-title: "/etc/pve of {node} was read-only"
-summary: "Services of {node} could not write to /etc/pve[[ from {refused.start}]][[ to {refused.end}]], as happens on a node without quorum: \"{refused.quote}\"."
+check: "Write access to /etc/pve"
+title: "/etc/pve[[ on {node}]] was not writable"
+summary: "/etc/pve[[ on {node}]] was not writable[[ at {refused.start}]]: \"{refused.quote}\". This usually means that the node had no quorum."
 headline:
-  says: "could not write to /etc/pve, as without quorum"
-  many: "could not write to /etc/pve, as without quorum"
-  reason: "its /etc/pve was read-only"
+  says: "could not write to /etc/pve"
+  since: "has been unable to write to /etc/pve"
+  now: "cannot write to /etc/pve"
+  consequence: "This usually means that the node had no quorum."
+  reason: "/etc/pve[[ on {elsewhere}]] was read-only"
 criticality: medium
+severity_reason: "guests cannot be started or changed while /etc/pve is read-only"
 confidence: 0.8
+course: outage
+intermittent: true
 per: node
 merge: 1h
 find:
@@ -26,7 +32,8 @@ look:
 hold:
   - text: "Do not force the number of expected votes before it is sure that the other nodes are off"
 press:
-  - text: "Mend what keeps {node} from the other nodes: their power, or the cluster network"
+  - text: "Start the other nodes if they are down, or restore the corosync link between them and {node}"
+    acts: ["reconnect nodes"]
     while: lasting
 why: |
   Without a majority nothing in /etc/pve can change: no guest starts, no backup or replication begins, nobody logs in with a new ticket.

@@ -1,19 +1,49 @@
 id: lost-quorum
 class: quorum_loss
-title: "{nodes} had no quorum[[ for {loss.duration}]]"
-summary: "{nodes} had no quorum[[ from {loss.start}]][[ until {loss.end}]][[: {loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed]].[[ {removed.fields.node} had been removed from the cluster at {removed.at}: the nodes that are left must have a majority without it.]][[ HA had been {disarmed.state} by hand since {disarmed.start}, so that no node could be reset.]][[ The QDevice had been away since {device.start}, and its vote was missing too.]]"
+check: "Quorum"
+component: cluster
+title: "{nodes} {loss.fields.opened_by}"
+summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, so no node could be fenced.]][[ The QDevice had been unreachable since {device.start}, so its vote was also missing.]]"
+phrases:
+  loss.fields.opened_by:
+    lost: "lost quorum"
+    corosync_down: "lost quorum"
+    ha: "lost quorum"
+    quote: "lost quorum"
+    first_line: "had no quorum"
+    dump: "had no quorum"
+  loss.fields.closed_by:
+    gained: "Quorum was regained[[ at {loss.end}]][[, after {loss.duration}]]."
+    dump: "A later status output[[ ({loss.end})]] shows quorum again."
+    end_of_boot: "Quorum was not regained before the node went down."
+    stopped: "Quorum was not regained before corosync was stopped[[ at {loss.end}]]."
+    restarted: "Quorum was not regained before corosync was restarted[[ at {loss.end}]]."
+    "": "The logs do not show that quorum was regained."
 headline:
-  says: "lost quorum[[ with HA {disarmed.state}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
-  many: "lost quorum[[ with HA {disarmed.state}]]"
-  reason: "it had no quorum"
+  says: "{loss.fields.opened_by}[[ with HA {disarmed.state}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
+  many: "{loss.fields.opened_by}[[ with HA {disarmed.state}]]"
+  since: "has had no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
+  since_many: "have had no quorum"
+  now: "has no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
+  now_many: "have no quorum"
+  recovered: "regained quorum"
+  reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: catastrophic
+severity_reason: "without quorum no guest can be started, and a node with active HA is fenced"
 confidence: 0.97
+course: outage
 confidence_when:
-  - {add: -0.15, because: "only a status dump tells it, no log line", when: {state: node.inquorate, where: {opened_by: dump}, on: same, between: [loss.start, loss.start]}}
-  - {add: -0.2, because: "only a quote without a stamp tells it", when: {state: node.inquorate, where: {opened_by: quote}, on: same}}
-  - {add: -0.15, because: "only the HA manager's state tells it, neither corosync nor pmxcfs", when: {state: node.inquorate, where: {opened_by: ha}, on: same, between: [loss.start, loss.start]}}
+  - {add: -0.15, because: "only command output shows it, and no log line does", when: {state: node.inquorate, where: {opened_by: dump}, on: same, between: [loss.start, loss.start]}}
+  - {add: -0.2, because: "only log lines without timestamps show it", when: {state: node.inquorate, where: {opened_by: quote}, on: same}}
+  - {add: -0.15, because: "only the state of the HA manager shows it, and neither corosync nor pmxcfs does", when: {state: node.inquorate, where: {opened_by: ha}, on: same, between: [loss.start, loss.start]}}
 criticality_when:
-  - {to: medium, because: "the node was not part of the cluster while it was being stopped or started by hand", when: {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.end]}}
+  - {to: medium, because: "corosync on the node was stopped or restarted cleanly at that time", when: {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.end]}}
+  - to: high
+    because: "quorum returned within a minute, and the logs show no node reset"
+    when:
+      all:
+        - {state: node.inquorate, where: {closed_by: gained, opened_by: [lost, corosync_down, ha]}, max: 60s, on: same, between: [loss.start, loss.start]}
+        - {absence: {any: [{state: node.ended, where: {manner: unclean}, on: any, between: [loss.start, loss.end + 2m]}, {event: watchdog_expired, on: any, between: [loss.start, loss.end + 2m]}]}, coverage: best_effort}
 per: node
 merge: {within: 0s, on: any, edges: both}
 find:
@@ -31,32 +61,32 @@ causes:
     cause: node_removed
     prior: -1.5
     for:
-      - {weight: 7.0, because: "a node was removed from the cluster just before, while others were away", event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 7.0, because: "a node was removed from the cluster just before", event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the task log and the shell history of the nodes (`pvecm delnode`)"
   - name: network
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, because: "the cluster network of the node failed just before", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 1.5, because: "other nodes report the same trouble", state: node.network_trouble, where: {explained_by: ""}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "the node had cluster network errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 1.5, because: "other nodes had cluster network errors at the same time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
     against: []
     decided_by: "switch logs and port counters of the cluster links"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.5
     for:
-      - {weight: 4.0, because: "corosync ended on the node without being stopped", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [loss.start - 30s, loss.start + 2s]}
+      - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [loss.start - 30s, loss.start + 2s]}
     decided_by: "the journal of corosync (`journalctl -u corosync`)"
   - name: operator
     cause: planned
     prior: -1.5
     for:
-      - {weight: 3.5, because: "corosync on the node itself was stopped in order, or the node was taken out of the cluster", state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start - 30s, loss.start + 2s]}
-      - {weight: 3.5, because: "corosync was stopped in good order on other nodes", state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 3.5, because: "other nodes were being shut down in good order", state: node.ended, where: {manner: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 3.5, because: "other nodes left the membership cleanly", state: node.unreachable, where: {manner: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "corosync on the node was stopped cleanly, or the node was removed from the cluster", state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start - 30s, loss.start + 2s]}
+      - {weight: 3.5, because: "corosync was stopped cleanly on another node", state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "another node was shut down cleanly", state: node.ended, where: {manner: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "another node left the membership cleanly", state: node.unreachable, where: {manner: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
     excluded_by:
-      - {because: "a node vanished just then without leaving in order", state: node.unreachable, where: {manner: vanished, side: quorate}, on: other, between: [loss.start - 5s, loss.start + 2s]}
+      - {because: "a node dropped out at that time without a leave message", state: node.unreachable, where: {manner: vanished, side: quorate}, on: other, between: [loss.start - 5s, loss.start + 2s]}
     decided_by: "the task logs of the other nodes"
   - name: starved-host
     cause: starved_host
@@ -74,8 +104,8 @@ causes:
     cause: power_loss
     prior: -2.0
     for:
-      - {weight: 4.0, because: "other nodes ended without a shutdown at that time", state: node.ended, where: {manner: unclean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
-    decided_by: "the BMC's event logs of the nodes that ended"
+      - {weight: 4.0, because: "another node went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+    decided_by: "the BMC event logs of the nodes that went down"
   - name: unknown
     cause: unknown
     prior: 0.0
@@ -93,7 +123,8 @@ hold:
   - text: "Do not lower the expected votes while other nodes may still run: two halves that both believe in their majority destroy the configuration and the guests' disks"
     forbids: ["pvecm expected"]
 press:
-  - text: "Bring the missing nodes, their network or the QDevice back; quorum then returns by itself"
+  - text: "Start the missing nodes or the QDevice, or restore their network connection. Quorum returns automatically"
+    acts: ["reconnect nodes"]
     while: lasting
 why: |
   Without quorum /etc/pve is read-only: no guest can be started or changed, backups and replication fail, and a node with armed HA
@@ -116,7 +147,15 @@ examples:
         Mar 14 02:13:14 alpha corosync[1532]:   [TOTEM ] A new membership (1.1e) was formed. Members left: 2 3
         Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
         Mar 14 02:14:20 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
-    expect: {fires: {nodes: [alpha]}}
+    expect: {fires: {nodes: [alpha], criticality: catastrophic}}
+  - name: a brief loss that resets nothing
+    lines:
+      alpha: |
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:35 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], criticality: high}}
   - name: a node was removed from the cluster while another was off
     lines:
       alpha: |

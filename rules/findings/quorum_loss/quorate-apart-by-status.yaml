@@ -1,25 +1,35 @@
 id: quorate-apart-by-status
 class: quorum_loss
-title: "{node} and {apart.fields.other} each had quorum without the other"
-summary: "At {apart.start} `pvecm status` on {node} counted {apart.fields.votes} of {apart.fields.expected} expected votes, and on {apart.fields.other} {apart.fields.other_votes} of {apart.fields.other_expected}; neither lists the other as a member. So the cluster is in two halves that both write to their own /etc/pve and may start the same guests: somebody has lowered the expected votes (`pvecm expected`)."
+check: "Split-brain in the cluster status"
+component: cluster
+title: "Split-brain: {node} and {apart.fields.other} were quorate in separate partitions"
+summary: "`pvecm status` shows {node} as quorate with {apart.fields.votes} of {apart.fields.expected} expected votes, and {apart.fields.other} with {apart.fields.other_votes} of {apart.fields.other_expected}. Neither lists the other as a member. Each partition can change its own /etc/pve and start the same guests. The usual cause is that the expected votes were lowered (`pvecm expected`)."
 headline:
   subject: "{node} and {apart.fields.other}"
-  says: "both have quorum without each other (expected votes {apart.fields.expected} and {apart.fields.other_expected}), and both write"
-  weight: 50
+  says: "were quorate in separate partitions (split-brain)"
+  now: "are quorate in separate partitions (split-brain)"
+  consequence: "Both partitions can change /etc/pve and start the same guests."
+  weight: 40
 criticality: catastrophic
+severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
+course: outage
 per: node
 find:
   - {as: apart, state: node.quorate_apart, on: same}
 look:
-  - text: "See which guests run on each node: none may run on two"
+  - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
 hold:
-  - text: "Do not mend the network yet: when the halves meet, the changes of one side to /etc/pve are lost"
-  - text: "Start no guest that may run in the other half"
+  - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
+    while: lasting
+    forbids: ["reconnect nodes"]
+  - text: "Do not start a guest that may be running in the other partition"
+    while: lasting
 press:
-  - text: "Choose the half that is to stay. On the other one, save /etc/pve to another folder and stop its guests; only then connect them again"
+  - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
+    while: lasting
     haste: overwritten
 why: |
   `pvecm expected` is for a part whose missing nodes are surely off. Here they were not.

@@ -1,13 +1,21 @@
 id: quorum-forced-beside-others
 class: quorum_loss
-title: "{node} was given quorum by hand while the others had it too"
-summary: "{node} had lost the others and its quorum. [[At {back.end} it]] got quorum because somebody forced the expected votes down[[ to {forced.fields.shown} instead of {forced.fields.computed}]] (`pvecm expected`), while the others ({apart.fields.seen_by}) went on with quorum. Since then both parts write to their own /etc/pve and may start the same guests."
+check: "Quorum forced on an isolated node"
+component: cluster
+title: "Split-brain: quorum was forced on {node} while the other nodes were quorate"
+summary: "{node} was cut off and had lost quorum. It became quorate again[[ at {back.end}]] because the expected votes were lowered[[ from {forced.fields.computed} to {forced.fields.shown}]] (`pvecm expected`). The other partition[[ ({apart.fields.observers})]] was also quorate. Each partition could then change its own /etc/pve and start the same guests."
 headline:
-  subject: "{node}"
-  says: "was given quorum by hand (expected votes[[ {forced.fields.shown}]]) beside the other half, and both write"
+  says: "entered a split-brain"
+  since: "has been in a split-brain with the other nodes"
+  now: "is in a split-brain with the other nodes"
+  recovered: "rejoined the cluster"
+  because: "quorum was forced (`pvecm expected`)"
+  consequence: "Both partitions can change /etc/pve and start the same guests."
   weight: 45
 criticality: catastrophic
+severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
+course: outage
 per: node
 merge: {within: 1h, on: same}
 find:
@@ -17,17 +25,22 @@ find:
       - {state: node.quorum_forced, on: same}
   - {as: apart, state: node.unreachable, where: {side: quorate, manner: [vanished, unknown]}, on: same, between: [forced.start, forced.start]}
   - {as: back, state: node.inquorate, where: {closed_by: gained}, on: same, between: [apart.start - 1m, forced.start], pick: last}
+proof: [forced, apart]
 start: back.end
 end: apart.end
 look:
-  - text: "See which guests run on {node}, and compare with the other half: none may run on both"
+  - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
 hold:
-  - text: "Do not mend the network yet: when the halves meet, the changes of one side to /etc/pve are lost"
-  - text: "Start no guest on {node} that may run in the other half"
+  - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
+    while: lasting
+    forbids: ["reconnect nodes"]
+  - text: "Do not start a guest that may be running in the other partition"
+    while: lasting
 press:
-  - text: "Save /etc/pve of {node} and stop the guests there that run twice; only then connect it again"
+  - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
+    while: lasting
     haste: overwritten
 why: |
   `pvecm expected` is for a part whose missing nodes are surely off. Here they were not: they had quorum of their own.

@@ -1,12 +1,29 @@
 id: start-without-quorum
 class: quorum_loss
-title: "{nodes} started and waited[[ {loss.duration}]] for quorum"
-summary: "corosync started on {nodes} at {loss.start} and had no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]][[ until {loss.end}]].[[ Its network configuration could not be applied: {port.fields.iface}: {port.fields.detail}.]][[ Since {address.at} corosync.conf has another address for a link: {address.fields.after} in place of {address.fields.before}.]]"
+check: "Quorum after startup"
+component: cluster
+title: "{nodes} started without quorum"
+summary: "Corosync started on {nodes}[[ at {loss.start}]] without quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The network configuration of {port.fields.iface} could not be applied: {port.fields.detail}.]][[ At {address.at}, a link address in corosync.conf had changed from {address.fields.before} to {address.fields.after}.]]"
+phrases:
+  loss.fields.closed_by:
+    gained: "Quorum was reached[[ at {loss.end}]][[, after {loss.duration}]]."
+    dump: "A later status output[[ ({loss.end})]] shows quorum."
+    end_of_boot: "Quorum was not reached before the node went down."
+    stopped: "Quorum was not reached before corosync was stopped[[ at {loss.end}]]."
+    restarted: "Quorum was not reached before corosync was restarted[[ at {loss.end}]]."
+    "": "The logs do not show that quorum was reached."
 headline:
   says: "started without quorum"
-  reason: "it had no quorum"
+  since: "has been waiting for quorum"
+  since_many: "have been waiting for quorum"
+  now: "is waiting for quorum"
+  now_many: "are waiting for quorum"
+  recovered: "reached quorum"
+  reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: high
+severity_reason: "guests cannot start until the node has quorum"
 confidence: 0.95
+course: outage
 per: node
 merge: {within: 0s, on: any, edges: both}
 find:
@@ -24,18 +41,18 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.0, because: "its links did not come up, or failed again", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [loss.start, loss.end]}
-      - {weight: 7.0, because: "a network card of it hung while it started", state: card.hung, on: same, between: [loss.start - 5m, loss.start + 1m]}
-      - {weight: 5.0, because: "its network configuration names what is not there", event: net.ifreload_error, where: {level: error}, on: same, between: [loss.start - 2m, loss.start + 1m]}
-      - {weight: 7.0, because: "another device had its address", state: node.address_shared, on: same, between: [loss.start - 2m, loss.start + 1m]}
+      - {weight: 3.0, because: "the node's corosync links were down or failing at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [loss.start, loss.end]}
+      - {weight: 7.0, because: "a NIC of the node hung during startup", state: card.hung, on: same, between: [loss.start - 5m, loss.start + 1m]}
+      - {weight: 5.0, because: "the node's network configuration could not be applied", event: net.ifreload_error, where: {level: error}, on: same, between: [loss.start - 2m, loss.start + 1m]}
+      - {weight: 7.0, because: "another device used the node's IP address", state: node.address_shared, on: same, between: [loss.start - 2m, loss.start + 1m]}
     decided_by: "`corosync-cfgtool -n` on the node while it waits"
   - name: configuration
     cause: configuration
     prior: -1.0
     for:
       - {weight: 3.0, because: "corosync waits for all nodes (wait_for_all)", event: quorum_wait_for_all, on: same, between: [loss.start, loss.end]}
-      - {weight: 3.0, because: "its configuration differs from the others'", event: [corosync_config_version_mismatch, corosync_config_error, corosync_auth_failure], on: same, between: [loss.start - 1m, loss.end]}
-      - {weight: 3.5, because: "corosync.conf had got another address for a link, which counts from the next start on", event: corosync_address_kept, on: any, between: [loss.start - 90d, loss.start]}
+      - {weight: 3.0, because: "corosync reported a configuration or authentication error", event: [corosync_config_version_mismatch, corosync_config_error, corosync_auth_failure], on: same, between: [loss.start - 1m, loss.end]}
+      - {weight: 3.5, because: "a link address in corosync.conf had changed, which takes effect at the next start", event: corosync_address_kept, on: any, between: [loss.start - 90d, loss.start]}
     decided_by: "corosync.conf of all nodes"
   - name: unknown
     cause: unknown
@@ -49,7 +66,8 @@ look:
 hold:
   - text: "Do not force guests to start before there is quorum: they may run on another node"
 press:
-  - text: "Start the missing nodes, or mend their network; quorum then comes by itself"
+  - text: "Start the missing nodes, or restore their network connection. Quorum returns automatically"
+    acts: ["reconnect nodes"]
     while: lasting
 why: |
   At a cold start the guests wait until the majority of the votes is there. No HA watchdog is armed in that state, so no node is

@@ -176,10 +176,23 @@ def test_storm_of_retransmits():
     assert len(found) == 3  # the log does not tell whose messages were lost
 
 
-def test_node_that_was_reset_has_no_network_trouble_any_more():
+def test_outage_lasts_through_a_reset_until_the_node_rejoins():
     logs = isolation(3, length=400)
     boots = [boot("gamma", 0, 170, "unclean", 490), boot("gamma", 490, None, "open")]
-    assert troubles(logs, boots=boots)["gamma"][0][:2] == (101, 170)
+    assert outages(logs, "closed_by", boots=boots) == [(101, 504, "up")]
+
+
+def test_outage_of_a_node_that_stays_down_ends_with_its_boot():
+    boots = [boot("gamma", 0, 170, "unclean", 3990), boot("gamma", 3990, None, "open")]
+    assert outages(isolation(3, length=3900), "closed_by", boots=boots) == [(101, 170, "boot_end")]
+
+
+@pytest.mark.parametrize(("pauses", "shape"), [([(80, "miss 8795.1")], "token"), ([], "isolated")])
+def test_brief_stall_soon_after_a_pause_is_no_isolation(pauses, shape):
+    logs = starts()
+    logs["beta"] += pauses
+    logs["gamma"] += [(100, "down 1 0"), (100, "down 2 0"), (101, "token"), (103, "up 1 0"), (103, "up 2 0")]
+    assert outages(logs, "shape") == [(100, 103, shape)]
 
 
 def test_peers_losing_a_node_that_was_already_dead_is_explained_by_its_end():
@@ -246,3 +259,30 @@ def test_a_spare_card_that_loses_its_link_is_no_trouble():
         assert [
             f["explained_by"] for _, _, f in spans(found, "node:alpha", "network_trouble") if not f["explained_by"]
         ] == expected
+
+
+def outages(logs, *keys, node="gamma", **more):
+    found = spans(network.track(view(logs, **more)), f"node:{node}", "network_trouble")
+    return [(start, end, *(fields[key] for key in keys)) for start, end, fields in found]
+
+
+def cut_and_back(start, end, link=0):
+    """Return the lines of alpha when gamma drops out of the cluster and rejoins."""
+    lost = [(start, f"down 3 {link}"), (start, "alone 3"), (start + 7, "sync_members 1 2"), (start + 7, "sync_left 3")]
+    lost += [(start + 7, f"ring 1.{start} left 3"), (start + 7, "unheard 3")]
+    return [*lost, (end, f"up 3 {link}"), (end, "sync_members 1 2 3"), (end, f"ring 1.{end} joined 3")]
+
+
+def test_two_outages_within_a_minute_are_counted():
+    logs = {"alpha": quiet_start(1) + cut_and_back(100, 120) + cut_and_back(160, 180)}
+    assert outages(logs, "repeated", "closed_by") == [(100, 180, "2", "up")]
+
+
+def test_link_that_failed_earlier_is_no_part_of_the_isolation():
+    logs = {"alpha": [*quiet_start(1), (100, "down 3 0"), *cut_and_back(400, 430, link=1), (900, "up 3 0")]}
+    assert outages(logs, "shape", "numbers") == [(100, 900, "link", "0"), (400, 430, "isolated", "1")]
+
+
+def test_peers_alone_do_not_show_that_the_lost_node_ran():
+    assert outages({"alpha": isolation(3)["alpha"]}, "own_log", "peer_names")[0][2:] == ("no", "alpha and beta")
+    assert outages(isolation(3), "own_log")[0][2:] == ("yes",)

@@ -1,0 +1,133 @@
+"""When a network episode ended, what shows that end, and how many separate outages it holds."""
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.by_node import last_end, sort_times_by_name
+from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.network_cards import returns_by_card
+from pveforensics.history.trackers.network_signs import NetworkSign
+from pveforensics.timebase import SECOND, Instant
+
+_LASTING = ("link", "left")  # These signs last until a line shows the recovery. All others are single messages.
+_REBOOT_US = 900 * SECOND  # A node that stays down for longer is off, whatever the state of its network.
+_QUIET_S = 120  # Token warnings and retransmits repeat more often than this while their cause lasts.
+_NIC_RETURN_US = 600 * SECOND  # A later link-up may be that of a port that was out of use in between.
+_SAME_OUTAGE_US = 2 * SECOND  # The nodes log one change up to this far apart.
+_APART_US = 60 * SECOND  # A link that fails or returns this far from a loss of membership is a fault of its own.
+
+
+class EpisodeEnd(NamedTuple):
+    """The end of an episode, and the value of `closed_by` that says what it stands for."""
+
+    at: Instant | None
+    closed_by: str
+
+
+def find_end(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], *, is_explained: bool) -> EpisodeEnd:
+    """Return the end of an episode: the return of connectivity, or else the time from which nobody could observe it."""
+    end = _end_of_signs(view, node, signs)
+    start_us = min(sign.at.us for sign in signs)
+    end_us = math.inf if end.at is None else end.at.us
+    for boot in view.boots_of(node):
+        if boot.manner not in ("clean", "unclean") or boot.end is None or not start_us < boot.end.us < end_us:
+            continue
+        is_rebooted = boot.next_start is not None and boot.next_start.us - boot.end.us <= _REBOOT_US
+        if is_explained or not is_rebooted or end.closed_by != "up":
+            return EpisodeEnd(boot.end, "boot_end")
+    return end
+
+
+def _end_of_signs(view: TimelineIndex, node: str, signs: Sequence[NetworkSign]) -> EpisodeEnd:
+    returns = _returns(signs)
+    ends = [_end_of_sign(sign, returns) for sign in signs]
+    last = last_end([end.at for end in ends])
+    if last is None:
+        return EpisodeEnd(None, "")
+    reasons = {end.closed_by for end in ends}
+    if "stopped" in reasons:
+        return EpisodeEnd(last, "stopped")
+    if "up" in reasons:
+        return EpisodeEnd(last, "up")
+    if any(sign.kind == "nic" for sign in signs):
+        return _end_of_lost_carrier(view, node, signs, last)
+    return EpisodeEnd(last, "quiet" if view.covered(node, last, last.plus(_QUIET_S)) else "last_message")
+
+
+def _end_of_lost_carrier(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], last: Instant) -> EpisodeEnd:
+    """A NIC logs a lost link only once, so silence does not show that it is up again."""
+    ups = returns_by_card(view, node)
+    last_drops = {sign.card: sign.until or sign.at for sign in signs if sign.kind == "nic"}
+    back = last_end([ups[card].after(at.us) if card in ups else None for card, at in last_drops.items()])
+    if back is None or back.us - last.us > _NIC_RETURN_US:
+        return EpisodeEnd(last, "last_message")
+    return EpisodeEnd(max(back, last), "up")
+
+
+def _connections(sign: NetworkSign) -> Iterator[str]:
+    return ("/".join(pair) for pair in sign.pairs)
+
+
+def _returns(signs: Sequence[NetworkSign]) -> Mapping[str, SortedTimes]:
+    """Return when each link came up again, and when each pair of nodes shared a membership again."""
+    return sort_times_by_name(
+        (name, sign.until)
+        for sign in signs
+        if sign.kind in _LASTING and sign.until is not None and not sign.is_interrupted
+        for name in ([sign.link] if sign.link else _connections(sign))
+    )
+
+
+def _end_of_sign(sign: NetworkSign, returns: Mapping[str, SortedTimes]) -> EpisodeEnd:
+    """Return the end of one sign. If its reporter did not log the recovery, the other end may have."""
+    if sign.kind not in _LASTING:
+        return EpisodeEnd(sign.until, "last_message")
+    if sign.until is not None and not sign.is_interrupted:
+        return EpisodeEnd(sign.until, "up")
+    later = (returns[name].after(sign.at.us) for name in (sign.link, *_connections(sign)) if name in returns)
+    back = min(filter(None, later), default=None)
+    return EpisodeEnd(sign.until, "stopped") if back is None else EpisodeEnd(back, "up")
+
+
+def count_outages(signs: Sequence[NetworkSign]) -> int:
+    """Return the number of times that connectivity was lost, with a recovery between each and the next."""
+    returns = _returns(signs)
+    count, until_us = 0, -math.inf
+    for sign in sorted((sign for sign in signs if sign.kind in _LASTING), key=lambda sign: sign.at.us):
+        count += sign.at.us > until_us + _SAME_OUTAGE_US
+        end = _end_of_sign(sign, returns).at
+        until_us = max(until_us, math.inf if end is None else end.us)
+    return count
+
+
+def links_that_failed_apart(signs: Sequence[NetworkSign]) -> list[NetworkSign]:
+    """Return the signs of redundant links that were down long before a loss of membership, or long after it.
+
+    Another link carried the traffic during that time, so it is no part of the node's isolation.
+    """
+    if not any(sign.kind == "left" for sign in signs):
+        return []
+    returns = _returns(signs)
+    first_us, last_us = _span_out_of_membership(signs, returns)
+    links = [sign for sign in signs if sign.kind == "link"]
+    apart = {sign.link for sign in links if _outlasts(sign, first_us, last_us, returns)}
+    covered = {sign.pairs for sign in links if sign.link not in apart}
+    return [sign for sign in links if sign.link in apart and sign.pairs in covered]
+
+
+def _span_out_of_membership(signs: Sequence[NetworkSign], returns: Mapping[str, SortedTimes]) -> tuple[int, float]:
+    first_us = min(sign.at.us for sign in signs if sign.kind in ("left", "token_lost"))
+    rejoined = last_end([_end_of_sign(sign, returns).at for sign in signs if sign.kind == "left"])
+    return first_us, math.inf if rejoined is None else rejoined.us
+
+
+def _outlasts(sign: NetworkSign, first_us: int, last_us: float, returns: Mapping[str, SortedTimes]) -> bool:
+    """Return whether a link was down during the span and for a long time before or after it."""
+    back = returns[sign.link].after(sign.at.us) if sign.link in returns else None
+    if sign.at.us > last_us or (back is not None and back.us < first_us):
+        return False
+    # Knet does not always log the first link that comes up, so a missing line does not show that a link stayed down.
+    is_back_late = back is not None and back.us > last_us + _APART_US
+    return is_back_late or sign.at.us < first_us - _APART_US
