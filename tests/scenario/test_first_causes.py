@@ -59,7 +59,7 @@ def test_a_management_controller_that_runs_in_utc_tells_that_the_node_was_too_ho
    5 | 03/14/2026 | 01:30:11 | Power Unit #0x61 | Power off/down | Deasserted
 """
     sentence, doc = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/hardware/sel_list.txt": records})
-    assert "too hot" in sentence
+    assert "overheated" in sentence
     assert [node.name for node in doc.nodes] == ["alpha"]
 
 

@@ -5,7 +5,7 @@ summary: "The UPS monitor on {node} shut the node down[[ at {asked.start}]][[ af
 headline:
   says: "was shut down by its UPS monitor"
   many: "were shut down by their UPS monitors"
-  because: "[[contact with {end.fields.silent_ups} was lost]]"
+  consequence: "[[The monitor had lost contact with {end.fields.silent_ups}.]]"
   reason: "the UPS monitor shut down the node[[ {elsewhere}]]"
 course: event
 criticality: low

@@ -4,7 +4,7 @@ title: "{node} hung during a planned shutdown"
 summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The node's last log line is from {hung.start}[[, and {hung.fields.unit} had not stopped]]. {hung.fields.reset_by} at {hung.end}."
 headline:
   says: "hung during a planned {hung.fields.by}"
-  because: "[[{hung.fields.unit} did not stop]]"
+  consequence: "[[The unit {hung.fields.unit} did not stop.]]"
   reason: "the node[[ {elsewhere}]] hung during a planned {hung.fields.by}"
 phrases:
   hung.fields.by: {unknown: "shutdown", poweroff: "shutdown", kexec: "reboot"}
