@@ -25,7 +25,7 @@
   shared: any
   within: 1m
   while_it_lasts: true
-  because: without the cluster network the members cannot hold their majority together
+  because: nodes need the cluster network to maintain quorum
 
 - causes: network_failure
   effects: network_failure
@@ -34,7 +34,7 @@
   shared: same
   within: 1m
   logged_late: 15s
-  because: corosync's links run over this network card
+  because: a NIC failure interrupts the corosync links that use the NIC
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
@@ -43,7 +43,7 @@
   shared: same
   within: 2m
   logged_late: 95s
-  because: a bond whose switch does not answer carries nothing, which the kernel says up to 90 s later
+  because: a bond without an LACP partner may carry no traffic, and the kernel reports this up to 90 s late
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure, service_failure]
@@ -52,7 +52,7 @@
   shared: same
   within: 3m
   logged_late: 5s
-  because: what the nodes reach over this switch was away with it
+  because: a switch failure interrupts all traffic that passes through the switch
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
@@ -61,7 +61,7 @@
   shared: same
   within: 5m
   logged_late: 1m
-  because: packets for the node went to the other network card that uses its address
+  because: a duplicate IP address diverts packets that are meant for the node
 
 - causes: network_failure
   effects: storage_failure
@@ -70,7 +70,7 @@
   shared: same
   within: 2m
   logged_late: 15s
-  because: the storage is reached over this network card
+  because: a NIC failure interrupts any storage traffic that uses the NIC
 
 - causes: network_failure
   effects: storage_failure
@@ -78,7 +78,7 @@
   effect_rules: [nas-, storage-offline, iscsi]
   shared: same
   within: 2m
-  because: the cluster links and the way to the storage failed together, as behind one switch
+  because: cluster links and storage traffic fail together when they share a network path
 
 - causes: network_failure
   effects: storage_failure
@@ -86,7 +86,7 @@
   effect_rules: [nas-, storage-offline, iscsi]
   shared: same
   within: 5m
-  because: large packets were lost on the way to the storage too
+  because: a path that drops large packets also disrupts storage traffic
 
 - causes: quorum_loss
   effects: quorum_loss
@@ -94,21 +94,21 @@
   effect_rules: start-without
   shared: same
   within: 15m
-  because: the node had lost quorum before it was started anew, and what was missing still was
+  because: a reboot does not restore quorum while the missing votes remain unreachable
 
 - causes: service_failure
   effects: quorum_loss
   cause_rules: corosync
   shared: same
   within: 1m
-  because: a node has no quorum without a working corosync
+  because: a node cannot be quorate without a working corosync
 
 - causes: service_failure
   effects: network_failure
   cause_rules: corosync-crashed
   shared: any
   within: 1m
-  because: a corosync that stands still looks like a broken network to its peers
+  because: a stopped or stalled corosync looks like a network failure to its peers
 
 - causes: service_failure
   effects: network_failure
@@ -116,57 +116,57 @@
   shared: any
   within: 1m
   while_it_lasts: true
-  because: a corosync that stands still looks like a broken network to its peers
+  because: a stopped or stalled corosync looks like a network failure to its peers
 
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: quorum_loss
   shared: other
   within: 1m
   while_it_lasts: true
-  because: the vote of the node that went away was missing
+  because: a node that leaves the cluster takes its vote with it
 
 - causes: planned_shutdown
   effects: quorum_loss
   shared: same
   within: 1m
-  because: a node that is being stopped gives up its quorum
+  because: a node leaves the quorum when its corosync is stopped
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure
   shared: any
   within: 1m
-  because: the links to a node that is down are down
+  because: corosync reports the links to a node as down when that node leaves
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: node_lost
   shared: same
   within: 1m
-  because: a node that is down is lost to the others
+  because: a node that is down is unreachable for its peers
 
 - causes: planned_shutdown
   effects: [service_failure, task_failure]
   shared: same
   within: 1m
-  because: it was stopped with its node
+  because: a shutdown interrupts the services and tasks that are running on the node
 
 - causes: planned_shutdown
   effects: [ha_failure, replication_failure]
   shared: any
   within: 1m
-  because: the node that it needed was being stopped, or was off
+  because: HA and replication cannot use a node that is shutting down or is down
 
 - causes: planned_shutdown
   cause_rules: corosync-stopped
   effects: fencing
   shared: same
   within: 3m
-  because: without corosync the LRM cannot renew its lock, and 60 s later the watchdog runs out
+  because: without corosync, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: quorum_loss
   effects: fencing
   shared: same
   within: 3m
-  because: without quorum the LRM cannot renew its lock, and 60 s later the watchdog runs out
+  because: without quorum, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: quorum_loss
   effects: unclean_boot
@@ -174,45 +174,71 @@
   within: 1m
   while_it_lasts: true
   lasted: 10m
-  because: somebody resets a node that stays cut off
+  because: a node that stays without quorum for a long time is often reset manually
 
 - causes: quorum_loss
   effects: near_miss
   shared: same
   within: 2m
-  because: without quorum the LRM cannot renew its lock, which feeds the watchdog
+  because: without quorum, the LRM cannot renew its lock and stops updating the watchdog
 
 - causes: network_failure
   effects: fencing
   shared: same
   within: 3m
-  because: cut off from the others, the node could not renew its HA lock
+  because: a node needs a working cluster network to renew its HA lock and update the watchdog
 
 - causes: network_failure
   effects: near_miss
   shared: same
   within: 2m
-  because: cut off from the others, the node could not renew its HA lock
+  because: a node needs a working cluster network to renew its HA lock and update the watchdog
 
 - causes: network_failure
   effects: node_lost
   shared: same
   within: 2m
-  because: the others lost it with its links
+  because: a node whose corosync links fail is unreachable for its peers
 
 - causes: service_failure
   effects: [fencing, near_miss]
   cause_rules: [corosync, pmxcfs, base-service, daemon]
   shared: same
   within: 3m
-  because: a daemon that has to renew the HA lock or feed the watchdog failed
+  because: the HA lock and the watchdog updates depend on the cluster services of the node
 
 - causes: storage_failure
   effects: service_failure
   effect_rules: [pvestatd, pmxcfs, corosync, daemon]
   shared: same
   within: 5m
-  because: processes that wait for storage stand still
+  because: a service stalls while it waits for storage I/O
+
+# The kernel reports a dead server or a hung task up to 3 min after the first I/O began to wait.
+- causes: storage_failure
+  effects: service_failure
+  cause_rules:
+    [nas-, storage-offline, storage-commands, share-mount, mount-killed, iscsi, san-lost, ceph-unreachable, pool-suspended, raid-volume,
+     slow-storage, disk-slows, tasks-hang, thin-pool-full, thin-pool-metadata, thin-pool-damaged, device-without]
+  effect_rules: guest-not
+  shared: same
+  within: 2m
+  while_it_lasts: true
+  logged_late: 3m
+  blocks_io: true
+  because: a VM stops responding while its QEMU process waits for storage I/O
+
+# A monitor reports for the whole cluster, so the guests may run on any node.
+- causes: storage_failure
+  effects: service_failure
+  cause_rules: ceph-unhealthy
+  effect_rules: guest-not
+  shared: any
+  within: 2m
+  while_it_lasts: true
+  logged_late: 1m
+  blocks_io: true
+  because: a VM on any node can stop responding while Ceph blocks or delays its I/O
 
 - causes: storage_failure
   effects: service_failure
@@ -221,26 +247,26 @@
   shared: same
   within: 1m
   logged_late: 2m
-  because: a guest that is being saved waits for the backup server when it writes
+  because: during a backup without fleecing, guest writes wait for the backup server
 
 - causes: storage_failure
   effects: [fencing, near_miss]
   shared: same
   within: 5m
-  because: processes that wait for storage renew no lock and feed no watchdog
+  because: HA services that wait for storage I/O cannot renew their locks or update the watchdog
 
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: storage_failure
   effect_rules: ceph-
   shared: other
   within: 5m
-  because: the monitors and OSDs of Ceph on that node were missing
+  because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable
 
 - causes: storage_failure
   effects: [task_failure, replication_failure]
   shared: storage
   within: 5m
-  because: it needed the storage that had failed
+  because: a task or replication job fails when a storage that it uses has failed
 
 - causes: storage_failure
   effects: task_failure
@@ -248,7 +274,7 @@
   effect_rules: migration-failed
   shared: any
   within: 30s
-  because: the pool to which a disk was copied had no room left
+  because: a disk migration fails when its target pool fills up
 
 - causes: storage_failure
   effects: [task_failure, ha_failure]
@@ -256,7 +282,7 @@
   effect_rules: [guest-start, start-fails]
   shared: same
   within: 30s
-  because: its volume lies in the part of the disk that the node does not see
+  because: a guest cannot start if its volume extends beyond the detected end of the disk
 
 - causes: storage_failure
   effects: storage_failure
@@ -264,20 +290,20 @@
   effect_rules: thin-pool-damaged
   shared: same
   within: 7d
-  because: a pool that ran out of room has to be checked before it can be used again
+  because: a thin pool that runs out of space can be left with metadata that needs a repair
 
 - causes: clock_jump
   cause_rules: clock-stepped
   effects: [fencing, near_miss]
   shared: same
   within: 2m
-  because: "watchdog-mux compares wall clocks: a step forward looks like a late client"
+  because: watchdog-mux uses the wall clock, so a forward step looks like a missed update
 
 - causes: resource_exhaustion
   effects: [service_failure, fencing, near_miss, unclean_boot]
   shared: same
   within: 5m
-  because: what ran out was missing to the daemons of the cluster
+  because: services fail or stall when their node runs out of memory, disk space or another resource
 
 - causes: resource_exhaustion
   effects: stuck_lock
@@ -285,14 +311,14 @@
   effect_rules: lock-without
   shared: same
   within: 1m
-  because: the task that was killed left its lock on the guest
+  because: a task that the OOM killer terminates cannot remove its guest lock
 
 - causes: resource_exhaustion
   effects: [resource_exhaustion, storage_failure, task_failure]
   cause_rules: memory-short
   shared: same
   within: 5m
-  because: while memory is short, every answer comes late, until the kernel ends a process
+  because: a memory shortage slows all processes and can end in an OOM kill
 
 - causes: resource_exhaustion
   effects: [resource_exhaustion, service_failure, task_failure, stuck_lock, near_miss]
@@ -301,59 +327,59 @@
   shared: same
   within: 12h
   logged_late: 10s
-  because: the root file system had no room left
+  because: services and tasks fail when they cannot write to the root file system
 
 - causes: hardware_error
   effects: [kernel_crash, unclean_boot, fencing, node_lost, storage_failure]
   shared: same
   within: 10m
-  because: the hardware had reported errors before
+  because: hardware errors can crash a node or make its storage fail
 
 - causes: kernel_crash
   effects: [unclean_boot, node_lost, fencing]
   shared: same
   within: 10m
-  because: the kernel had crashed before
+  because: a kernel crash or lockup stops the node without a clean shutdown
 
 - causes: unclean_boot
   effects: [kernel_crash, unclean_boot]
   cause_rules: nodes-fall
   shared: same
-  because: the guest with which the node before had gone down had come to it
+  because: a guest that brings down one node can bring down the next node that runs it
 
 - causes: [fencing, unclean_boot, node_lost]
   effects: ha_failure
   shared: any
   within: 10m
-  because: HA had to recover what ran on the node
+  because: HA has to recover the guests of a failed node
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
   effects: ha_replication_mismatch
   effect_rules: [came-back, newer-data, running-on-two]
   shared: other
   within: 15m
-  because: HA recovered the guest from that node onto its replica on another one
+  because: HA restarts a replicated guest from its last replica when the node of the guest fails
 
 - causes: [planned_shutdown, fencing, unclean_boot, kernel_crash, node_lost]
   effects: ha_replication_mismatch
   effect_rules: started-without
   shared: other
   within: 15m
-  because: HA took the node for lost and recovered its guests elsewhere
+  because: HA recovers the guests of a node that it considers lost, even where their disks are missing
 
 - causes: ha_replication_mismatch
   cause_rules: started-without
   effects: [ha_failure, task_failure]
   shared: guest
   within: 2h
-  because: the disk of the guest is not on that node
+  because: a guest cannot start on a node that does not have its disk
 
 - causes: [replication_failure, replication_divergence]
   effects: ha_replication_mismatch
   effect_rules: [came-back, newer-data]
   shared: guest
   standing: true
-  because: the replica that the guest came back on had not been kept fresh
+  because: a replica falls behind while its replication is not working
 
 - causes: replication_divergence
   effects: replication_failure
@@ -362,19 +388,19 @@
   shared: guest
   within: 7d
   logged_late: 1d
-  because: no run can succeed without a common snapshot
+  because: incremental replication needs a snapshot that source and target have in common
 
 - causes: fencing
   effects: node_lost
   shared: same
   within: 3m
-  because: the others lost it when its watchdog reset it
+  because: a node is unreachable for its peers after its watchdog resets it
 
 - causes: [fencing, unclean_boot, kernel_crash]
   effects: [task_failure, stuck_lock]
   shared: same
   within: 1m
-  because: what ran on the node ended with it
+  because: a reset or crash aborts running tasks and leaves their locks behind
 
 - causes: [fencing, unclean_boot, kernel_crash]
   effects: service_failure
@@ -382,13 +408,13 @@
   shared: same
   within: 1m
   logged_late: 1h
-  because: the upgrade that was under way broke off
+  because: a reset or crash interrupts a running package upgrade
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
   effects: replication_failure
   shared: other
   within: 1m
-  because: the node at the other end was down
+  because: replication fails while the node at the other end is down or unreachable
 
 - causes: task_failure
   effects: [task_failure, service_failure]
@@ -396,7 +422,7 @@
   effect_rules: [task-failed, guest-not]
   shared: guest
   within: 1d
-  because: nothing in a guest with frozen file systems can write
+  because: a guest cannot write while its file systems are frozen
 
 - causes: stuck_lock
   effects: task_failure
@@ -404,14 +430,14 @@
   effect_rules: task-failed
   shared: guest
   within: 30d
-  because: the guest was locked
+  because: a guest lock blocks other tasks for that guest
 
 - causes: task_failure
   effects: stuck_lock
   cause_rules: [backup-, guest-backup, migration-]
   shared: guest
   within: 10m
-  because: a task that breaks off leaves its lock on the guest
+  because: an aborted task can leave its lock on the guest
 
 - causes: quorum_loss
   effects: [task_failure, replication_failure]
@@ -427,27 +453,27 @@
   effects: stuck_lock
   effect_rules: cfs-lock
   shared: same
-  because: nobody gets a lock of /etc/pve without quorum
+  because: a node cannot acquire a cluster lock without quorum
 
 - causes: network_failure
   effects: [replication_failure, ha_failure]
   shared: any
   within: 1m
-  because: the other node could not be reached
+  because: HA and replication need a working network between the nodes
 
 - causes: misconfiguration
   effects: network_failure
   cause_rules: [corosync-, knet-, links-share, token-, versions-differ]
   shared: any
   standing: true
-  because: the configuration is among its causes (as it was collected; since when it stands so is not known)
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
 - causes: misconfiguration
   effects: [quorum_loss, fencing, near_miss]
   cause_rules: [even-number, expected-votes, one-corosync, one-node, corosync-, knet-, links-share, token-, two-node, versions-differ]
   shared: any
   standing: true
-  because: the configuration is among its causes (as it was collected; since when it stands so is not known)
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
 - causes: misconfiguration
   effects: storage_failure
@@ -456,28 +482,28 @@
   shared: any
   within: 10m
   logged_late: 10m
-  because: the large packets of its OSDs got lost on the way
+  because: Ceph traffic stalls on a network path that drops large packets
 
 - causes: misconfiguration
   effects: ha_failure
   cause_rules: [ha-rule, ha-names, ha-groups]
   shared: any
   standing: true
-  because: the configuration is among its causes (as it was collected; since when it stands so is not known)
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
 - causes: misconfiguration
   effects: ha_failure
   cause_rules: ha-without
   shared: guest
   standing: true
-  because: the configuration is among its causes (as it was collected; since when it stands so is not known)
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
 - causes: misconfiguration
   effects: [storage_failure, resource_exhaustion]
   cause_rules: [directory-not, storage-nearly, root-nearly]
   shared: same
   standing: true
-  because: the configuration is among its causes (as it was collected; since when it stands so is not known)
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
 - causes: [ha_replication_mismatch, stuck_lock]
   effects: [ha_failure, task_failure]
@@ -485,4 +511,4 @@
   effect_rules: [service-in-error, start-fails, recovery, guest-start]
   shared: guest
   standing: true
-  because: as the configuration stood when it was collected, this guest could not start there
+  because: the collected configuration prevents this guest from starting on some or all nodes

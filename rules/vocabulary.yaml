@@ -124,18 +124,19 @@ states:
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     doubled: {fields: guest vmid other by, seen_by: any}
+    unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node, seen_by: any}
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host}
-    slow: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host}
-    degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host}
-    full: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names}
+    slow: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
+    degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
+    full: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     unmounted: {fields: storage path, shown_by: df}
 
   memory:
-    exhausted: {fields: comm pid scope guest place unit asked}
+    exhausted: {fields: comm pid scope guest place unit asked victim}
     short: {fields: killed count closed_by}
 
   card:
@@ -146,7 +147,7 @@ states:
 
   filesystem:
     full: {fields: path count closed_by}
-    damaged: {fields: dev how count closed_by guests lying}
+    damaged: {fields: dev how condition count closed_by guests lying}
 
   disk:
     failing: {fields: dev count lost remote phase pool together closed_by}
@@ -163,11 +164,13 @@ states:
     suspect: {fields: device disks number well count closed_by}
 
   pool:
-    damaged: {fields: pool place copies guests count}
+    damaged: {fields: pool type place copies guests count}
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned count closed_by}
+    unhealthy: {fields: how detail who lost flags ids planned count closed_by io blocks condition cause quota_pool quota episode spells guests lying}
+    blocked: {fields: episode closed_by}
+    nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}
 
   device:

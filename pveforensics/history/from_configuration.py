@@ -18,7 +18,7 @@ from pveforensics.history.estate import (
 from pveforensics.history.estate.build import estate_of_view
 from pveforensics.history.estate.changes import changes
 from pveforensics.history.estate.node_tasks import find_good_backups
-from pveforensics.history.estate.storage_uses import find_uses
+from pveforensics.history.estate.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
@@ -75,7 +75,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     for tracker in CONFIGURATION_TRACKERS:
         more += attempt(notes, (), tracker, view, known, history.intervals)
     intervals = list(history.intervals)
-    for find in (recovered_guests.find_data_ages, find_uses, replication_runs.find_recovered_jobs):
+    for find in (recovered_guests.find_data_ages, find_uses, find_ceph_users, replication_runs.find_recovered_jobs):
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, known, history.intervals)
         for each_place, fields in added:
             intervals[each_place] = replace(intervals[each_place], fields={**intervals[each_place].fields, **fields})

@@ -274,7 +274,8 @@ class CausalPath(Struct, frozen=True):
     (`while_it_lasts`) begins that late only after a cause without a length. `cause_rules` and `effect_rules` narrow both to
     rules whose id begins so. A `standing` cause (a setting) holds at all times, and counts only where the effect's own weighing names
     it, or where it is about the very guest that the effect is about. Its first line may come `logged_late` seconds after it began, so after
-    its effects. One that `lasted` less leads to nothing.
+    its effects. One that `lasted` less leads to nothing. One that `blocks_io` lasts until an end is logged, and
+    does not reach guests that are known to have their disks elsewhere.
     """
 
     causes: tuple[str, ...]
@@ -288,6 +289,7 @@ class CausalPath(Struct, frozen=True):
     standing: bool = False
     logged_late: float = 0.0
     lasted: float = 0.0
+    blocks_io: bool = False
 
 
 class Rule(Struct, frozen=True):

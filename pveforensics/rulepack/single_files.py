@@ -65,7 +65,7 @@ _CONSEQUENCE: Table = {
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted"), fields.parse_duration),
     **dict.fromkeys(("cause_rules", "effect_rules"), _BEGINNINGS),
-    **dict.fromkeys(("while_it_lasts", "standing"), fields.parse_flag),
+    **dict.fromkeys(("while_it_lasts", "standing", "blocks_io"), fields.parse_flag),
 }
 
 

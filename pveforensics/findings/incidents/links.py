@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from pveforensics.model import Finding, Link
+from pveforensics.model import Course, Criticality, Finding, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -61,18 +61,45 @@ def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding
     last = bisect_right(findings, latest, key=lambda each: math.inf if each.start is None else each.start.us)
     earliest = effect.start.us - (MOST_DOUBT_S + OPEN_S + leads.within) * SECOND  # what ended before is long over
     near = findings[max(0, last - LOOKED_BACK) : last]
-    return [cause for cause in near if cause.start is not None and (cause.end or cause.start).us >= earliest]
+    return [
+        cause
+        for cause in near
+        if cause.start is not None and (_is_still_blocking(leads, cause) or _end_us(cause) >= earliest)
+    ]
+
+
+def _is_still_blocking(leads: CausalPath, cause: Finding) -> bool:
+    """Return whether the cause blocks I/O until the logs end, so that a guest may begin to hang at any later time."""
+    return leads.blocks_io and cause.end is None and cause.course in (Course.OUTAGE, Course.FAULT)
+
+
+def _can_block(cause: Finding, effect: Finding) -> bool:
+    """Return whether a storage failure can have blocked the guests of the effect.
+
+    It cannot if only other guests are known to use the storage. A failure that is reported for a whole cluster, as by a
+    Ceph monitor, counts only if it is severe: a nearfull warning blocks nothing.
+    """
+    if cause.guests and effect.guests:
+        return not set(cause.guests).isdisjoint(effect.guests)
+    return not cause.rule.startswith("ceph-") or cause.criticality.rank >= Criticality.HIGH.rank
 
 
 def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     """True if this cause may have led to this effect: rule, nodes, and never a cause that begins after its effect."""
     if cause.id == effect.id or not cause.rule.startswith(leads.cause_rules) or effect.start is None:
         return False
+    if not _is_same_subject(leads.shared, cause, effect) or (leads.blocks_io and not _can_block(cause, effect)):
+        return False
     weight = _weight_of_cause(cause, effect)
-    if not _is_same_subject(leads.shared, cause, effect) or (weight is not None and weight < OUT_OF_THE_QUESTION):
+    if weight is not None and weight < OUT_OF_THE_QUESTION:
         return False
     if leads.standing and leads.shared != "guest" and (weight or 0) < NAMED:
         return False
+    return _is_in_time(leads, cause, effect)
+
+
+def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
+    """Return whether the effect began while the cause could still lead to it."""
     if cause.start is None:
         return leads.standing
     ahead, doubt = _ahead_us(cause.start.us, effect), min(_doubt_us(cause, effect), MOST_DOUBT_S * SECOND)
@@ -81,7 +108,8 @@ def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool
     lasted = None if cause.end is None else cause.end.us - cause.start.us
     if lasted is not None and lasted < leads.lasted * SECOND:
         return False
-    return -doubt - leads.logged_late * SECOND <= ahead <= _latest_effect_us(leads, lasted) + doubt
+    latest = math.inf if _is_still_blocking(leads, cause) else _latest_effect_us(leads, lasted)
+    return -doubt - leads.logged_late * SECOND <= ahead <= latest + doubt
 
 
 def _failed_us(effect: Finding) -> int:
@@ -136,9 +164,9 @@ def _link_reason(leads: CausalPath, cause: Finding, effect: Finding) -> str:
     if ahead > doubt or (ahead >= 0 and _read_on_one_clock(cause, effect)) or -leads.logged_late * SECOND <= ahead < 0:
         return leads.because
     doubts = (
-        f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are known to {max(doubt / SECOND, 0.1):.1f} s"
+        f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are accurate to {max(doubt / SECOND, 0.1):.1f} s"
     )
-    return f"{leads.because} (the two cannot be ordered: {doubts} only)"
+    return f"{leads.because} (the two cannot be ordered: {doubts})"
 
 
 def reach(finding: str, ways: Mapping[str, Iterable[str]]) -> set[str]:

@@ -58,6 +58,28 @@ def find_uses(
             yield index, _guests_of_node({sid: guest for name in ids for sid, guest in users[name].items()}, each)
 
 
+def find_ceph_users(
+    _: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the guests of all nodes whose disks are on a Ceph cluster that blocks I/O, with the index of its interval."""
+    for index, health in enumerate(intervals):
+        if health.subject.startswith("ceph:health@") and health.fields.get("io") == "blocked":
+            storages = filter(None, map(estate.storage, health.fields["ids"].split()))
+            ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
+            users = [guest for guest in estate.guests.values() if _has_disk_on(guest, ids)]
+            yield index, {"guests": " ".join(guest.sid for guest in users), "lying": name_guests(users, 9)}
+
+
+def _is_blocked_by(health: Interval, storage: Storage) -> bool:
+    """A storage with monitors of its own may belong to another Ceph cluster, and a quota blocks only its pool."""
+    is_external = bool(storage.options.get("monhost"))
+    return not is_external and health.fields["quota_pool"] in ("", storage.options.get("pool", "rbd"))
+
+
+def _has_disk_on(guest: Guest, storages: set[str]) -> bool:
+    return any(disk.kind in USED and disk.storage in storages for disk in guest.disks)
+
+
 def _server_that_was_off(
     view: TimelineIndex, estate: Estate, storages: Sequence[Storage], outage: Interval
 ) -> dict[str, str]:

@@ -28,6 +28,7 @@ from pveforensics.history.trackers import (
     storage,
     tasks,
     undated_losses,
+    unresponsive_guests,
     usb_hubs,
 )
 
@@ -49,6 +50,7 @@ TRACKERS = tuple(
         end_records,
         last_metrics,
         storage,
+        unresponsive_guests,
         services,
         resources,
         ceph,

@@ -25,6 +25,7 @@ _QUOTA = re.compile(
 _LOST_OSD = re.compile(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
 _FLAGS = re.compile(r"([\w,-]+) flag\(s\) set")
 _MOST_DAEMONS = 3
+_OF_THE_WORST = ("how", "detail", "who", "lost", "flags", "quota_pool", "quota")
 _LOGGED = (
     "storage.ceph_health",
     "storage.ceph_healthy",
@@ -47,14 +48,121 @@ FULL_PERCENT = 95.0
 
 WORST_FIRST = tuple(MEANINGS["ceph"])
 
+BLOCKING = frozenset({"silent", "full", "inactive"})
+"""Complaints under which guest I/O waits."""
+
+_NEARFULL = re.compile(r"(?:near|backfill) ?full")
+
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """`ceph:health@<n>` unhealthy (`how` by `meanings.toml`) and `ceph:clocks@<n>` skewed; `who` are the daemons or nodes named."""
-    health = (each for node in view.nodes for each in _join_sources(_from_log(view, node), _from_status(view, node)))
-    return (
-        *(_add_knowledge(view, each) for each in health),
-        *(each for node in view.nodes for each in _clocks_of(view, node)),
-    )
+    """Return `ceph:health@<n>` unhealthy (`how` by `meanings.toml`), blocked and nearfull, and `ceph:clocks@<n>` skewed.
+
+    `who` names the daemons or nodes. The states blocked and nearfull share the field `episode` with the unhealthy state
+    to which they belong.
+    """
+    health = (each for node in view.nodes for each in _health_of(view, node))
+    return (*health, *(each for node in view.nodes for each in _clocks_of(view, node)))
+
+
+def _health_of(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each unhealthy period, with the part of it in which I/O was blocked and the warnings before it."""
+    status, spells = _from_status(view, node), _spells_of_complaints(view, node)
+    for number, found in enumerate(_join_sources(_from_log(view, node), status)):
+        health = _add_knowledge(view, found)
+        own = _spells_during(health, spells)
+        # The status shows the complaint although the log has cleared it, so the log misses its return.
+        if own and own[-1].end and health.end is None and status and status.fields["how"] == health.fields["how"]:
+            own = []
+        is_over = (own[-1] if own else health).end is not None
+        episode = {"episode": str(number)}
+        fields = {**health.fields, **episode, **_describe_effect(health, is_over=is_over), "spells": str(len(own))}
+        yield replace(health, fields=fields)
+        if own:
+            ending = {"closed_by": own[-1].fields["closed_by"]}
+            lines = distinct_lines(*(line for spell in own for line in spell.evidence))
+            yield Interval(health.subject, "blocked", own[0].start, own[-1].end, episode | ending, lines)
+            yield from _warnings_before(own[0], spells, episode)
+
+
+def _spells_during(health: Interval, spells: Sequence[Interval]) -> list[Interval]:
+    """Return the spells in which the worst complaint of an unhealthy period held, if that complaint blocks I/O."""
+    start, end, how = health.start, health.end, health.fields["how"]
+    if start is None or how not in BLOCKING:
+        return []
+    alike = (spell for spell in spells if spell.state == how)
+    return [spell for spell in alike if spell.start and start <= spell.start and (end is None or spell.start <= end)]
+
+
+def _warnings_before(blocked: Interval, spells: Sequence[Interval], episode: dict[str, str]) -> Iterator[Interval]:
+    """Yield the time from the first nearfull warning until Ceph was full."""
+    if blocked.state != "full" or blocked.start is None:
+        return
+    for spell in spells:
+        is_earlier = spell.state == "nearfull" and spell.start is not None and spell.start < blocked.start
+        if is_earlier and (spell.end is None or spell.end >= blocked.start):
+            yield replace(spell, end=blocked.start, fields=episode)
+
+
+def _spells_of_complaints(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return how long each blocking complaint and the nearfull warnings held; the state is the kind of complaint."""
+    subject = f"ceph:health@{node}"
+    episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
+    active: set[tuple[str, str]] = set()
+    for at, event in view.dated_events(node, *_LOGGED):
+        code, what = _read_complaint(event)
+        kinds = {_kind_of_spell(text) for text in what.split("; ")} - {""}
+        if _is_passing(view, node, event, _describe_complaints(view, what.split("; "))):
+            continue
+        if code == _ALL:
+            active = {(kind, check) for kind, check in active if kind in kinds}
+        elif not what:
+            active = {(kind, check) for kind, check in active if check != code}
+            active -= {(_kind_of_spell(event.evidence[0].text), _ALL)} if event.evidence else set()
+        for kind in sorted(kinds):
+            active.add((kind, code))
+            episodes.add(at, event, subject, kind, {})
+        _end_cleared_spells(episodes, event, {kind for kind, _ in active})
+    return episodes.leave_open()
+
+
+def _end_cleared_spells(episodes: NodeEpisodes, event: Event, active: set[str]) -> None:
+    for key in [key for key, episode in episodes.going_on.items() if episode.state not in active]:
+        episodes.going_on[key].evidence += event.evidence[:1]
+        episodes.end(key, event.at, "back")
+
+
+def _kind_of_spell(text: str) -> str:
+    how = meaning_of("ceph", text)
+    if how in BLOCKING:
+        return how
+    return "nearfull" if _NEARFULL.search(text) else ""
+
+
+def _is_passing(view: TimelineIndex, node: str, event: Event, details: dict[str, str]) -> bool:
+    """Return whether the complaint is one of those that Ceph clears within seconds when a daemon starts or stops."""
+    if details.get("how") not in _PASSING or event.at is None:
+        return False
+    code, _ = _read_complaint(event)
+    cleared = view.events_between(node, event.at.us, event.at.us + _PASSES_US, "storage.ceph_healthy")
+    return any(over.fields.get("code") == code for _, over in cleared)
+
+
+def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
+    """Return what Ceph `blocks`, or else its `condition`, and the `cause` that its own messages state."""
+    fields = health.fields
+    how, lost = fields["how"], "osds_down" if fields["lost"] else ""
+    known = {"io": "blocked" if how in BLOCKING else "served"}
+    if how == "inactive":
+        return {**known, "blocks": "some_io", "cause": lost}
+    if how != "full":
+        return {**known, "condition": how, "cause": "no_quorum" if how == "silent" else lost}
+    if fields["quota_pool"]:
+        return {**known, "blocks": "pool_writes", "cause": "quota"}
+    if _DAEMON.fullmatch(fields["who"]) and not is_over:
+        return {**known, "blocks": "all_writes", "cause": "osd_is_full"}
+    if fields["who"] or "full osd" in fields["detail"]:
+        return {**known, "blocks": "all_writes", "cause": "osds_filled" if fields["who"] else "osd_filled"}
+    return {**known, "blocks": "writes", "cause": "pool_filled"}
 
 
 def _add_knowledge(view: TimelineIndex, health: Interval) -> Interval:
@@ -138,7 +246,7 @@ def _join_sources(logged: list[Interval], status: Interval | None) -> list[Inter
         return logged if status is None else [*logged, status]
     last = logged[-1]
     worst = min((last, status), key=lambda each: WORST_FIRST.index(each.fields["how"]))
-    fields = {**last.fields, **{key: worst.fields[key] for key in ("how", "detail", "who", "lost", "flags")}}
+    fields = {**last.fields, **{key: worst.fields[key] for key in _OF_THE_WORST}}
     return [*logged[:-1], replace(last, fields=fields, evidence=(*last.evidence, *status.evidence))]
 
 
@@ -148,16 +256,15 @@ def _describe_complaints(view: TimelineIndex, texts: Sequence[str]) -> dict[str,
     if not ranks:
         return {}
     worst, by_rank = min(ranks.values()), sorted(ranks, key=lambda text: ranks[text])
-    quotas = (
-        " of ".join(filter(None, (f"pool {found['pool']}, by its quota", found["size"])))
-        for found in map(_QUOTA.search, by_rank)
-        if found
-    )
+    pool, quota = _exceeded_quota(by_rank)
     return {
         "how": WORST_FIRST[worst],
         "detail": "; ".join(by_rank[:4]),
-        "who": next(quotas, "")
-        or _join_daemons(name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text)),
+        "who": f"pool {pool}"
+        if pool
+        else _join_daemons(name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text)),
+        "quota_pool": pool,
+        "quota": quota,
         "lost": ", ".join(
             " on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found
         ),
@@ -166,10 +273,16 @@ def _describe_complaints(view: TimelineIndex, texts: Sequence[str]) -> dict[str,
     }
 
 
+def _exceeded_quota(texts: Iterable[str]) -> tuple[str, str]:
+    """Return the first pool that reached its quota, and that quota; both are empty if unknown."""
+    found = next(filter(None, map(_QUOTA.search, texts)), None)
+    return (found["pool"], found["size"] or "") if found else ("", "")
+
+
 def _join_daemons(names: Iterable[str]) -> str:
-    """`osd.1, osd.4`; of many a few, with a sign that there are more."""
+    """Return `osd.1, osd.4`; a long list ends with the number of the others."""
     every = list(dict.fromkeys(names))
-    return ", ".join([*every[:_MOST_DAEMONS], "…"] if len(every) > _MOST_DAEMONS else every)
+    return join_names(every, _MOST_DAEMONS) if len(every) > _MOST_DAEMONS else ", ".join(every)
 
 
 def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
@@ -179,10 +292,8 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
     for at, event in events_of_kinds(view, node, *_LOGGED):
         code, what = _read_complaint(event)
         details = _describe_complaints(view, what.split("; ")) if what else {}
-        if details and details["how"] in _PASSING and at is not None:
-            cleared = view.events_between(node, at.us, at.us + _PASSES_US, "storage.ceph_healthy")
-            if any(over.fields.get("code") == code for _, over in cleared):
-                continue
+        if _is_passing(view, node, event, details):
+            continue
         if details:
             complaints.add(code)
             known = episodes.going_on.get((subject, "unhealthy"))
@@ -214,7 +325,7 @@ def _read_complaint(event: Event) -> tuple[str, str]:
             return "MON_ALONE", ""
         case "storage.ceph_mon_alone":
             # what monitors say without a majority stands in no health check, as none is made then
-            return "MON_ALONE", f"mon.{fields.get('mon')} looks for the others: monitors do not answer"
+            return "MON_ALONE", f"mon.{fields.get('mon')} is not in a quorum: monitors do not answer"
         case "storage.ceph_osd_failed":
             return "OSD_DOWN", f"{fields['osd']} (host={fields.get('host', '')}) is down"
     return fields.get("code") or _ALL, fields.get("what", "")

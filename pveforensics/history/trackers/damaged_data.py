@@ -44,7 +44,7 @@ def _damaged_pools(view: TimelineIndex, node: str) -> Iterator[Interval]:
         guests = " ".join(
             dict.fromkeys(guest for dump, _ in alike for guest in _guests_in_errors(dump.fields.get("errors", "")))
         )
-        about = {"pool": name, "place": f"ZFS pool {name}", "copies": "both" if disks <= 2 else "all"}
+        about = {"pool": name, "type": "zfs", "place": f"ZFS pool {name}", "copies": "both" if disks <= 2 else "all"}
         fields = {**about, "guests": guests, "count": str(max(1, len(events)))}
         shown = [
             line for dump, rows in alike for line in (*dump.evidence[:1], *(evidence_of_row(dump, row) for row in rows))
@@ -63,7 +63,12 @@ def _damaged_mirrors(view: TimelineIndex, node: str) -> Iterator[Interval]:
         places = (f"{text} {subvolumes.get(root[1], '') if (root := _ROOT.search(text)) else ''}" for text in texts)
         guests = " ".join(dict.fromkeys(guest for location in places for guest in _guests_in_errors(location)))
         disks = len({found["disk"] for text in texts if (found := _BTRFS_PLACE.search(text))})
-        about = {"pool": dev, "place": f"btrfs file system {dev}", "copies": "both" if disks <= 2 else "all"}
+        about = {
+            "pool": dev,
+            "type": "btrfs",
+            "place": f"btrfs file system {dev}",
+            "copies": "both" if disks <= 2 else "all",
+        }
         fields = {**about, "guests": guests, "count": str(len(events))}
         yield Interval(f"pool:{dev}@{node}", "damaged", events[0].at, None, fields, first_lines(events, 8))
 
@@ -172,4 +177,5 @@ def _damaged_filesystems(view: TimelineIndex, node: str) -> list[Interval]:
             how = "unrepaired" if event.kind == "storage.fs_unrepaired" else how
             fields = episodes.add(at, event, f"filesystem:{dev}@{node}", "damaged", {"dev": dev, "how": how}).fields
             fields["how"] = min(fields["how"], how, key=WORST_FIRST.index)
+            fields["condition"] = fields["how"]  # A rule words the event and the lasting state separately.
     return episodes.close()

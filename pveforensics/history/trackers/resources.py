@@ -42,7 +42,16 @@ def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
     limited = {
         each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]
     }
-    return (*(_name_group(each, limited) for each in exhausted), *_short(view, node), *_full(view, node))
+    named = (_add_victim(_name_group(each, limited)) for each in exhausted)
+    return (*named, *_short(view, node), *_full(view, node))
+
+
+def _add_victim(shortage: Interval) -> Interval:
+    """Set `victim` to `guest` if a whole VM was killed, to `process` for any other process, and leave it empty if unknown."""
+    fields = shortage.fields
+    is_whole_vm = fields["guest"].startswith("vm:") and fields["comm"] == "kvm"
+    victim = "guest" if is_whole_vm else "process" if fields["comm"] else ""
+    return replace(shortage, fields={**fields, "victim": victim})
 
 
 def _name_task(view: TimelineIndex, node: str, shortage: Interval) -> Interval:

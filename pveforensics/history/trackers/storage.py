@@ -24,8 +24,8 @@ from pveforensics.history.trackers.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
-from pveforensics.model import Event, Interval
-from pveforensics.timebase import SECOND
+from pveforensics.model import Event, Interval, join_names
+from pveforensics.timebase import SECOND, Instant
 
 QUIET_US = 300 * SECOND
 """pvestatd asks every 10 s and repeats itself while a storage is away; after so long a silence it was back."""
@@ -37,6 +37,9 @@ TELLS_ITS_END = frozenset(
 
 SURE_SOURCES = frozenset({"kernel", "zed"})
 """They say what failed; pvestatd only misses it."""
+
+_LONGEST_BACKUP_US = 12 * 3600 * SECOND
+_BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 
 _TARGETS = ("iscsi", "iscsidirect")
 _NAMED_BY = {
@@ -214,7 +217,30 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
     )  # a handful of words sums up a thousand lines
     # so long a guest's disk may stand still without an error (the time that Linux gives a SCSI command)
     brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= 30 * SECOND else "no"
-    return replace(outage, fields={**outage.fields, "blocked": ", ".join(sorted(blocked)), "brief": brief})
+    backing_up = guest_in_backup(view, node, outage.start)
+    known = {"blocked": ", ".join(sorted(blocked)), "brief": brief, "backing_up": backing_up}
+    if outage.state == "offline" and outage.end is None and (paused := _guests_in_io_error(view, node)):
+        known |= {"paused": " ".join(paused), "paused_names": join_names(paused)}
+    return replace(outage, fields={**outage.fields, **known})
+
+
+@remembered
+def _guests_in_io_error(view: TimelineIndex, node: str) -> list[str]:
+    """Return the VMs that QEMU has paused after an I/O error, by the last status of each in the command output."""
+    rows = (row for dump in view.snapshots_of(node, "qm_list", "qm_status") for row in dump.rows)
+    statuses = {row["vmid"]: row["status"] for row in rows}
+    return [f"vm:{vmid}" for vmid, status in statuses.items() if status == "io-error"]
+
+
+def guest_in_backup(view: TimelineIndex, node: str, at: Instant) -> str:
+    """Return the guest whose backup had started on the node and not yet ended, or the empty text."""
+    events = view.events_between(node, at.us - _LONGEST_BACKUP_US, at.us, *_BACKUP_EVENTS)
+    if not events:
+        return ""
+    started, event = events[-1]
+    if event.kind != "backup.guest_start" or view.starts_of_boots(node).any_between(started.us, at.us):
+        return ""
+    return f"{'vm' if event.fields['gtype'] == 'qemu' else 'ct'}:{event.fields['vmid']}"
 
 
 def _what_waited(event: Event) -> str:

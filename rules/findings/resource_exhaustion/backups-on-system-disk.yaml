@@ -1,15 +1,21 @@
 id: backups-on-system-disk
 class: resource_exhaustion
-title: "Backups filled the system disk of {node}, as nothing is mounted at {stray.fields.path}"
-summary: "The root file system of {node} ran full[[ at {stray.start}]]. The backups of storage {stray.fields.storage} go to {stray.fields.path}, and no disk is mounted there: they were written into the empty folder on the system disk."
+title: "Backups filled the system disk of {node} because nothing was mounted at {stray.fields.path}"
+summary: "The root file system of {node} filled up[[ at {stray.start}]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
+course: fault
 headline:
   subject: "The system disk of {node}"
-  says: "is full, as backups went to {stray.fields.path}, where no disk is mounted,"
-  reason: "backups filled its system disk"
+  says: "filled up"
+  since: "has been full"
+  now: "is full"
+  because: "backups went to {stray.fields.path}, where no disk was mounted"
+  reason: "backups filled the system disk[[ on {elsewhere}]]"
   weight: 6
+check: "Backups written to an unmounted directory"
 criticality: high
+severity_reason: "pmxcfs, logs and locks need free space on the root file system"
 criticality_when:
-  - {to: catastrophic, because: "the node is armed by HA, and pmxcfs cannot write without space", when: {state: ha.armed, on: same, between: [stray.start, stray.start]}}
+  - {to: catastrophic, because: "the HA watchdog of the node was armed, and pmxcfs cannot write without free space", when: {state: ha.armed, on: same, between: [stray.start, stray.start]}}
 confidence: 0.9
 per: node
 storages: "{stray.fields.storage}"

@@ -1,13 +1,19 @@
 id: ceph-monitor-without-space
 class: resource_exhaustion
-title: "The Ceph monitor of {node} stopped, as its disk is nearly full"
-summary: "The Ceph monitor of {node} stopped itself[[ at {space.start}]]: the file system of its data has {space.fields.left} left ({space.fields.percent} %)."
+title: "The Ceph monitor[[ on {node}]] stopped for lack of disk space"
+summary: "The Ceph monitor[[ on {node}]] stopped[[ at {space.start}]] because the file system that holds its data had only {space.fields.left} ({space.fields.percent}%) free."
+course: fault
 headline:
-  subject: "The Ceph monitor of {node}"
+  subject: "The Ceph monitor[[ on {node}]]"
   says: "stopped"
-  detail: "its disk has only {space.fields.left} left"
-  reason: "the disk of its Ceph monitor is nearly full"
+  since: "has been down"
+  now: "is down"
+  because: "its disk had only {space.fields.left} of free space"
+  reason: "the Ceph monitor[[ on {elsewhere}]] ran low on disk space"
+check: "Disk space of Ceph monitors"
+component: ceph
 criticality: medium
+severity_reason: "Ceph blocks I/O if a majority of its monitors stops"
 confidence: 0.96
 per: node
 merge: 1d

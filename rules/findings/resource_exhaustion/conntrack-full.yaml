@@ -1,12 +1,16 @@
 id: conntrack-full
 class: resource_exhaustion
-title: "The connection table of {node} was full"
-summary: "{node} dropped packets of new connections [[from {full.start}]][[ to {full.end}]]: its connection table was full."
+title: "The connection tracking table of {node} was full"
+summary: "{node} dropped packets of new connections[[ from {full.start}]][[ to {full.end}]] because its connection tracking table (conntrack) was full."
+course: event
+intermittent: true
 headline:
-  says: "had no room for new network connections"
-  many: "had no room for new network connections"
-  reason: "its connection table was full"
+  says: "dropped new network connections"
+  because: "the connection tracking table was full"
+  reason: "the connection tracking table[[ on {elsewhere}]] was full"
+check: "Connection tracking table usage"
 criticality: high
+severity_reason: "new connections of guests, storage and the cluster fail at random"
 confidence: 0.97
 per: node
 merge: 10m

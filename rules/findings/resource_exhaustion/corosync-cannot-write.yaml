@@ -1,12 +1,17 @@
 id: corosync-cannot-write
 class: resource_exhaustion
-title: "Corosync on {node} could not write its files"
-summary: "Corosync on {node} could not write[[ at {full.start}]]: \"{full.quote}\". The disk or the file system in memory is full or read-only."
+title: "Corosync[[ on {node}]] could not write its files"
+summary: "Corosync[[ on {node}]] could not write a file[[ at {full.start}]]: “{full.quote}”. This usually means that the disk or /dev/shm is full or read-only."
+course: event
 headline:
-  subject: "Corosync on {node}"
+  subject: "Corosync"
   says: "could not write its files"
-  reason: "its corosync could not write"
+  nodes_after: on
+  reason: "corosync[[ on {elsewhere}]] could not write its files"
+check: "Corosync write errors"
+component: cluster
 criticality: high
+severity_reason: "corosync exits or rejects clients when it cannot write its files"
 confidence: 0.85
 per: node
 merge: 1h

@@ -1,14 +1,21 @@
 id: file-system-full
 class: resource_exhaustion
-title: "A file system of {node} is full ({full.fields.path})"
-summary: "{node} could not write to its own disk [[from {full.start}]][[ to {full.end}]]: no space left (below {full.fields.path})."
+title: "A file system[[ on {node}]] ran out of space[[ ({full.fields.path})]]"
+summary: "Writes[[ on {node}]] failed for lack of space[[ from {full.start}]][[ to {full.end}]] ({full.fields.path})."
+course: fault
 headline:
-  subject: "The disk of {node}"
-  says: "is full ({full.fields.path})"
-  reason: "its disk was full"
+  subject: "A file system[[ on {node}]][[ ({full.fields.path})]]"
+  says: "ran out of space"
+  since: "has been full"
+  now: "is full"
+  reason: "a file system[[ on {elsewhere}]] ran out of space"
+phrases:
+  full.fields.path: {root: "no path logged"}
+check: "Write errors from full file systems"
 criticality: high
+severity_reason: "services cannot write their state, logs or locks to a full file system"
 criticality_when:
-  - {to: catastrophic, because: "the node is armed by HA, and pmxcfs cannot write without space", when: {state: ha.armed, on: same, between: [full.start, full.start]}}
+  - {to: catastrophic, because: "the HA watchdog of the node was armed, and pmxcfs cannot write without free space", when: {state: ha.armed, on: same, between: [full.start, full.start]}}
 confidence: 0.92
 per: node
 merge: 1h

@@ -1,15 +1,19 @@
 id: guest-out-of-memory
 class: resource_exhaustion
-title: "{kill.fields.guest} on {node} ran into its memory limit"
-summary: "{kill.fields.guest} on {node} ran into its own memory limit[[ at {kill.start}]][[, and the kernel killed {kill.fields.comm}]][[ ({kill.fields.unit}.service)]]; the node itself had memory left."
+title: "{kill.fields.guest}[[ on {node}]] reached its memory limit"
+summary: "{kill.fields.guest}[[ on {node}]] reached its own memory limit[[ at {kill.start}]].[[ The OOM killer terminated {kill.fields.comm}.]][[ The process belonged to {kill.fields.unit}.service.]] The limit was that of a control group, not the memory of the node."
+course: event
 headline:
-  subject: "{kill.fields.guest} on {node}"
-  says: "ran into its memory limit"
-  detail: "[[{kill.fields.comm} was killed]]"
-  reason: "it ran into its memory limit"
+  subject: "{kill.fields.guest}[[ on {node}]]"
+  says: "reached its memory limit"
+  consequence: "[[The OOM killer terminated {kill.fields.comm}.]]"
+  reason: "a memory limit[[ on {elsewhere}]] was reached"
 phrases:
   kill.fields.guest: {"": "A {kill.fields.place}"}
+impact: {effect: unknown, text: "Process terminated by the OOM killer"}
+check: "Memory limits of guests and services"
 criticality: low
+severity_reason: "the OOM killer acted only inside one guest or service"
 confidence: 0.95
 per: node
 merge: 1h

@@ -1,12 +1,20 @@
 id: memory-short
 class: resource_exhaustion
-title: "{node} was short of memory[[ for {short.duration}]]"
-summary: "Memory was short on {node}[[ from {short.start}]][[ to {short.end}]]: its daemons took many times as long as usual[[, until the kernel ended {short.fields.killed}]]. Locks, storages and guests that did not answer in time meanwhile were not at fault."
+title: "{node} was short of memory"
+summary: "{node} was short of memory[[ from {short.start}]][[ to {short.end}]], and pvestatd logged slow status updates.[[ The OOM killer then terminated {short.fields.killed}.]] Timeouts of locks, storages and guests in this period can be a result of the shortage."
+course: outage
 headline:
-  says: "was short of memory and slow at everything"
-  many: "were short of memory and slow at everything"
-  reason: "it was short of memory"
+  says: "was short of memory"
+  many: "were short of memory"
+  since: "has been short of memory"
+  since_many: "have been short of memory"
+  now: "is short of memory"
+  now_many: "are short of memory"
+  consequence: "[[The OOM killer then terminated {short.fields.killed}.]]"
+  reason: "the node[[ {elsewhere}]] ran short of memory"
+check: "Memory pressure"
 criticality: high
+severity_reason: "memory pressure slows all guests and services of the node"
 confidence: 0.95
 per: node
 merge: 30m

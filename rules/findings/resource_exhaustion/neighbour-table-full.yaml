@@ -1,12 +1,16 @@
 id: neighbour-table-full
 class: resource_exhaustion
-title: "The neighbour table of {node} was full"
-summary: "{node} had no room to remember one more address of its network[[ at {full.start}]] ({times} times)."
+title: "The neighbor table of {node} overflowed"
+summary: "The neighbor table (ARP or NDP cache) of {node} overflowed[[ at {full.start}]] ({times} times)."
+course: event
+intermittent: true
 headline:
-  says: "had no room for more addresses of its network"
-  many: "had no room for more addresses of their network"
-  reason: "its neighbour table was full"
+  says: "had a neighbor table (ARP cache) overflow"
+  many: "had neighbor table (ARP cache) overflows"
+  reason: "the neighbor table[[ on {elsewhere}]] overflowed"
+check: "Neighbor table usage"
 criticality: medium
+severity_reason: "connections to addresses that do not fit into the table fail"
 confidence: 0.95
 per: node
 merge: 1h

@@ -1,16 +1,20 @@
 id: no-memory-in-one-piece
 class: resource_exhaustion
-title: "The kernel of {node} found no memory in one piece"
-summary: "The kernel of {node} needed memory in one piece for {lack.fields.comm} and found none[[ at {lack.start}]] ({times} times), although some was free."
+title: "A kernel memory allocation failed[[ on {node}]]"
+summary: "The kernel of {node} could not allocate memory for {lack.fields.comm}[[ at {lack.start}]] ({times} times). This happens when free memory is low or fragmented."
+course: event
+headline:
+  says: "had a kernel memory allocation failure"
+  many: "had kernel memory allocation failures"
+  consequence: "This happens when free memory is low or fragmented."
+  reason: "a kernel memory allocation[[ on {elsewhere}]] failed"
 phrases:
   lack.fields.comm: {"": a task}
-headline:
-  says: "had no free memory in one piece for its kernel"
-  many: "had no free memory in one piece for their kernels"
-  reason: "its memory was short"
+check: "Kernel memory allocations"
 criticality: low
+severity_reason: "the kernel usually retries or drops only the affected request"
 criticality_when:
-  - {to: medium, because: "memory ran out as well", when: {state: memory.exhausted, on: same, between: [lack.start - 30m, lack.end + 30m]}}
+  - {to: medium, because: "the OOM killer was also invoked around that time", when: {state: memory.exhausted, on: same, between: [lack.start - 30m, lack.end + 30m]}}
 confidence: 0.9
 per: node
 merge: 1h

@@ -1,12 +1,15 @@
 id: no-process-started
 class: resource_exhaustion
-title: "{node} could start no more processes"
-summary: "A daemon of {node} could not start a process[[ at {full.start}]]: memory or process numbers had run out."
+title: "{node} could not start new processes"
+summary: "A daemon[[ on {node}]] could not fork a process[[ at {full.start}]]. This usually means that memory or process IDs ran out."
+course: event
 headline:
-  says: "could start no more processes (memory or process numbers ran out)"
-  many: "could start no more processes (memory or process numbers ran out)"
-  reason: "its memory or process numbers ran out"
+  says: "could not start new processes"
+  consequence: "This usually means that memory or process IDs ran out."
+  reason: "the node[[ {elsewhere}]] could not start new processes"
+check: "Process creation failures"
 criticality: high
+severity_reason: "backups, migrations and other tasks fail without a worker process"
 confidence: 0.9
 per: node
 merge: 30m

@@ -1,13 +1,22 @@
 id: out-of-memory
 class: resource_exhaustion
-title: "{node} ran out of memory[[ and killed {kill.fields.comm}]][[ of {kill.fields.guest}]]"
-summary: "Memory ran out on {node}[[ at {kill.start}]][[, when {kill.fields.asked} asked for more]]. [[The kernel killed {kill.fields.comm}.]] [[It was process {kill.fields.pid}.]] [[It belonged to {kill.fields.guest}.]]"
+title: "{node} ran out of memory[[, and the OOM killer terminated {kill.fields.victim}]]"
+summary: "{node} ran out of memory[[ at {kill.start}]][[ when {kill.fields.asked} requested more]].[[ The OOM killer terminated {kill.fields.victim}.]][[ The process ID was {kill.fields.pid}.]]"
+course: event
 headline:
-  says: "ran out of memory[[ and ended {kill.fields.comm}]][[ ({kill.fields.guest})]]"
-  reason: "it ran out of memory"
+  says: "ran out of memory"
+  consequence: "[[The OOM killer terminated {kill.fields.victim}.]]"
+  reason: "the node[[ {elsewhere}]] ran out of memory"
+phrases:
+  kill.fields.victim:
+    guest: "{kill.fields.guest}"
+    process: "{kill.fields.comm}[[ in {kill.fields.guest}]]"
+impact: {effect: unknown, text: "Process terminated by the OOM killer"}
+check: "OOM killer activity"
 criticality: high
+severity_reason: "the OOM killer terminates guests or services without warning"
 criticality_when:
-  - {to: catastrophic, because: "the cluster stack was hit", when: {state: memory.exhausted, where: {comm: [corosync, pmxcfs, cfs_loop, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [kill.start, kill.start]}}
+  - {to: catastrophic, because: "the OOM killer terminated a cluster service", when: {state: memory.exhausted, where: {comm: [corosync, pmxcfs, cfs_loop, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [kill.start, kill.start]}}
 confidence: 0.97
 per: node
 merge: 10m
@@ -17,15 +26,19 @@ guests: "{kill.fields.guest}"
 look:
   - text: "See who used the memory at that moment"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --since {kill.start} --no-pager | head -n 80"
+    command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | head -n 80"
     expect: "The table of processes: `rss` counts pages of 4 KiB."
   - text: "See which guests run now, and how much the cache of ZFS holds"
     on: "{node}"
     command: "qm list; pct list; head -n 20 /proc/spl/kstat/zfs/arcstats"
 hold: []
 press:
-  - text: "Start what was killed[[ ({kill.fields.guest})]], on a node that has memory left"
+  - text: "[[Start {guests} on a node that has enough free memory]]"
+    where: {victim: guest}
+    while: down
     haste: off
+  - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
+    where: {victim: process}
 later:
   - text: "Give the guests of {node} together less memory than it has, less 2 GB for the system and the cache of ZFS"
 why: |

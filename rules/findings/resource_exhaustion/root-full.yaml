@@ -1,12 +1,17 @@
 id: root-full
 class: resource_exhaustion
 title: "The root file system of {node} is full"
-summary: "`df` of {node} shows its root file system at 100 %: nothing is left but what only root may use."
+summary: "`df`[[ on {node}]] shows the root file system at 100%. At most the blocks that are reserved for root are still free."
+course: fault
 headline:
   subject: "The root file system of {node}"
-  says: "is full"
-  reason: "its disk was full"
+  says: "was full"
+  since: "has been full"
+  now: "is full"
+  reason: "the root file system[[ on {elsewhere}]] was full"
+check: "Root file system usage"
 criticality: high
+severity_reason: "pmxcfs, logs and locks need free space on the root file system"
 confidence: 0.95
 per: node
 find:

@@ -1,12 +1,15 @@
 id: swap-not-usable
 class: resource_exhaustion
-title: "The swap space of {node} could not be used"
-summary: "The kernel of {node} could not use its swap space[[ since {error.start}]] ({times} times): \"{error.quote}\"."
+title: "The swap device of {node} had I/O errors"
+summary: "The kernel of {node} logged I/O errors on its swap device[[ from {error.start}]][[ to {error.end}]] ({times} times): “{error.quote}”."
+course: event
 headline:
-  subject: "The swap space of {node}"
-  says: "could not be used"
-  reason: "its swap space failed"
+  subject: "The swap device of {node}"
+  says: "had I/O errors"
+  reason: "the swap device[[ on {elsewhere}]] had I/O errors"
+check: "Swap I/O errors"
 criticality: high
+severity_reason: "the kernel cannot free or restore memory pages when swap I/O fails"
 confidence: 0.9
 per: node
 merge: 1h

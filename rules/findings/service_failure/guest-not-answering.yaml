@@ -1,30 +1,43 @@
 id: guest-not-answering
 class: service_failure
-title: "{guests} did not answer the commands of {node}"
-summary: "{node} asked the process of {guests} {silent.count} times[[ from {silent.start}]][[ to {silent.end}]] and got no answer: \"{silent.quote}\". The guest hangs, mostly in its storage, or its process is ending."
+title: "{guests}[[ on {node}]] did not respond to QMP commands"
+summary: "QMP commands to {guests}[[ on {node}]] timed out[[ from {silent.start}]][[ to {silent.end}]]: “{silent.quote}”.[[ A backup of {silent.fields.backing_up} was running when the timeouts began.]] An unresponsive QEMU process is usually waiting for storage I/O."
+course: outage
+intermittent: {sporadic: "yes"}
 headline:
   subject: "{guests}"
-  says: "did not answer the commands of {node}"
-  reason: "its guests did not answer"
+  says: "stopped responding"
+  since: "has been unresponsive"
+  since_many: "have been unresponsive"
+  now: "is unresponsive"
+  now_many: "are unresponsive"
+  consequence: "[[A backup of {silent.fields.backing_up} was running at that time.]]"
+  reason: "{guests} stopped responding"
 phrases:
   guests: {"": "A virtual machine"}
+impact: {effect: hung, text: "Unresponsive (QMP commands timed out)"}
+check: "VM responses to QMP commands"
 criticality: low
+severity_reason: "the timeouts affect individual VMs and not the node"
 confidence: 0.8
 per: node
-merge: 30m
+merge: {within: 5m, on: same, edges: both}
 find:
-  - as: silent
-    threshold: {event: [guest.qmp_timeout, guest.qmp_error], where: {cmd: {not: [guest-ping, guest-fsfreeze-freeze, guest-fsfreeze-thaw, guest-fsfreeze-status, guest-shutdown]}, sock: {not: qga}}, on: same}
-    count: 4
-    within: 10m
-  - {as: known, absence: {any: [{state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.end + 2m]}, {state: task.failed, where: {how: {not: backup}}, on: same, between: [silent.start - 10m, silent.end + 10m]}]}, coverage: best_effort}
-guests: "vm:{silent.fields.vmid}"
+  - {as: silent, state: guest.unresponsive, on: same}
+  - as: known
+    absence:
+      any:
+        - {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
+        - {state: task.failed, where: {how: {not: backup}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
+    coverage: best_effort
+guests: "{silent.fields.guest}"
 causes:
   - name: storage
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 3.0, because: "storage did not answer at that time", state: [storage.offline, storage.slow, storage.degraded], on: same, between: [silent.start - 10m, silent.end + 1m]}
+      - {weight: 3.0, because: "a storage was unavailable, slow or degraded at that time", state: [storage.offline, storage.slow, storage.degraded], on: same, between: [silent.start - 10m, silent.end + 1m]}
+      - {weight: 3.0, because: "Ceph was blocking I/O at that time", state: ceph.blocked, on: any, between: [silent.start - 1m, silent.start + 1m]}
     decided_by: "whether its process waits in the kernel (state `D`), and in what"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "load of the node, and a backup of the guest at that time"}
 look:
@@ -35,7 +48,8 @@ look:
 hold:
   - text: "Do not stop such a guest by force while it waits for its storage: it goes on when the storage is back"
 press:
-  - text: "Mend the storage that it waits for; if it waits for none, stop the guest and start it again"
+  - text: "If the guest is not waiting for a storage, stop it and start it again; otherwise restore that storage first"
+    follows_check: true
     while: lasting
 why: |
   A guest whose process does not answer cannot be shut down, moved or backed up, and shows a grey question mark.

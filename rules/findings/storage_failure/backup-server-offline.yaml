@@ -1,12 +1,21 @@
 id: backup-server-offline
 class: storage_failure
-title: "Backup server of {node} not reachable ({store.fields.storage})"
-summary: '{node} could not reach the Proxmox Backup Server of {store.fields.storage}[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]'
+title: "Backup server[[ {store.fields.ids}]] was unavailable[[ on {node}]]"
+summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]][[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ It also holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+course: outage
 headline:
-  subject: "Backup server {store.fields.storage}"
-  says: "is out of reach for {node}"
-  reason: "the backup server was away"
+  subject: "Backup server[[ {store.fields.ids}]]"
+  says: "became unavailable"
+  since: "has been unavailable"
+  now: "is unavailable"
+  recovered: "became available again"
+  nodes_after: on
+  reason: "the backup server[[ {store.fields.ids}]] became unavailable"
+impact: {effect: unknown, text: "Disk on the unavailable storage"}
+check: "Backup server availability"
+component: pbs
 criticality: low
+severity_reason: "backups to this storage fail while it is unavailable"
 confidence: 0.9
 per: node
 merge: 10m
@@ -21,7 +30,7 @@ look:
     expect: "`active` beside {store.fields.storage}."
 hold: []
 press:
-  - text: "Look at the backup server, at the fingerprint of its certificate and at the token in storage.cfg: until then there are no backups"
+  - text: "Check the backup server, its certificate fingerprint and the token in storage.cfg; backups fail until this is fixed"
     while: lasting
     haste: unprotected
 later:

@@ -1,12 +1,16 @@
 id: boot-loader-failed
 class: storage_failure
-title: "{node} did not start: its boot loader found no system"
-summary: "The boot loader of {node} did not find the disk or the files that it starts from[[: {halt.fields.reason}]]."
+title: "The boot loader of {node} failed"
+summary: "The boot loader of {node} did not find the disk or the files to boot from[[: {halt.fields.reason}]]."
+course: event
 headline:
-  says: "did not start, as its boot loader found no system"
+  says: "failed to boot"
+  because: "the boot loader found no system to start"
   detail: "[[{halt.fields.reason}]]"
-  reason: "its boot loader found no system"
+  reason: "the boot loader[[ on {elsewhere}]] found no system to start"
+check: "Boot loader errors"
 criticality: high
+severity_reason: "a node that does not boot runs no guests and needs work at its console"
 confidence: 0.93
 per: node
 merge: 10m

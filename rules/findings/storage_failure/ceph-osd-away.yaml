@@ -1,12 +1,19 @@
 id: ceph-osd-away
 class: storage_failure
-title: "{node} could not reach OSD {osd.fields.osd} of Ceph"
-summary: "The Ceph client of {node} lost OSD {osd.fields.osd}[[ at {osd.start}]] ({osd.fields.what}), and no line shows it back within half an hour. What has its first copy there waits until Ceph takes another."
+title: "{node} lost Ceph osd.{osd.fields.osd}"
+summary: "The Ceph kernel client of {node} reported osd.{osd.fields.osd} as unavailable[[ at {osd.start}]] ({osd.fields.what}). No message in the following 30 minutes of the logs shows the OSD as up again."
+course: fault
 headline:
-  subject: "OSD {osd.fields.osd} of Ceph"
-  says: "was away from {node}"
-  reason: "an OSD of Ceph was away"
+  subject: "Ceph osd.{osd.fields.osd}"
+  says: "became unreachable"
+  since: "has been unreachable"
+  now: "is unreachable"
+  nodes_after: from
+  reason: "Ceph osd.{osd.fields.osd} became unreachable"
+check: "Ceph OSD reachability"
+component: ceph
 criticality: low
+severity_reason: "a replicated Ceph pool normally tolerates the loss of one OSD"
 confidence: 0.8
 per: node
 merge: 10m

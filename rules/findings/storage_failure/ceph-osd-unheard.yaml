@@ -1,12 +1,16 @@
 id: ceph-osd-unheard
 class: storage_failure
-title: "OSD {osd.fields.osd} of Ceph did not answer the others"
-summary: "osd.{osd.fields.by} had no answer from osd.{osd.fields.osd} for 20 s[[ at {osd.start}]] ({times} times). Ceph takes an OSD that others miss for dead, and what it holds waits meanwhile."
+title: "Ceph osd.{osd.fields.osd} missed heartbeats"
+summary: "osd.{osd.fields.by} received no heartbeat reply from osd.{osd.fields.osd}[[ at {osd.start}]]. Missed heartbeats were logged {times} times. Ceph marks an OSD as down when enough of its peers report it."
+course: event
 headline:
-  subject: "Ceph's osd.{osd.fields.osd}"
-  says: "did not answer the others"
-  reason: "an OSD of Ceph did not answer"
+  subject: "Ceph osd.{osd.fields.osd}"
+  says: "missed heartbeats"
+  reason: "Ceph osd.{osd.fields.osd} missed heartbeats"
+check: "Ceph OSD heartbeats"
+component: ceph
 criticality: medium
+severity_reason: "I/O to an unresponsive OSD waits until it responds or Ceph marks it as down"
 confidence: 0.85
 per: node
 merge: {within: 10m, on: any}
@@ -18,13 +22,13 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.0, because: "a network card lost its link or hung", event: [nic_link_down, nic_tx_hang, bond_slave_down, bond_all_slaves_down], on: any, between: [osd.start - 2m, osd.start]}
+      - {weight: 2.0, because: "a NIC lost its link or hung", event: [nic_link_down, nic_tx_hang, bond_slave_down, bond_all_slaves_down], on: any, between: [osd.start - 2m, osd.start]}
     decided_by: "the counters of the cards and switch ports of Ceph's network"
   - name: slow-disk
     cause: storage_stall
     prior: 0.3
     for:
-      - {weight: 2.0, because: "a disk did not answer", event: [storage.disk_timeout, hung_task], on: any, between: [osd.start - 2m, osd.end]}
+      - {weight: 2.0, because: "a disk timed out or a kernel task hung", event: [storage.disk_timeout, hung_task], on: any, between: [osd.start - 2m, osd.end]}
     decided_by: "the kernel log of the host of osd.{osd.fields.osd}, and the health of its disk"
   - {name: unknown, cause: unknown, prior: 0.2, decided_by: "the log of osd.{osd.fields.osd} itself: whether it ran, hung or was cut off"}
 look:
@@ -36,6 +40,7 @@ hold:
   - text: "Restart no OSD on other hosts until all data are complete again"
 press:
   - text: "If it is still down, see why its service ended or hangs, on its own host"
+    follows_check: true
     while: lasting
 why: |
   OSDs ask each other every few seconds. One that answers nobody hangs, mostly on its disk, or cannot be reached; one that misses many others is cut

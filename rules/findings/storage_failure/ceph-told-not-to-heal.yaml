@@ -1,13 +1,21 @@
 id: ceph-told-not-to-heal
 class: storage_failure
-title: "Ceph does not rebuild the data of {health.fields.lost}, as the flag noout is set"
-summary: "{health.fields.lost} went down[[ at {health.start}]], and Ceph has made no new copies of its data since: the flag noout tells it to wait until the disk is back. Guests run on, with fewer copies than they should have."
+title: "The noout flag kept Ceph from rebuilding the data of {health.fields.lost}"
+summary: "Ceph reported {health.fields.lost} as down while the noout flag was set, and was unhealthy for at least an hour[[ from {health.start}]][[ to {health.end}]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
+course: outage
 headline:
   subject: "Ceph"
-  says: "has not rebuilt the data of {health.fields.lost} (the flag noout forbids it)"
-  reason: "Ceph was told not to rebuild lost data"
+  says: "did not rebuild the data of {health.fields.lost}"
+  since: "has not rebuilt the data of {health.fields.lost}"
+  now: "is not rebuilding the data of {health.fields.lost}"
+  recovered: "cleared its health warnings"
+  because: "the noout flag was set"
+  reason: "the noout flag kept Ceph from rebuilding lost replicas"
   weight: 2
+check: "Ceph noout flag with OSDs down"
+component: ceph
 criticality: high
+severity_reason: "the data has fewer replicas than configured, and Ceph does not restore them"
 confidence: 0.95
 per: node
 merge: {within: 10m, on: any, edges: gap}

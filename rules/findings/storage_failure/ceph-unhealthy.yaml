@@ -1,36 +1,64 @@
 id: ceph-unhealthy
 class: storage_failure
-title: "Ceph {health.fields.how}"
-summary: "Ceph reports[[ from {health.start}]][[ to {health.end}]]: {health.fields.detail}."
+title: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]][[ because {health.fields.cause}]]"
+summary: "Ceph was unhealthy[[ from {health.start}]][[ to {health.end}]] and reported: {health.fields.detail}.[[ I/O was first blocked at {blocked.start}.]][[ The block was cleared at {blocked.end}.]][[ Ceph had been warning of low space since {early.start}, {early.duration} before it was full.]][[ The monitor on {gone.node} had stopped for lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
+course: outage
+intermittent: {spells: {above: 1}}
 headline:
   subject: "Ceph"
-  says: "{health.fields.how}"
-  reason: "Ceph {health.fields.how}"
+  says: "[[blocked {health.fields.blocks}]][[was {health.fields.condition}]]"
+  since: "[[has blocked {health.fields.blocks}]][[has been {health.fields.condition}]]"
+  now: "[[is blocking {health.fields.blocks}]][[is {health.fields.condition}]]"
+  recovered: "[[stopped blocking {health.fields.blocks}]][[was no longer {health.fields.condition}]]"
+  because: "[[{health.fields.cause}]]"
+  consequence: "[[Ceph had been warning of low space for {early.duration}.]][[ The monitor on {gone.node} had stopped for lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
+  reason: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]]"
 phrases:
-  health.fields.how:
-    full: "is full and takes no more writes[[ ({health.fields.who})]]"
-    inactive: "cannot reach part of its data, so disks on it stand still[[ (down: {health.fields.lost})]]"
-    silent: "does not answer: its monitors have no quorum[[ (that of {gone.node} stopped: no disk space)]][[ (that of {broken.node} has damaged data)]]"
-    damaged: "found damaged data"
-    files: "does not serve its file system (CephFS)"
-    slow: "[[lost {health.fields.lost} and ]]answers slowly[[ ({health.fields.who})]]"
-    osd: "runs without some of its disks (OSD)[[, which are down: {health.fields.lost}]]"
-    manager: "runs without a manager daemon (mgr)"
-    monitor: "runs without one of its monitors[[ ({health.fields.who})]]"
-    filling: "has little room left[[ ({health.fields.who})]]"
-    crashed: "runs, but one of its daemons crashed not long ago"
+  health.fields.blocks:
+    all_writes: "all writes"
+    writes: "writes"
+    pool_writes: "writes to pool {health.fields.quota_pool}"
+    some_io: "I/O to part of its data"
+  health.fields.condition:
+    silent: "unresponsive"
+    damaged: "reporting damaged data"
+    files: "reporting a CephFS failure"
+    slow: "reporting slow operations[[ on {health.fields.who}]]"
+    osd: "degraded"
+    manager: "without an active manager (mgr)"
+    monitor: "missing a monitor[[ ({health.fields.who})]]"
+    filling: "low on space[[ ({health.fields.who})]]"
+    crashed: "reporting a recent daemon crash"
+  health.fields.cause:
+    osd_is_full: "{health.fields.who} is full"
+    osds_filled: "{health.fields.who} reached the full ratio"
+    osd_filled: "at least one OSD reached the full ratio"
+    pool_filled: "at least one pool filled up"
+    quota: "the pool reached its quota[[ of {health.fields.quota}]]"
+    osds_down: "{health.fields.lost} went down"
+    no_quorum: "its monitors had no quorum"
+impact: {effect: unknown, text: "Disk on the blocked Ceph storage"}
+proof: [blocked, health]
+check: "Ceph health"
+component: ceph
 criticality: high
+severity_reason: "slow operations, damaged data and CephFS failures can stall guest I/O"
 criticality_when:
-  - {to: catastrophic, because: "guests on it stand still", when: {state: ceph.unhealthy, where: {how: [full, inactive, silent]}, on: same}}
-  - {to: low, because: "its data can be read and written", when: {state: ceph.unhealthy, where: {how: [osd, manager, monitor, filling, crashed]}, on: same}}
+  - {to: catastrophic, because: "guests that use the affected data cannot complete their I/O", when: {state: ceph.unhealthy, where: {io: blocked, how: "{health.fields.how}"}, on: same}}
+  - {to: low, because: "Ceph reported no blocked or slow I/O", when: {state: ceph.unhealthy, where: {condition: [osd, manager, monitor, filling, crashed], how: "{health.fields.how}"}, on: same}}
 confidence: 0.95
 per: node
 merge: {within: 10m, on: any, edges: gap}
 find:
   - {as: health, state: ceph.unhealthy, where: {planned: "no"}, on: same}
+  - {as: blocked, state: ceph.blocked, where: {episode: "{health.fields.episode}"}, on: same, optional: true}
+  - {as: early, state: ceph.nearfull, where: {episode: "{health.fields.episode}"}, on: same, optional: true}
   - {as: gone, event: storage.ceph_mon_no_space, on: any, between: [health.start - 7d, health.end], optional: true}
   - {as: broken, event: storage.ceph_mon_damaged, on: any, between: [health.start - 7d, health.end], optional: true}
 storages: "{health.fields.ids}"
+start: blocked.start
+end: blocked.end
+guests: "{health.fields.guests}"
 look:
   - text: "See what Ceph says of itself, and which OSDs are full, slow or down"
     on: "any node"
@@ -45,9 +73,17 @@ press:
     where: {flags: {contains: noup}}
     while: lasting
   - text: "Raise the quota of the pool, if Ceph has room left; `ceph df detail` shows both"
-    where: {how: full, who: {contains: quota}}
+    where: {cause: quota}
     while: lasting
-  - text: "Bring the OSDs and monitors back that are down; if OSDs are full, delete what no guest needs or add OSDs"
+  - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
+    where: {how: [full, filling], cause: {not: quota}}
+    while: lasting
+  - text: "Restart the OSDs, monitors and other Ceph daemons that are down"
+    where: {how: {not: [full, filling, damaged]}}
+    follows_check: true
+    while: lasting
+  - text: "Find the disk behind the damaged placement groups and check its SMART values before you repair them"
+    where: {how: damaged}
     while: lasting
 why: |
   All guests with disks on Ceph wait as soon as one placement group that they use cannot be written.

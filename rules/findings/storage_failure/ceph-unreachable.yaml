@@ -1,14 +1,23 @@
 id: ceph-unreachable
 class: storage_failure
-title: "{node} lost the Ceph cluster"
-summary: '{node}''s Ceph client lost its monitors or could not connect[[ from {store.start}]] ({store.fields.count} lines)[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "{node} lost its connection to Ceph"
+summary: "The Ceph client of {node} lost its monitor session or could not connect[[ from {store.start}]][[ to {store.end}]] ({store.fields.count} messages).[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: outage
 headline:
-  says: "lost the Ceph cluster"
-  many: "lost the Ceph cluster"
-  reason: "its Ceph storage was away"
+  says: "lost the connection to Ceph"
+  since: "has had no connection to Ceph"
+  since_many: "have had no connection to Ceph"
+  now: "has no connection to Ceph"
+  now_many: "have no connection to Ceph"
+  recovered: "reconnected to Ceph"
+  reason: "the connection to Ceph[[ on {elsewhere}]] failed"
+impact: {effect: unknown, text: "Disk on the unreachable Ceph storage"}
+check: "Ceph client connections"
+component: ceph
 criticality: high
+severity_reason: "guests with disks on Ceph can hang while their node cannot reach it"
 criticality_when:
-  - {to: low, because: "it had a monitor again within half a minute", when: {state: storage.offline, where: {brief: "yes", kind: [ceph, rbd, cephfs]}, on: same, between: [store.start, store.start]}}
+  - {to: low, because: "the connection errors lasted no more than 30 s", when: {state: storage.offline, where: {brief: "yes", kind: [ceph, rbd, cephfs]}, on: same, between: [store.start, store.start]}}
 confidence: 0.85
 per: node
 merge: 10m
@@ -24,7 +33,7 @@ look:
 hold:
   - text: "Do not restart OSDs or monitors before it is known which of them, and which network, is gone"
 press:
-  - text: "Mend the network of the monitors; disks of guests go on by themselves"
+  - text: "Check that the Ceph monitors are running and that {node} can reach them on ports 3300 and 6789"
     while: lasting
 why: |
   Guests with disks on RBD hang until a monitor and the OSDs answer again.

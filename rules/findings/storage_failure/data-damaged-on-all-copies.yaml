@@ -1,17 +1,25 @@
 id: data-damaged-on-all-copies
 class: storage_failure
-title: "Data in {damage.fields.place} of {node} is damaged on {damage.fields.copies}"
-summary: "Data in {damage.fields.place} of {node} is wrong on {damage.fields.copies}, in the same places[[, first at {damage.start}]]. Disks do not fail so: the data was damaged before it was written, in the memory, the processor or a controller.[[ Disks of these guests hold such data: {damage.fields.guests}.]][[ The memory reports errors: {memory.quote}]]"
+title: "Data in {damage.fields.place}[[ on {node}]] is damaged on {damage.fields.copies}"
+summary: "Data in {damage.fields.place}[[ on {node}]] has matching checksum errors on {damage.fields.copies}[[, first at {damage.start}]]. Independent disks rarely fail in the same way, so the memory, CPU or a controller probably damaged the data.[[ The damage affects disks of {guests}.]][[ The node also logged a hardware error: “{memory.quote}”.]]"
+course: fault
 headline:
-  subject: "Data in {damage.fields.place} of {node}"
-  says: "is damaged on {damage.fields.copies} (suspect the memory, not a disk)"
-  reason: "data in its {damage.fields.place} is damaged"
+  subject: "Data in {damage.fields.place}[[ on {node}]]"
+  says: "was found damaged on {damage.fields.copies}"
+  since: "has been damaged on {damage.fields.copies}"
+  now: "is damaged on {damage.fields.copies}"
+  consequence: "This pattern points to faulty memory rather than to a disk."
+  reason: "data in {damage.fields.place}[[ on {elsewhere}]] was damaged"
   weight: 10
 phrases:
-  damage.fields.copies: {both: "both halves of its mirror", all: "all disks that hold it"}
+  damage.fields.copies: {both: "both disks that hold it", all: "several disks that hold it"}
+impact: {effect: data_lost, text: "Damaged data on its disk"}
+proof: [damage, memory]
+check: "Matching checksum errors on several disks"
 criticality: high
+severity_reason: "data that is damaged on every disk cannot be repaired from redundancy"
 criticality_when:
-  - {to: catastrophic, because: "the node's memory reports errors, and goes on damaging what is written", when: {event: memory_error, on: same}}
+  - {to: catastrophic, because: "the node reported memory errors, which can damage further data", when: {event: memory_error, on: same}}
 confidence: 0.9
 per: node
 find:
@@ -31,20 +39,20 @@ look:
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {damage.fields.pool}"
     expect: "The list below `errors:`. A name such as `vm-100-disk-0` is a guest's disk."
-    where: {place: {contains: ZFS}}
+    where: {type: zfs}
   - text: "See which files hold damaged data; `btrfs subvolume list` tells which guest's disk a `root` is"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'BTRFS.*(checksum error|csum failed)'"
-    where: {place: {contains: btrfs}}
+    where: {type: btrfs}
 hold:
   - text: "Replace no disk and start no resilver or scrub before the memory is tested: each would write or condemn more data"
 press:
   - text: "Move the guests of {node} to other nodes, then test its memory and replace the module that has errors"
 later:
   - text: "With good memory, restore what `zpool status -v` lists from a backup that is older than the damage, then scrub the pool twice: the list then empties"
-    where: {place: {contains: ZFS}}
+    where: {type: zfs}
   - text: "With good memory, restore the damaged files and disks from a backup that is older than the damage, then scrub again"
-    where: {place: {contains: btrfs}}
+    where: {type: btrfs}
 why: |
   ZFS and btrfs repair a block from its other copy. Where all copies carry the same damage there is nothing to repair from, and a new disk gets the same wrong data.
 not_to_confuse:

@@ -1,13 +1,21 @@
 id: data-lost-in-pool
 class: storage_failure
-title: "Data in ZFS pool {lost.fields.pool} of {node} is damaged for good[[, on disks of {guests}]]"
-summary: "`zpool status` of {node} lists data of pool {lost.fields.pool} that ZFS could not repair[[, first met at {lost.start}]][[: {lost.fields.files}]]."
+title: "ZFS pool {lost.fields.pool}[[ on {node}]] has permanent data errors[[ on disks of {guests}]]"
+summary: "`zpool status`[[ on {node}]] lists data in pool {lost.fields.pool} that ZFS could not repair[[: {lost.fields.files}]].[[ The first data error was logged at {lost.start}.]]"
+course: fault
 headline:
-  subject: "Data in ZFS pool {lost.fields.pool} of {node}"
-  says: "is damaged beyond repair[[, on disks of {guests}]]"
-  reason: "data in its ZFS pool {lost.fields.pool} is damaged"
+  subject: "ZFS pool {lost.fields.pool}[[ on {node}]]"
+  says: "reported permanent data errors"
+  since: "has had permanent data errors"
+  now: "has permanent data errors"
+  consequence: "[[The damage affects disks of {guests}.]]"
+  reason: "data in ZFS pool {lost.fields.pool}[[ on {elsewhere}]] was damaged"
   weight: 10
+impact: {effect: data_lost, text: "Damaged data on its disk or in a snapshot"}
+check: "Permanent ZFS data errors"
+component: zfs
 criticality: high
+severity_reason: "ZFS has no intact replica from which to repair the data"
 confidence: 0.95
 per: node
 find:

@@ -1,12 +1,17 @@
 id: device-without-room
 class: storage_failure
-title: "The storage behind {full.fields.dev} of {node} is full"
-summary: "{full.fields.dev} of {node} refused to be written to[[ from {full.start}]][[ to {full.end}]]: the array or thin pool that it lies on has no room left. The disk itself is well."
+title: "The storage backing {full.fields.dev}[[ on {node}]] ran out of space"
+summary: "{full.fields.dev}[[ on {node}]] rejected writes[[ from {full.start}]][[ to {full.end}]] because the array or thin pool that backs it had no free space. This error does not indicate a defective disk."
+course: fault
 headline:
-  subject: "The storage behind {full.fields.dev} of {node}"
-  says: "is full"
-  reason: "the storage behind its disk was full"
+  subject: "The storage backing {full.fields.dev}[[ on {node}]]"
+  says: "ran out of space"
+  since: "has been full"
+  now: "is full"
+  reason: "the storage backing {full.fields.dev}[[ on {elsewhere}]] ran out of space"
+check: "Free space behind thin-provisioned devices"
 criticality: high
+severity_reason: "writes that need new blocks on this device fail"
 confidence: 0.93
 per: node
 merge: 1h

@@ -1,11 +1,19 @@
 id: disk-seen-too-small
 class: storage_failure
-title: "{node} sees {small.fields.storage} smaller than the volumes on it"
-summary: "For {node} the disk {small.fields.storage} ends before a volume that lies on it[[ (since {small.start})]]: {node} still knows the size that the disk had before it was enlarged, or the disk was made smaller. Volumes in the part that it does not see cannot be used there.[[ It took note of the new size at {small.end}.]]"
+title: "Disk {small.fields.storage}[[ on {node}]] appeared smaller than the volumes on it"
+summary: "The kernel of {node} found that a volume extends beyond the end of disk {small.fields.storage}[[ at {small.start}]]. Either the node had not rescanned the disk after it was enlarged, or the disk was shrunk. The node cannot activate such a volume."
+course: fault
 headline:
-  says: "sees the old, smaller size of disk {small.fields.storage}"
-  reason: "it sees the old, smaller size of disk {small.fields.storage}"
+  subject: "Disk {small.fields.storage}[[ on {node}]]"
+  says: "appeared smaller than the volumes on it"
+  since: "has appeared smaller than the volumes on it"
+  now: "appears smaller than the volumes on it"
+  recovered: "was detected with its new size"
+  consequence: "The node may still have been using the old size of an enlarged disk."
+  reason: "disk {small.fields.storage}[[ on {elsewhere}]] appeared smaller than the volumes on it"
+check: "Disk size compared with its volumes"
 criticality: medium
+severity_reason: "guests with volumes beyond the detected end of the disk cannot start on this node"
 confidence: 0.9
 per: node
 merge: 1h

@@ -1,12 +1,19 @@
 id: disk-slows-pool
 class: storage_failure
-title: "Disk {store.fields.devices} slowed {store.fields.storage} on {node}"
-summary: "One disk of {store.fields.storage} on {node}, {store.fields.devices}, took 30 s and more for single requests[[ from {store.start}]][[ to {store.end}]]; whatever uses the pool waits for it.[[ Disks of guests there: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]"
+title: "Disk {store.fields.devices} slowed {store.fields.storage}[[ on {node}]]"
+summary: "ZFS reported slow I/O on one disk of {store.fields.storage}[[ on {node}]], {store.fields.devices}[[ from {store.start}]][[ to {store.end}]]. Requests that involve this disk wait for it.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: fault
 headline:
   subject: "One slow disk ({store.fields.devices})"
-  says: "holds up {store.fields.storage} on {node}"
-  reason: "a disk of {store.fields.storage} was slow"
+  says: "delayed I/O on {store.fields.storage}[[ on {node}]]"
+  since: "has delayed I/O on {store.fields.storage}[[ on {node}]]"
+  now: "has delayed I/O on {store.fields.storage}[[ on {node}]]"
+  reason: "disk {store.fields.devices} slowed {store.fields.storage}[[ on {elsewhere}]]"
+impact: {effect: unknown, text: "Disk on the slow pool"}
+check: "Slow disks in ZFS pools"
+component: zfs
 criticality: medium
+severity_reason: "one slow disk delays I/O for the whole pool"
 confidence: 0.9
 per: node
 merge: 1h
@@ -22,6 +29,7 @@ look:
 hold: []
 press:
   - text: "If all other disks of its group are ONLINE, take it out of the pool, which then is as fast as before; then replace it"
+    follows_check: true
     on: "{node}"
     command: "zpool status -s"
     while: lasting

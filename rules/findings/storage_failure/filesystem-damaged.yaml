@@ -1,20 +1,27 @@
 id: filesystem-damaged
 class: storage_failure
-title: "The file system on {fs.fields.dev} of {node} {fs.fields.how}"
-summary: 'The file system on {fs.fields.dev} of {node} {fs.fields.how}[[, first at {fs.start}]] ({fs.fields.count} lines)[[: "{fs.quote}"]].[[ Disks on it: {fs.fields.lying}.]]'
+title: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}"
+summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}. The kernel logged {fs.fields.count} messages[[, beginning at {fs.start}]][[: “{fs.quote}”]].[[ Guests with disks on it: {fs.fields.lying}.]]"
+course: fault
 headline:
-  subject: "The file system on {fs.fields.dev} of {node}"
+  subject: "The file system on {fs.fields.dev}[[ of {node}]]"
   says: "{fs.fields.how}"
-  reason: "its file system on {fs.fields.dev} failed"
+  since: "has been {fs.fields.condition}"
+  now: "is {fs.fields.condition}"
+  reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
+  fs.fields.condition: {stopped: "shut down", readonly: "read-only", errors: "reporting errors", unrepaired: "in need of repair"}
   fs.fields.how:
-    stopped: "shut itself down after an error"
+    stopped: "shut down after an error"
     readonly: "became read-only after an error"
-    errors: "met errors of its disk or in its data"
-    unrepaired: "has errors that no check has repaired yet"
+    errors: "reported I/O or data errors"
+    unrepaired: "reported unrepaired errors"
+impact: {effect: unknown, text: "Disk on the failed file system"}
+check: "File system errors"
 criticality: high
+severity_reason: "a file system with errors can lose data or stop accepting writes"
 criticality_when:
-  - {to: low, because: "the errors are old ones", when: {state: filesystem.damaged, where: {dev: "{fs.fields.dev}", how: unrepaired}, on: same}}
+  - {to: low, because: "the kernel only reported errors that had been recorded earlier", when: {state: filesystem.damaged, where: {dev: "{fs.fields.dev}", how: unrepaired}, on: same}}
 confidence: 0.95
 per: node
 merge: 1h
@@ -25,13 +32,13 @@ causes:
     cause: hardware
     prior: 0.5
     for:
-      - {weight: 2.5, because: "a disk of the node failed I/O at that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
+      - {weight: 2.5, because: "a disk of the node had I/O errors at that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
     decided_by: "errors of the disk below it in the kernel's log, and its SMART values"
   - name: storage
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "the storage below it was gone or full", state: [storage.offline, storage.full], on: same, between: [fs.start - 1h, fs.end + 10m]}
+      - {weight: 3.0, because: "a storage of the node was offline or full at that time", state: [storage.offline, storage.full], on: same, between: [fs.start - 1h, fs.end + 10m]}
     decided_by: "whether it lies on a thin pool or on a network storage"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "a check of the file system"}
 guests: "{fs.fields.guests}"
@@ -43,7 +50,7 @@ look:
 hold:
   - text: "Repair nothing while it is mounted, and copy what matters first"
 press:
-  - text: "Mend the disk or storage below it, unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again; the root of a node needs a rescue system for that"
+  - text: "Once the underlying disk or storage works, unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again; use a rescue system for the root file system"
 why: |
   Nothing can be written there any more. If it is the root of the node, its logs end here and the cluster services fail next.
 not_to_confuse:

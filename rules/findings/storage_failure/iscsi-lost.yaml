@@ -1,16 +1,26 @@
 id: iscsi-lost
 class: storage_failure
-title: "{node} lost the iSCSI or multipath storage {store.fields.storage}"
-summary: '{node} could not reach {store.fields.storage}[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Storage {store.fields.storage} ({store.fields.kind}) was unreachable[[ from {node}]]"
+summary: "{node} could not use {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: outage
 headline:
-  subject: "Storage {store.fields.storage}"
-  says: "{store.fields.kind} was lost to {node}"
-  reason: "its iSCSI storage was away"
+  subject: "Storage {store.fields.storage} ({store.fields.kind})"
+  says: "became unreachable"
+  since: "has been unreachable"
+  now: "is unreachable"
+  recovered: "became reachable again"
+  nodes_after: from
+  reason: "storage {store.fields.storage} ({store.fields.kind}) became unreachable"
 phrases:
-  store.fields.kind: {iscsi: "(iSCSI)", iscsidirect: "(iSCSI)", multipath: "(multipath)"}
+  store.fields.kind: {iscsi: "iSCSI", iscsidirect: "iSCSI"}
+  store.fields.storage: {iscsi: "target"}
+impact: {effect: unknown, text: "Disk on the unreachable storage"}
+check: "iSCSI and multipath availability"
+component: san
 criticality: high
+severity_reason: "guests with disks on this storage hang or get I/O errors while it is unreachable"
 criticality_when:
-  - {to: catastrophic, because: "all paths were down, or the session was given up", when: {event: [storage.iscsi_lost, storage.all_paths_down], on: same}}
+  - {to: catastrophic, because: "all paths were down, or the iSCSI session recovery timed out", when: {event: [storage.iscsi_lost, storage.all_paths_down], on: same}}
 confidence: 0.92
 per: node
 merge: 10m
@@ -22,20 +32,20 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.0, because: "a network card, bond or link of the node had trouble at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 1.5, because: "nothing answered at the address of the storage", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 1.5, because: "the address of the storage did not respond", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
     decided_by: "counters and log of the switch ports of the storage network"
   - name: target
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 1.5, because: "nothing answered at the address of the storage, as when it is off itself", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
+      - {weight: 1.5, because: "the address of the storage did not respond, as when the target is down", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
     decided_by: "the target's own log"
   - name: configuration
     cause: configuration
     prior: -0.5
     for:
-      - {weight: 2.0, because: "QEMU was refused at its own login", event: storage.iscsi_connect_failed, where: {login: {contains: [LUN]}}, on: same}
+      - {weight: 2.0, because: "the iSCSI login of QEMU failed", event: storage.iscsi_connect_failed, where: {login: {contains: [LUN]}}, on: same}
       - {weight: 2.5, because: "the storage refused the login", event: storage.iscsi_connect_failed, where: {reason3: {contains: [initiator, authentic, target]}}, on: same, between: [store.start - 5m, store.start + 5m]}
     decided_by: "portal, target name and the initiators that the target allows"
 guests: "{store.fields.guests}"
@@ -49,10 +59,10 @@ look:
 hold:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 press:
-  - text: "Mend the network to the storage, or the storage itself; lost paths are taken back by themselves"
+  - text: "Check that the iSCSI target is running and that {node} can reach its portal; lost paths are restored automatically"
     while: lasting
   - text: "Look into each guest on it, and reset those whose file systems became read-only: after two minutes without the storage writes fail"
-    where: {brief: "no", lying: {not: ""}}
+    where: {brief: "no", guests: {not: ""}}
     haste: off
 why: |
   Guests on it get I/O errors or hang, and mount their file systems read-only; most need a reset afterwards.

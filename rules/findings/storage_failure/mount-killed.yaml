@@ -1,12 +1,18 @@
 id: mount-killed
 class: storage_failure
-title: "A storage of {node} lost its mount when {kill.fields.unit} was stopped"
-summary: "systemd killed {kill.fields.process}, the program behind a mounted storage of {node}[[, at {kill.start}]], as it belonged to {kill.fields.unit}."
+title: "Stopping {kill.fields.unit} killed a storage mount[[ on {node}]]"
+summary: "systemd killed {kill.fields.process}, the process that served a mounted file system[[ on {node}]][[, at {kill.start}]]. The process belonged to {kill.fields.unit}, which was being stopped."
+course: fault
 headline:
-  subject: "A storage of {node}"
-  says: "lost its mount ({kill.fields.process}) when {kill.fields.unit} was stopped"
-  reason: "a storage lost its mount"
+  subject: "A storage[[ on {node}]]"
+  says: "lost its mount"
+  since: "has been unmounted"
+  now: "is unmounted"
+  because: "stopping {kill.fields.unit} killed {kill.fields.process}"
+  reason: "stopping {kill.fields.unit} killed a storage mount[[ on {elsewhere}]]"
+check: "Storage mounts killed with a service"
 criticality: high
+severity_reason: "guests lose access to their disks when the process behind a mount is killed"
 confidence: 0.93
 per: node
 merge: 1h

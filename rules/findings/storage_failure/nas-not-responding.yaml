@@ -1,18 +1,32 @@
 id: nas-not-responding
 class: storage_failure
-title: "{store.fields.storage}[[ (storages {store.fields.also})]] did not respond to {node}"
-summary: "The kernel of {node} got no answer from {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]]. Every process that touches it waits or fails[[: {store.fields.blocked} did]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was off at that time.]]"
+title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
+summary: "The kernel of {node} reported that storage {store.fields.storage} ({store.fields.kind}) was unavailable[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ The logs show delays or failures of {store.fields.blocked} at the same time.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+course: outage
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "did not respond to {node}[[ (its server is {store.fields.server} on {store.fields.host})]]"
-  reason: "its storage {store.fields.storage} did not respond"
+  says: "stopped responding"
+  since: "has been unresponsive"
+  now: "is unresponsive"
+  recovered: "responded again"
+  nodes_after: on
+  because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
+  consequence: "[[A backup of {store.fields.backing_up} was running when it stopped responding.]]"
+  reason: "storage {store.fields.storage} stopped responding"
+phrases:
+  store.fields.storage: {a Windows share: "on an SMB server"}
+  store.fields.kind: {nfs: NFS, cifs: SMB/CIFS, esxi: ESXi, glusterfs: GlusterFS}
+impact: {effect: unknown, text: "Disk on the unresponsive storage"}
+check: "NFS and SMB server responses"
+component: nas
 criticality: medium
+severity_reason: "every process that accesses an unresponsive share hangs or fails"
 criticality_when:
-  - {to: info, because: "all guests on it had been shut down before, as for work on the storage", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: low, because: "it answered again within half a minute", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: high, because: "disks of guests lie on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "no guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "only ISO images and templates lie on it", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
+  - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
+  - {to: low, because: "the errors lasted no more than 30 s", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
+  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.95
 per: node
 merge: 10m
@@ -23,22 +37,22 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 2.0, because: "a network card, bond or link of the node had trouble at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 2.0, because: "the node had trouble with the cluster network at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
       - {weight: 1.5, because: "another node lost it at the same time as well", state: storage.offline, where: {storage: "{store.fields.storage}"}, on: other, between: [store.start - 2m, store.start + 2m]}
     decided_by: "`ping` and `rpcinfo -t` or `nc -z` from the node to the server at such a time, and the switch's log"
   - name: server
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 1.0, because: "the node's own links were quiet", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
+      - {weight: 1.0, because: "the node logged no link errors at that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
     decided_by: "the server's own log: reboot, sleeping disks, full pool, or a path to it that a guest of this cluster carries"
   - name: server-off
     cause: server_off
     prior: -3.0
     for:
-      - {weight: 9.0, because: "its server is a guest of this cluster, whose node was off at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
-    decided_by: "when the server itself started, by its own log"
+      - {weight: 9.0, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
+    decided_by: "the start time in the log of the server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
@@ -49,7 +63,7 @@ look:
 hold:
   - text: "Do not reset {node} for processes that hang on the share: they go on when it is back"
 press:
-  - text: "Mend the server or the path to it; the mount goes on by itself"
+  - text: "Check that the file server is running and reachable from {node}; the mount resumes automatically"
     while: lasting
     haste: off
 later:

@@ -1,12 +1,20 @@
 id: path-failed
 class: storage_failure
-title: "{node} lost a path to a disk of its storage network"
-summary: "{node} gave up a path to a disk[[ at {path.start}]] ({times} times): \"{path.quote}\". As long as another path is left, guests notice nothing."
+title: "{node} lost a multipath path"
+summary: "{node} marked a path to a multipath device as failed[[ at {path.start}]] ({times} times): “{path.quote}”. I/O continues as long as another path works."
+course: fault
 headline:
-  says: "lost a path to a disk of its storage network"
-  many: "lost paths to disks of their storage network"
-  reason: "it lost a path to its storage"
+  says: "lost a multipath path"
+  many: "lost multipath paths"
+  since: "has had a failed multipath path"
+  since_many: "have had failed multipath paths"
+  now: "has a failed multipath path"
+  now_many: "have failed multipath paths"
+  reason: "a multipath path[[ on {elsewhere}]] failed"
+check: "Multipath path failures"
+component: san
 criticality: low
+severity_reason: "the logs show reduced path redundancy, but no loss of all paths"
 confidence: 0.85
 per: node
 merge: 10m

@@ -1,13 +1,21 @@
 id: path-lost
 class: storage_failure
 title: "{node} lost a path to {store.fields.storage}"
-summary: 'One of several paths of {node} to {store.fields.storage} failed[[, seen first at {store.start}]][[: {store.fields.devices}]]; the others still work.[[ Disks on it: {store.fields.lying}.]]'
+summary: "At least one path from {node} to {store.fields.storage} failed[[, first seen at {store.start}]][[: {store.fields.devices}]]. The logs do not show that all paths failed at that time.[[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "lost one of its paths to {node}"
-  many: "lost paths"
-  reason: "a path to its storage was lost"
+  says: "lost a path"
+  since: "has had a failed path"
+  now: "has a failed path"
+  recovered: "regained a path"
+  nodes_after: on
+  reason: "a path to storage {store.fields.storage} failed"
+impact: {effect: unknown, text: "Reduced path redundancy"}
+check: "Multipath redundancy"
+component: san
 criticality: low
+severity_reason: "the logs show reduced path redundancy, but no loss of all paths"
 confidence: 0.9
 per: node
 merge: 1h
@@ -26,7 +34,7 @@ look:
     allow: {program: "it comes with the storage that this is about"}
 hold: []
 press:
-  - text: "Mend the failed path before the other one fails as well"
+  - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
     haste: unprotected
     while: lasting
 why: |

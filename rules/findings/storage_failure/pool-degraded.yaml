@@ -1,15 +1,22 @@
 id: pool-degraded
 class: storage_failure
-title: "ZFS pool {store.fields.pool} on {node} {store.fields.how}"
-summary: "Pool {store.fields.pool} on {node} works without one of its devices or with errors on it[[, seen first at {store.start}]][[: {store.fields.devices}]].[[ Disks on it: {store.fields.lying}.]]"
+title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[, first seen at {store.start}]].[[ Affected devices: {store.fields.devices}.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "ZFS pool {store.fields.pool} of {node}"
-  says: "{store.fields.how}"
+  subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
+  says: "was {store.fields.how}"
+  since: "has been {store.fields.how}"
+  now: "is {store.fields.how}"
   detail: "[[{store.fields.devices}]]"
-  reason: "its ZFS pool {store.fields.pool} lost a disk"
+  reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
 phrases:
-  store.fields.how: {rebuilding: "is being rebuilt after it lost a disk (resilver)", errors: "found errors on its disks", "": "lost a disk (degraded)"}
+  store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", "": "degraded"}
+impact: {effect: unknown, text: "Disk on the affected pool"}
+check: "ZFS pool redundancy"
+component: zfs
 criticality: medium
+severity_reason: "a further disk failure can cause data loss"
 confidence: 0.95
 per: node
 merge: 1h
@@ -32,6 +39,7 @@ hold:
   - text: "Pull no disk before its serial number says that it is the broken one: it may hold the last good copy"
 press:
   - text: "If a cable was loose, put it right and bring the device back with `zpool online`; only if the disk itself is dead, replace it, and a boot disk by the steps of the handbook"
+    follows_check: true
     haste: unprotected
     where: {how: {not: errors}}
   - text: "Look at the health of that disk by `smartctl -x` and at its cable; if both are good, set the counters back by `zpool clear` and scrub the pool: new errors mean that the disk is to be replaced"

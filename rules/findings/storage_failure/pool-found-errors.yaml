@@ -1,18 +1,25 @@
 id: pool-found-errors
 class: storage_failure
-title: "ZFS pool {error.fields.pool} of {node} found errors[[ in its scrub, which ended at {scrub.start}]]"
-summary: "ZFS on {node} met data of pool {error.fields.pool} that it could not read or that did not match its checksum[[ from {error.start}]][[ to {error.end}]] ({times} times)[[, in a scrub that ended at {scrub.start}]]."
+title: "ZFS pool {error.fields.pool}[[ on {node}]] reported I/O or checksum errors"
+summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[ from {error.start}]][[ to {error.end}]] ({times} times).[[ A scrub finished at {scrub.start}.]]"
+course: fault
 headline:
-  subject: "ZFS pool {error.fields.pool} of {node}"
-  says: "found errors in its data"
-  reason: "its ZFS pool found errors"
+  subject: "ZFS pool {error.fields.pool}[[ on {node}]]"
+  says: "reported I/O or checksum errors"
+  since: "has reported I/O or checksum errors"
+  now: "has I/O or checksum errors"
+  consequence: "[[A scrub ran on pool {scrub.fields.pool}.]]"
+  reason: "ZFS pool {error.fields.pool}[[ on {elsewhere}]] reported errors"
+check: "ZFS I/O and checksum errors"
+component: zfs
 criticality: medium
+severity_reason: "ZFS can repair such errors only while an intact replica exists"
 confidence: 0.9
 per: node
 merge: {within: 12h, on: same}
 find:
   - {as: error, event: [zfs_deadman, storage.zed_event], where: {class: [checksum, io, data, probe_failure, ereport.fs.zfs.checksum, ereport.fs.zfs.io, ereport.fs.zfs.data, ereport.fs.zfs.probe_failure]}, on: same}
-  - {as: scrub, event: storage.zed_event, where: {class: [scrub_finish]}, on: same, between: [error.start, error.end + 2d], optional: true}
+  - {as: scrub, event: storage.zed_event, where: {class: [scrub_finish], pool: "{error.fields.pool}"}, on: same, between: [error.start, error.end + 2d], optional: true}
   - as: known
     absence:
       any:

@@ -1,13 +1,22 @@
 id: pool-missing
 class: storage_failure
-title: "ZFS pool {store.fields.pool} is not imported on {node}"
-summary: '{node} does not find pool {store.fields.pool}[[ at {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]]"
+summary: "{node} could not open or import ZFS pool {store.fields.pool}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: outage
 headline:
-  subject: "ZFS pool {store.fields.pool} of {node}"
-  says: "is missing (not imported)"
-  many: "are missing (not imported)"
-  reason: "its ZFS pool {store.fields.pool} was missing"
+  subject: "ZFS pool {store.fields.pool}"
+  says: "was missing"
+  since: "has been missing"
+  now: "is missing"
+  recovered: "became available again"
+  nodes_after: on
+  consequence: "Guests with disks on it cannot start while it is not imported."
+  reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was missing"
+impact: {effect: unknown, text: "Disk on the missing pool"}
+check: "ZFS pool imports"
+component: zfs
 criticality: high
+severity_reason: "guests with disks on a missing pool cannot start"
 confidence: 0.85
 per: node
 merge: 1h
@@ -25,6 +34,7 @@ hold:
     forbids: ["zpool import -f"]
 press:
   - text: "If {node} never had this pool, limit the storage to the nodes that have it: Datacenter, Storage, Edit, Nodes"
+    follows_check: true
   - text: "Bring the missing devices back; Proxmox VE then imports the pool"
     while: lasting
 why: |

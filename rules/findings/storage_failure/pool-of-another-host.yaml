@@ -1,13 +1,20 @@
 id: pool-of-another-host
 class: storage_failure
-title: "ZFS pool {store.fields.pool} belongs to another machine than {node}"
-summary: '{node} did not import pool {store.fields.pool} because another machine used it last[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]] because another system used it last"
+summary: "{node} did not import ZFS pool {store.fields.pool} because its label names another system.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "ZFS pool {store.fields.pool} of {node}"
-  says: "was not imported: another machine used it last"
-  many: "were not imported: another machine used them last"
-  reason: "its ZFS pool was not imported"
+  subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
+  says: "could not be imported"
+  since: "has not been imported"
+  now: "is not imported"
+  because: "another system used it last"
+  reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] could not be imported"
+impact: {effect: unknown, text: "Disk on the missing pool"}
+check: "ZFS pools last used by another system"
+component: zfs
 criticality: high
+severity_reason: "guests with disks on a pool that is not imported cannot start"
 confidence: 0.93
 per: node
 merge: 1h

@@ -1,12 +1,23 @@
 id: pool-suspended
 class: storage_failure
-title: "ZFS pool {store.fields.pool} on {node} stopped working"
-summary: "Pool {store.fields.pool} on {node} is {store.fields.how}[[, seen first at {store.start}]][[ ({store.fields.devices})]]. Everything that writes to it waits or fails[[: {store.fields.blocked} did]].[[ A USB device fell off or was unplugged in the same moment ({usb.quote}).]][[ Disks on it: {store.fields.lying}.]]"
+title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[, first seen at {store.start}]][[ ({store.fields.devices})]]. In this state, all I/O to the pool hangs or fails.[[ The logs show delays or failures of {store.fields.blocked} at the same time.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "ZFS pool {store.fields.pool} of {node}"
-  says: "stands still (suspended)"
-  reason: "its ZFS pool {store.fields.pool} stopped"
+  subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
+  says: "was {store.fields.how}"
+  since: "has been {store.fields.how}"
+  now: "is {store.fields.how}"
+  recovered: "resumed I/O"
+  consequence: "[[A USB device disconnected from {usb.node} at about that time.]]"
+  reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
+phrases:
+  store.fields.how: {faulted: "faulted or unavailable"}
+impact: {effect: unknown, text: "Disk on the failed pool"}
+check: "Suspended or faulted ZFS pools"
+component: zfs
 criticality: catastrophic
+severity_reason: "all I/O to the pool hangs or fails"
 confidence: 0.96
 per: node
 merge: 10m
@@ -18,26 +29,26 @@ causes:
     cause: hardware
     prior: 1.0
     for:
-      - {weight: 2.0, because: "disks of the node failed I/O", state: disk.failing, on: same}
+      - {weight: 2.0, because: "disks of the node had I/O errors", state: disk.failing, on: same}
       - {weight: 2.0, because: "zpool status shows devices that failed", snapshot: zpool_status, rows: {state: [FAULTED, UNAVAIL, REMOVED]}, on: same}
-      - {weight: 1.5, because: "a USB device was unplugged or fell off its port at that moment", event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s]}
+      - {weight: 1.5, because: "a USB device disconnected at that time", event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s]}
     decided_by: "`smartctl -a` of each device of the pool, and the cables and controller of those that are gone"
   - name: path
     cause: storage_stall
     prior: 0.0
     for:
-      - {weight: 3.0, because: "the path to its network storage was lost", event: [storage.iscsi_down, storage.iscsi_lost, storage.all_paths_down], on: same}
+      - {weight: 3.0, because: "the node lost an iSCSI session or all paths to a storage", event: [storage.iscsi_down, storage.iscsi_lost, storage.all_paths_down], on: same}
     decided_by: "whether the devices lie behind iSCSI, a USB bridge or a controller that was reset"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
   - text: "See which devices are gone"
     on: "{node}"
-    command: "timeout -k 5 20 zpool status -v; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100"
+    command: "timeout -k 5 20 zpool status -v[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
 hold:
   - text: "Do not export or force-import the pool, and do not reboot {node}, before the devices are back: what waits to be written is still in memory"
 press:
-  - text: "Bring the devices back, and let the pool go on once all are there"
+  - text: "Reconnect the missing devices, then resume the pool with `zpool clear`"
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
     caution: "Only when `zpool status` finds all devices: with one missing the pool stops again, and writes that wait may be lost."

@@ -1,13 +1,21 @@
 id: raid-volume-offline
 class: storage_failure
-title: "A RAID volume of {node} is offline ({store.fields.storage})"
-summary: 'The RAID controller of {node} took {store.fields.storage} offline[[, first seen at {store.start}]]: more of its disks are gone than it can lose[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "RAID storage {store.fields.storage}[[ on {node}]] went offline"
+summary: "The RAID controller of {node} reported {store.fields.storage} as offline[[, first seen at {store.start}]]. A controller does this when more disks have failed than the RAID level tolerates.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "The RAID below {store.fields.storage} of {node}"
-  says: "is offline (too many disks lost)"
-  reason: "its RAID below {store.fields.storage} is offline"
+  subject: "RAID storage {store.fields.storage}[[ on {node}]]"
+  says: "went offline"
+  since: "has been offline"
+  now: "is offline"
+  because: "too many of its disks failed"
+  reason: "RAID storage {store.fields.storage}[[ on {elsewhere}]] went offline"
   weight: 10
+impact: {effect: unknown, text: "Disk on the offline RAID volume"}
+check: "RAID volume state"
+component: raid
 criticality: catastrophic
+severity_reason: "no data on an offline RAID volume is accessible"
 confidence: 0.95
 per: node
 merge: 1d

@@ -1,12 +1,17 @@
 id: root-not-mounted
 class: storage_failure
-title: "{node} did not start: its root file system could not be mounted"
-summary: "{node} stopped in the first part of its start[[ at {halt.start}]], as its root file system[[ ({halt.fields.what})]] was not found or could not be mounted[[: {said.fields.reason}]]. It waits at its console."
+title: "{node} could not mount its root file system at boot"
+summary: "The boot of {node} stopped in the initramfs[[ at {halt.start}]] because the root file system[[ ({halt.fields.what})]] was not found or could not be mounted[[: {said.fields.reason}]]."
+course: event
 headline:
-  says: "did not start, as its root file system could not be mounted"
+  says: "failed to boot"
+  because: "the root file system could not be mounted"
   detail: "[[{said.fields.reason}]]"
-  reason: "its root file system could not be mounted"
+  reason: "the root file system[[ on {elsewhere}]] could not be mounted"
+proof: [halt, said]
+check: "Root file system mount at boot"
 criticality: high
+severity_reason: "a node that does not boot runs no guests and needs work at its console"
 confidence: 0.95
 per: node
 merge: 10m
@@ -22,6 +27,7 @@ hold:
   - text: "Do not install anew: the data mostly are whole"
 press:
   - text: "If the root lies on ZFS, import its pool without mounting it (`zpool import -N rpool`); on LVM, activate its group (`vgchange -ay`). Then leave the shell with `exit`"
+    follows_check: true
 later:
   - text: "If disks come up slowly, give the kernel `rootdelay=10`"
 why: |

@@ -1,13 +1,23 @@
 id: san-lost
 class: storage_failure
-title: "{node} lost {store.fields.storage} over the storage network"
-summary: '{node} could not reach {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]'
+title: "Storage connection {store.fields.storage} failed[[ on {node}]]"
+summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: outage
 headline:
-  subject: "{store.fields.storage} ({store.fields.kind})"
-  says: "was lost to {node}"
-  many: "were lost"
-  reason: "its storage network failed"
+  subject: "Storage connection {store.fields.storage} ({store.fields.kind})"
+  says: "went down"
+  since: "has been down"
+  now: "is down"
+  recovered: "came up again"
+  nodes_after: on
+  reason: "storage connection {store.fields.storage}[[ on {elsewhere}]] went down"
+phrases:
+  store.fields.kind: {fc: "Fibre Channel", network disk: "network block device"}
+  store.fields.storage: {Fibre Channel: "to the SAN", network disk: "to a remote disk"}
+impact: {effect: unknown, text: "Disk on the disconnected storage"}
+check: "Fibre Channel and network block device connections"
 criticality: high
+severity_reason: "guests that depend on this connection hang or get I/O errors"
 confidence: 0.88
 per: node
 merge: 1h
@@ -18,11 +28,11 @@ storages: "{store.fields.ids}"
 look:
   - text: "See which disks are there, and what the kernel said first"
     on: "{node}"
-    command: "lsblk -o NAME,TRAN,HCTL,SIZE,STATE; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100"
+    command: "lsblk -o NAME,TRAN,HCTL,SIZE,STATE[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
 hold:
   - text: "Remove no volume group or disk that seems to be missing"
 press:
-  - text: "Mend the link to the other side, or the other side itself: cable, optics, switch, or the node that holds the other copy"
+  - text: "Check the cable, transceiver and switch port of the connection, and that the storage or peer node is running"
     while: lasting
 why: |
   Guests on it get errors or stand still; their file systems may become read-only.

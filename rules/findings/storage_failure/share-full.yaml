@@ -1,14 +1,21 @@
 id: share-full
 class: storage_failure
-title: "No space left on {store.fields.storage} ({node})"
-summary: "Nothing can be written to {store.fields.storage} of {node}[[ from {store.start}]]: no space, inodes or quota is left there.[[ Disks on it: {store.fields.lying}.]]"
+title: "Storage {store.fields.storage}[[ on {node}]] ran out of space"
+summary: "Storage {store.fields.storage}[[ on {node}]] had no free space, inodes or quota left[[, first seen at {store.start}]].[[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "is full"
-  reason: "its storage {store.fields.storage} was full"
+  says: "ran out of space"
+  since: "has been full"
+  now: "is full"
+  nodes_after: on
+  reason: "storage {store.fields.storage} ran out of space"
+impact: {effect: unknown, text: "Disk on the full storage"}
+check: "Free space on storages"
 criticality: low
+severity_reason: "writes to this storage fail, but no guest disk is known to be on it"
 criticality_when:
-  - {to: medium, because: "disks of guests lie on it", when: {state: storage.full, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: medium, because: "guest disks are stored on it", when: {state: storage.full, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.85
 per: node
 merge: 1h

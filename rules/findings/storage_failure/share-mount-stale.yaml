@@ -1,15 +1,25 @@
 id: share-mount-stale
 class: storage_failure
-title: "{node} holds a stale mount of storage {store.fields.storage}"
-summary: "{node} could not use {store.fields.storage}[[ from {store.start}]][[ to {store.end}]]: its mount is stale, as the server came back with another file system or exports another folder.[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]"
+title: "The mount of storage {store.fields.storage}[[ on {node}]] was stale"
+summary: "{node} could not use {store.fields.storage}[[ from {store.start}]][[ to {store.end}]] because its file handles were stale. This happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: outage
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "does not work on {node}, whose mount of it is stale,"
-  reason: "its mount of {store.fields.storage} was stale"
+  says: "became unusable"
+  since: "has been unusable"
+  now: "is unusable"
+  recovered: "responded again"
+  nodes_after: on
+  because: "its mount went stale"
+  reason: "the mount of storage {store.fields.storage}[[ on {elsewhere}]] went stale"
+impact: {effect: unknown, text: "Disk on the stale mount"}
+check: "Stale NFS mounts"
+component: nas
 criticality: medium
+severity_reason: "the node cannot access the share through a stale mount"
 criticality_when:
-  - {to: high, because: "disks of guests lie on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "no guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.93
 per: node
 merge: 10m

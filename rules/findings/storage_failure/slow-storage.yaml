@@ -1,12 +1,21 @@
 id: slow-storage
 class: storage_failure
-title: "Storage of {node} stalled ({store.fields.storage})"
-summary: 'I/O of {store.fields.storage} on {node} did not complete for minutes[[, from {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]'
+title: "Storage I/O stalled[[ on {node}]] ({store.fields.storage})"
+summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or blocked[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: fault
+intermittent: {count: {above: 1}}
 headline:
-  says: "had storage that stood still[[ ({store.fields.storage})]]"
-  many: "had storage that stood still"
-  reason: "its storage stood still"
+  says: "had stalled storage I/O[[ ({store.fields.storage})]]"
+  many: "had stalled storage I/O"
+  since: "has had stalled storage I/O[[ ({store.fields.storage})]]"
+  since_many: "have had stalled storage I/O"
+  now: "has stalled storage I/O[[ ({store.fields.storage})]]"
+  now_many: "have stalled storage I/O"
+  reason: "storage I/O[[ on {elsewhere}]] stalled"
+impact: {effect: unknown, text: "Disk on the stalled storage"}
+check: "Stalled storage I/O"
 criticality: medium
+severity_reason: "guests and services freeze while they wait for storage I/O"
 confidence: 0.85
 per: node
 merge: 10m
@@ -17,14 +26,14 @@ causes:
     cause: storage_stall
     prior: 1.0
     for:
-      - {weight: 1.5, because: "disks of the node failed I/O at that time", state: disk.failing, on: same, between: [store.start - 10m, store.start + 10m]}
-      - {weight: 1.5, because: "a network storage was gone at that time", state: storage.offline, on: same, between: [store.start - 10m, store.start + 10m]}
+      - {weight: 1.5, because: "disks of the node had I/O errors at that time", state: disk.failing, on: same, between: [store.start - 10m, store.start + 10m]}
+      - {weight: 1.5, because: "a storage was offline at that time", state: storage.offline, on: same, between: [store.start - 10m, store.start + 10m]}
     decided_by: "latencies of the devices (`iostat -x 5`, `zpool iostat -l 5`) under the same load"
   - name: starved
     cause: starved_host
     prior: -0.5
     for:
-      - {weight: 2.0, because: "processors were locked up or memory ran out", event: [soft_lockup, rcu_stall, oom_kill], on: same, between: [store.start - 10m, store.start + 10m]}
+      - {weight: 2.0, because: "a CPU locked up or memory ran out at that time", event: [soft_lockup, rcu_stall, oom_kill], on: same, between: [store.start - 10m, store.start + 10m]}
     decided_by: "load and memory pressure of that time"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"

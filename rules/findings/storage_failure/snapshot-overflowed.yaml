@@ -1,11 +1,16 @@
 id: snapshot-overflowed
 class: storage_failure
-title: "An LVM snapshot[[ ({lost.fields.name})]] of {node} ran full and is lost"
-summary: "An LVM snapshot on {node} had no room for what was written meanwhile[[, at {lost.start}]], and cannot be used any more: \"{lost.quote}\"."
+title: "An LVM snapshot[[ ({lost.fields.name})]][[ on {node}]] became invalid"
+summary: "LVM invalidated a snapshot[[ on {node}]][[ at {lost.start}]]: “{lost.quote}”. This usually means that the snapshot filled up. It can no longer be used."
+course: event
 headline:
-  subject: "An LVM snapshot of {node}"
-  says: "ran full and is lost"
+  subject: "An LVM snapshot[[ ({lost.fields.name})]][[ on {node}]]"
+  says: "became invalid"
+  consequence: "This usually means that the snapshot filled up."
+check: "Invalidated LVM snapshots"
+component: lvm
 criticality: medium
+severity_reason: "a backup or copy that was reading from the snapshot is unusable"
 confidence: 0.95
 per: node
 merge: 1h

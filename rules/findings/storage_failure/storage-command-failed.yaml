@@ -1,13 +1,17 @@
 id: storage-command-failed
 class: storage_failure
-title: "A storage of {node} refused a command: {refused.quote}"
-summary: "{node} could not use a storage as it should[[ from {refused.start}]][[ to {refused.end}]]: \"{refused.quote}\"."
+title: "A storage command failed[[ on {node}]]"
+summary: "A storage command failed[[ on {node}]][[ at {refused.start}]] ({times} times): “{refused.quote}”."
+course: event
 headline:
-  subject: "A storage of {node}"
-  says: "refused a command"
+  subject: "A storage command"
+  says: "failed"
+  nodes_after: on
   detail: "{refused.quote}"
-  reason: "a storage refused its commands"
+  reason: "a storage command[[ on {elsewhere}]] failed"
+check: "Storage command errors"
 criticality: medium
+severity_reason: "tasks that need this storage fail for as long as the command fails"
 confidence: 0.85
 per: node
 merge: 1h
@@ -31,7 +35,7 @@ look:
     expect: "`active` behind each: it is over."
 hold: []
 press:
-  - text: "Mend what the message names: the way to the server, its export, the name or the password in the storage's settings"
+  - text: "Compare the server address, export or pool name, and credentials in /etc/pve/storage.cfg with the settings on the storage server"
     while: lasting
 why: |
   Proxmox VE tries again every ten seconds. Until it succeeds, guests with disks there do not start, and backups to it fail.

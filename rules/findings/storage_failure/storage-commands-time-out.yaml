@@ -1,12 +1,20 @@
 id: storage-commands-time-out
 class: storage_failure
-title: "Storage commands on {node} timed out ({store.fields.storage})"
-summary: '{node} waited {store.fields.count} times in vain for {store.fields.storage} commands[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]'
+title: "Storage commands[[ on {node}]] timed out ({store.fields.storage})"
+summary: "{store.fields.storage} commands[[ on {node}]] timed out {store.fields.count} times[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: outage
+intermittent: true
 headline:
-  says: "had storage that did not answer[[ ({store.fields.storage})]]"
-  many: "had storage that did not answer"
-  reason: "its storage did not answer"
+  subject: "Storage commands[[ ({store.fields.storage})]]"
+  says: "timed out"
+  since: "have been timing out"
+  now: "are timing out"
+  nodes_after: on
+  reason: "storage commands[[ on {elsewhere}]] timed out"
+impact: {effect: unknown, text: "Disk on the slow storage"}
+check: "Storage command timeouts"
 criticality: low
+severity_reason: "the timeouts affect status queries and tasks, and do not show that guest I/O failed"
 confidence: 0.8
 per: node
 merge: 10m
@@ -21,7 +29,7 @@ look:
     expect: "A list within seconds: it is over. No end: one storage makes the command for all of them hang."
 hold: []
 press:
-  - text: "Mend the pool, volume group or mount that does not answer"
+  - text: "Find the pool, volume group or mount that does not respond, and check its disks or its server"
 why: |
   pvestatd and tasks give up such commands after some seconds: storages turn grey and tasks fail, though guests may run on.
 not_to_confuse:

@@ -1,17 +1,28 @@
 id: storage-offline
 class: storage_failure
-title: "Storage {store.fields.storage} was offline on {node}"
-summary: '{node} could not use storage {store.fields.storage}[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was off at that time.]]'
+title: "Storage {store.fields.storage} was offline[[ on {node}]]"
+summary: "{node} could not use storage {store.fields.storage}[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+course: outage
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "was offline on {node}[[ (its server is {store.fields.server} on {store.fields.host})]]"
-  reason: "its storage {store.fields.storage} was offline"
+  says: "went offline"
+  since: "has been offline"
+  now: "is offline"
+  recovered: "came online again"
+  nodes_after: on
+  because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
+  reason: "storage {store.fields.storage} went offline"
+phrases:
+  store.fields.storage: {a Windows share: "on an SMB server"}
+impact: {effect: unknown, text: "Disk on the offline storage"}
+check: "Storage availability"
 criticality: medium
+severity_reason: "guests, backups and other tasks cannot use an offline storage"
 criticality_when:
-  - {to: info, because: "all guests on it had been shut down before, as for work on the storage", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: high, because: "disks of guests lie on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "no guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "only ISO images and templates lie on it", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
+  - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
+  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.9
 per: node
 merge: 10m
@@ -22,8 +33,8 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 2.0, because: "a network card, bond or link of the node had trouble at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 2.0, because: "the node had trouble with the cluster network at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
     decided_by: "`ping` and the service's port from this node at such a time"
   - name: storage
     cause: storage_stall
@@ -37,8 +48,8 @@ causes:
     cause: server_off
     prior: -3.0
     for:
-      - {weight: 9.0, because: "its server is a guest of this cluster, whose node was off at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
-    decided_by: "when the server itself started, by its own log"
+      - {weight: 9.0, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
+    decided_by: "the start time in the log of the server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
@@ -49,7 +60,7 @@ look:
 hold:
   - text: "Write nothing into the folder below a mount point that is not mounted: it fills the disk of {node}"
 press:
-  - text: "Mend the server, its export or the way to it; Proxmox VE takes the storage back within a minute"
+  - text: "Check that the server or disk of storage {store.fields.storage} is online and reachable from {node}; Proxmox VE then reactivates the storage automatically"
     while: lasting
     haste: off
 later:

@@ -1,21 +1,32 @@
 id: storage-refuses-login
 class: storage_failure
-title: "The server of storage {store.fields.storage} refused {node}"
-summary: "The server of {store.fields.storage} ({store.fields.kind}) answers and lets {node} not in[[ from {store.start}]][[ to {store.end}]]: {store.fields.how}.[[ Disks on it: {store.fields.lying}.]][[ Also there: {store.fields.serves}.]]"
+title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
+summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]][[ from {store.start}]][[ to {store.end}]] because {store.fields.how}.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+course: outage
 headline:
   subject: "Storage {store.fields.storage}"
-  says: "refuses {node} ({store.fields.how})"
-  reason: "its storage {store.fields.storage} was refused"
+  says: "denied access"
+  since: "has denied access"
+  now: "denies access"
+  nodes_after: to
+  because: "{store.fields.how}"
+  reason: "storage {store.fields.storage} denied access"
 phrases:
   store.fields.how:
-    expired: "password expired"
-    account: "account locked, disabled or expired"
-    login: "wrong user or password"
-    export: "not exported to that address"
+    expired: "the password had expired"
+    account: "the account was locked, disabled or expired"
+    login: "the user name or password was wrong"
+    export: "the share was not exported to the client's address"
+  store.fields.storage: {a Windows share: "on an SMB server"}
+  store.fields.kind: {nfs: NFS, cifs: SMB/CIFS}
+impact: {effect: unknown, text: "Disk on the inaccessible storage"}
+check: "NFS and SMB access"
+component: nas
 criticality: medium
+severity_reason: "the node cannot use the storage while the server denies access"
 criticality_when:
-  - {to: high, because: "disks of guests lie on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
-  - {to: low, because: "no guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.95
 per: node
 merge: 10m

@@ -1,14 +1,21 @@
 id: tasks-hang
 class: storage_failure
-title: "Processes of {node} hung in the kernel"
-summary: "{stuck.fields.comm} on {node} and perhaps others waited in the kernel for more than {stuck.fields.seconds} s[[ from {stuck.start}]][[ to {stuck.end}]] ({times} reports), and no storage is known to have failed."
+title: "Processes[[ on {node}]] hung in the kernel"
+summary: "The kernel of {node} reported hung tasks[[ from {stuck.start}]][[ to {stuck.end}]] ({times} reports). The first was {stuck.fields.comm}[[, which had been blocked for more than {stuck.fields.seconds} s]]. The logs of the node show no storage failure at that time."
+course: fault
 headline:
-  says: "had programs that hung in the kernel[[ ({stuck.fields.comm})]]"
-  many: "had programs that hung in the kernel"
-  reason: "its programs hung"
+  says: "had processes that hung in the kernel[[ ({stuck.fields.comm})]]"
+  many: "had processes that hung in the kernel"
+  since: "has had hung processes[[ ({stuck.fields.comm})]]"
+  since_many: "have had hung processes"
+  now: "has hung processes[[ ({stuck.fields.comm})]]"
+  now_many: "have hung processes"
+  reason: "processes[[ on {elsewhere}]] hung in the kernel"
+check: "Hung kernel tasks"
 criticality: medium
+severity_reason: "a process that is blocked in the kernel makes no progress and usually cannot be killed"
 criticality_when:
-  - {to: high, because: "a daemon that the cluster stands on was among them", when: {event: hung_task, where: {comm: [pmxcfs, cfs_loop, corosync, pve-ha-lrm, pve-ha-crm, watchdog-mux, systemd]}, on: same, between: [stuck.start, stuck.end]}}
+  - {to: high, because: "a daemon that the cluster depends on was among the hung processes", when: {event: hung_task, where: {comm: [pmxcfs, cfs_loop, corosync, pve-ha-lrm, pve-ha-crm, watchdog-mux, systemd]}, on: same, between: [stuck.start, stuck.end]}}
 confidence: 0.65
 per: node
 merge: 30m
@@ -29,7 +36,7 @@ causes:
 look:
   - text: "See what they waited in"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --since {stuck.start} --no-pager | grep -A25 'blocked for more than' | head -n 150"
+    command: "journalctl _TRANSPORT=kernel[[ --since {stuck.start}]] --no-pager | grep -A25 'blocked for more than' | head -n 150"
     expect: "The upper lines of `Call Trace` name the driver or file system."
   - text: "See whether they still hang"
     on: "{node}"

@@ -1,15 +1,24 @@
 id: thin-pool-damaged
 class: storage_failure
-title: "The metadata of thin pool {store.fields.storage} on {node} are damaged"
-summary: 'The table of LVM thin pool {store.fields.storage} on {node} is damaged or can only be read[[, seen first at {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}"
+summary: "LVM thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "LVM thin pool {store.fields.storage} of {node}"
-  says: "has damaged metadata and needs a repair"
-  many: "have damaged metadata and need a repair"
-  reason: "the metadata of its thin pool were damaged"
+  subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
+  says: "had {store.fields.how}"
+  since: "has had {store.fields.how}"
+  now: "has {store.fields.how}"
+  recovered: "became writable again"
+  consequence: "A pool in this state needs a check or repair."
+  reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] had {store.fields.how}"
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
+  store.fields.how: {damaged: "damaged metadata", readonly: "read-only metadata"}
+impact: {effect: unknown, text: "Disk on the failed thin pool"}
+check: "Thin pool metadata integrity"
+component: lvm
 criticality: catastrophic
+severity_reason: "every disk in a thin pool depends on its metadata"
 confidence: 0.93
 per: node
 merge: 1h

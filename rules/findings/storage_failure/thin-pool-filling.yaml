@@ -1,13 +1,18 @@
 id: thin-pool-filling
 class: storage_failure
-title: "LVM thin pool {fill.fields.pool} on {node} is nearly full"
-summary: "Thin pool {fill.fields.pool} on {node} reached {fill.fields.percent} % of its {fill.fields.what}[[ at {fill.start}]]."
+title: "LVM thin pool {fill.fields.pool}[[ on {node}]] was nearly full"
+summary: "Thin pool {fill.fields.pool}[[ on {node}]] reached {fill.fields.percent}% of its {fill.fields.what} space[[ at {fill.start}]]."
+course: fault
 headline:
-  subject: "LVM thin pool {fill.fields.pool} of {node}"
-  says: "is nearly full ({fill.fields.what} {fill.fields.percent} %)"
-  many: "are nearly full"
-  reason: "its thin pool was nearly full"
+  subject: "LVM thin pool {fill.fields.pool}[[ on {node}]]"
+  says: "was nearly full ({fill.fields.what} {fill.fields.percent}%)"
+  since: "has been nearly full ({fill.fields.what} {fill.fields.percent}%)"
+  now: "is nearly full ({fill.fields.what} {fill.fields.percent}%)"
+  reason: "thin pool {fill.fields.pool}[[ on {elsewhere}]] was nearly full"
+check: "Thin pool usage warnings"
+component: lvm
 criticality: medium
+severity_reason: "all guests on the pool get write errors once it is full"
 confidence: 0.95
 per: node
 merge: 1d

@@ -1,22 +1,31 @@
 id: thin-pool-full
 class: storage_failure
-title: "LVM thin pool {store.fields.storage} on {node} ran full"
-summary: 'Thin pool {store.fields.storage} on {node} had no space left[[ from {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "LVM thin pool {store.fields.storage}[[ on {node}]] filled up"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[ at {store.start}]].[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "LVM thin pool {store.fields.storage} of {node}"
-  says: "is full"
-  reason: "its thin pool was full"
+  subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
+  says: "filled up"
+  since: "has been full"
+  now: "is full"
+  recovered: "accepted writes again"
+  consequence: "[[QEMU paused {store.fields.paused_names} after an I/O error.]]"
+  reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] filled up"
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
+impact: {effect: unknown, text: "Affected by the full thin pool"}
+check: "Thin pool data space"
+component: lvm
 criticality: catastrophic
+severity_reason: "writes that need new blocks hang or fail for all guests on the pool"
 criticality_when:
-  - {to: medium, because: "it had room again within half a minute, and until then writes only waited", when: {state: storage.offline, where: {how: full, brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
+  - {to: medium, because: "the pool accepted writes again within 30 s", when: {state: storage.offline, where: {how: full, brief: "yes", closed_by: back, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
 confidence: 0.95
 per: node
 merge: 1h
 find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: full}, on: same}
-guests: "{store.fields.guests}"
+guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
 look:
   - text: "See how full data and metadata are, and how much room the volume group has left"

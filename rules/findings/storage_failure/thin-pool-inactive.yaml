@@ -1,13 +1,19 @@
 id: thin-pool-inactive
 class: storage_failure
-title: "Thin pool {store.fields.storage} on {node} is not active"
-summary: 'LVM thin pool {store.fields.storage} on {node} is not active, so no guest disk on it can be used[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Thin pool {store.fields.storage}[[ on {node}]] was not active"
+summary: "LVM thin pool {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "LVM thin pool {store.fields.storage} of {node}"
-  says: "is not active"
-  many: "are not active"
-  reason: "its thin pool was not active"
+  subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
+  says: "was not active"
+  since: "has been inactive"
+  now: "is not active"
+  reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] was not active"
+impact: {effect: unknown, text: "Disk on the inactive thin pool"}
+check: "Thin pool activation"
+component: lvm
 criticality: high
+severity_reason: "guests with disks in an inactive pool cannot start"
 confidence: 0.9
 per: node
 merge: 1h

@@ -1,21 +1,29 @@
 id: thin-pool-metadata-full
 class: storage_failure
-title: "The metadata of thin pool {store.fields.storage} on {node} are full"
-summary: 'The metadata of thin pool {store.fields.storage} on {node} have no space left[[ since {store.start}]], so it can only be read[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space[[ at {store.start}]]. The kernel switches such a pool to read-only mode.[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "LVM thin pool {store.fields.storage} of {node}"
-  says: "can only be read, as its metadata are full"
-  many: "can only be read, as their metadata are full"
-  reason: "the metadata of its thin pool were full"
+  subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
+  says: "ran out of metadata space"
+  since: "has been out of metadata space"
+  now: "is out of metadata space"
+  recovered: "accepted writes again"
+  consequence: "A pool with full metadata becomes read-only."
+  reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] ran out of metadata space"
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
+impact: {effect: unknown, text: "Affected by the full thin pool"}
+check: "Thin pool metadata space"
+component: lvm
 criticality: catastrophic
+severity_reason: "a pool without metadata space cannot allocate blocks for any guest"
 confidence: 0.95
 per: node
 merge: 1h
 find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: metadata}, on: same}
-guests: "{store.fields.guests}"
+guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
 look:
   - text: "See how full the metadata are, and how much room the volume group has left"

@@ -1,20 +1,26 @@
 id: volume-group-full
 class: storage_failure
-title: "No new disk fits into volume group {store.fields.storage} on {node}"
-summary: 'LVM volume group {store.fields.storage} on {node} has too little free space for a new volume[[, seen first at {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Volume group {store.fields.storage}[[ on {node}]] had too little free space for a new volume"
+summary: "LVM volume group {store.fields.storage}[[ on {node}]] had too little free space for a new volume[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ A task for {task.fields.guest} failed for this reason.]]"
+course: event
 headline:
-  subject: "Volume group {store.fields.storage} of {node}"
-  says: "has too little room for a new disk[[, so a task of {task.fields.guest} failed]]"
-  many: "have too little room for a new disk"
-  reason: "its volume group had too little room"
+  subject: "Volume group {store.fields.storage}[[ on {node}]]"
+  says: "had too little free space for a new volume"
+  consequence: "[[A task for {task.fields.guest} failed for this reason.]]"
+  reason: "volume group {store.fields.storage}[[ on {elsewhere}]] had too little free space"
+impact: {effect: unknown, text: "Task failed"}
+proof: [store, task]
+check: "Free space in volume groups"
+component: lvm
 criticality: low
+severity_reason: "existing volumes keep working, and only new or larger ones are refused"
 confidence: 0.93
 per: node
 merge: 1h
 find:
   - {as: store, state: storage.full, where: {how: full}, on: same}
   - {as: task, state: task.failed, where: {reason: {contains: free space}}, on: same, between: [store.start - 1m, store.start + 1m], optional: true}
-guests: ["{store.fields.guests}", "{task.fields.guest}"]
+guests: "{task.fields.guest}"
 storages: "{store.fields.ids}"
 look:
   - text: "See how much room is left, and what takes it"

@@ -1,13 +1,21 @@
 id: volume-group-incomplete
 class: storage_failure
-title: "A disk of LVM volume group {store.fields.storage} on {node} is missing"
-summary: 'LVM on {node} does not find one of the disks of {store.fields.storage}[[, seen first at {store.start}]][[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "Volume group {store.fields.storage}[[ on {node}]] was missing a disk"
+summary: "LVM[[ on {node}]] did not find a physical volume of volume group {store.fields.storage}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "Volume group {store.fields.storage} of {node}"
-  says: "misses one of its disks"
-  many: "miss disks"
-  reason: "a disk of its volume group was missing"
+  subject: "Volume group {store.fields.storage}[[ on {node}]]"
+  says: "was missing a disk"
+  since: "has been missing a disk"
+  now: "is missing a disk"
+  reason: "volume group {store.fields.storage}[[ on {elsewhere}]] was missing a disk"
+phrases:
+  store.fields.storage: {LVM: "(unnamed)"}
+impact: {effect: unknown, text: "Disk in the incomplete volume group"}
+check: "Missing LVM physical volumes"
+component: lvm
 criticality: high
+severity_reason: "volumes with extents on the missing disk cannot be used"
 confidence: 0.92
 per: node
 merge: 1h

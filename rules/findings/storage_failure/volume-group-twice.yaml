@@ -1,14 +1,22 @@
 id: volume-group-twice
 class: storage_failure
-title: "{node} has two volume groups named {store.fields.storage}"
-summary: 'Two disks of {node} carry an LVM volume group of the same name, {store.fields.storage}, so LVM activates none by that name[[: "{store.quote}"]].[[ Disks on it: {store.fields.lying}.]]'
+title: "{node} had more than one volume group named {store.fields.storage}"
+summary: "{node} found more than one LVM volume group named {store.fields.storage}. LVM does not activate a volume group by an ambiguous name.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+course: fault
 headline:
-  subject: "Volume group {store.fields.storage} of {node}"
-  says: "exists twice, so its storage is offline"
-  many: "exist twice, so their storages are offline"
-  reason: "two of its volume groups have the same name"
+  says: "had duplicate volume groups named {store.fields.storage}"
+  since: "has had duplicate volume groups named {store.fields.storage}"
+  since_many: "have had duplicate volume groups named {store.fields.storage}"
+  now: "has duplicate volume groups named {store.fields.storage}"
+  now_many: "have duplicate volume groups named {store.fields.storage}"
+  consequence: "LVM does not activate a volume group by an ambiguous name."
+  reason: "two volume groups[[ on {elsewhere}]] had the same name"
   weight: 24
+impact: {effect: unknown, text: "Disk in the ambiguous volume group"}
+check: "Duplicate volume group names"
+component: lvm
 criticality: high
+severity_reason: "the storage cannot be activated while its volume group name is ambiguous"
 confidence: 0.93
 per: node
 merge: 1h

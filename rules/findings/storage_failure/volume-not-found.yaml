@@ -1,12 +1,15 @@
 id: volume-not-found
 class: storage_failure
-title: "A disk that {node} needs is not there: {gone.quote}"
-summary: "{node} did not find a disk or volume[[ at {gone.start}]]: \"{gone.quote}\"."
+title: "A volume[[ on {node}]] was missing or inaccessible"
+summary: "{node} could not find, read, activate or deactivate a volume[[ at {gone.start}]]: “{gone.quote}”."
+course: event
 headline:
-  subject: "A disk on {node}"
-  says: "is not there or not active"
+  subject: "A volume[[ on {node}]]"
+  says: "was missing or inaccessible"
   detail: "{gone.quote}"
+check: "Missing guest volumes"
 criticality: medium
+severity_reason: "starts, backups and replication of a guest fail without its volume"
 confidence: 0.85
 per: node
 merge: 1h

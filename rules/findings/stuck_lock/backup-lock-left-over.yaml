@@ -1,8 +1,15 @@
 id: backup-lock-left-over
 class: stuck_lock
-title: "Guest {lock.fields.vmid} was locked by a backup that its node's end had cut"
-summary: "At boot {node} found the lock of a backup on guest {lock.fields.vmid} [[at {lock.start}]] and removed it: the node went down in the middle of that backup."
+title: "An interrupted backup left a lock on guest {lock.fields.vmid}"
+summary: "{node} removed a leftover backup lock from guest {lock.fields.vmid}[[ at {lock.start}]], while it started its guests. An earlier backup of this guest had not finished."
+course: event
+headline:
+  says: "removed a leftover backup lock from guest {lock.fields.vmid}"
+  many: "removed leftover backup locks"
+  consequence: "An earlier backup of this guest had not finished."
+check: "Leftover backup locks"
 criticality: low
+severity_reason: "the lock was removed, and only the interrupted backup is missing"
 confidence: 0.95
 per: node
 find:

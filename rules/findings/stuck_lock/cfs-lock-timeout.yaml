@@ -1,10 +1,18 @@
 id: cfs-lock-timeout
 class: stuck_lock
 title: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]]"
-summary: "The cluster-wide lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ at {lock.start}]]: a task on some node works under it for long, or hangs."
+summary: "The cluster-wide lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]][[ at {lock.start}]]. This usually means that the task that held it was slow or hung."
+course: event
+headline:
+  subject: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]]"
+  says: "{lock.fields.reason}"
+  nodes_after: on
+  reason: "a cluster lock timed out"
 phrases:
-  lock.fields.reason: {got lock request timeout: could not be got, "": was held for over a minute}
+  lock.fields.reason: {got lock request timeout: could not be acquired, "": was held until its command timed out}
+check: "Cluster lock timeouts"
 criticality: low
+severity_reason: "only the operations that needed this lock failed"
 confidence: 0.9
 per: node
 merge: 10m
@@ -19,7 +27,7 @@ causes:
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 2.0, because: "storage did not answer at that time", state: [storage.offline, storage.slow], on: any, between: [lock.start - 30m, lock.start + 1m]}
+      - {weight: 2.0, because: "a storage was unavailable, slow or degraded at that time", state: [storage.offline, storage.slow], on: any, between: [lock.start - 30m, lock.start + 1m]}
     decided_by: "for a lock `storage-<id>`: a task on any node that hangs in a command on that storage"
   - name: busy
     cause: unknown
@@ -33,7 +41,8 @@ look:
 hold:
   - text: "Do not remove the lock by hand: it falls to the next one 120 s after its last refresh"
 press:
-  - text: "Mend the storage that its holder waits for, or end that task"
+  - text: "Stop the task that holds the lock, or restore the storage that it is waiting for"
+    follows_check: true
 why: |
   One action at a time may change a shared storage. While its holder hangs, no disk can be made or removed there from any node.
 not_to_confuse:

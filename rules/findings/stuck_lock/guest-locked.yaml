@@ -1,18 +1,25 @@
 id: guest-locked
 class: stuck_lock
 title: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]]"
-summary: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]] when an action asked for it[[ at {lock.start}]], which was refused ({lock.fields.count} times)."
+summary: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]] when an action was requested[[ at {lock.start}]]. The refusal was logged {lock.fields.count} times."
+course: event
 headline:
   subject: "{guests}"
-  says: "was locked[[ ({lock.fields.lock})]] and refused an action"
+  says: "was locked[[ ({lock.fields.lock})]]"
+  many: "were locked"
+  consequence: "An action on it was refused."
+  reason: "a guest lock[[ ({lock.fields.lock})]] was still set"
 phrases:
   guests: {"": "A guest"}
+impact: {effect: unknown, text: "Action refused by a lock"}
+check: "Actions refused by guest locks"
 criticality: low
+severity_reason: "a lock blocks management actions, but does not stop a running guest"
 criticality_when:
-  - {to: high, because: "HA could not act on the guest", when: {event: [ha_service_start_failed, ha_service_in_error, ha_service_error_state], on: any, between: [lock.start - 5m, lock.start + 10m]}}
+  - {to: high, because: "HA failed to start a service or put one into the error state at that time", when: {event: [ha_service_start_failed, ha_service_in_error, ha_service_error_state], on: any, between: [lock.start - 5m, lock.start + 10m]}}
 confidence: 0.75
 confidence_when:
-  - {add: -0.25, because: "whether a task held it then is not known", when: {state: lock.met, where: {held: untold, guest: "{lock.fields.guest}"}, on: same}}
+  - {add: -0.25, because: "the logs do not show whether a task held the lock at that time", when: {state: lock.met, where: {held: untold, guest: "{lock.fields.guest}"}, on: same}}
 per: node
 merge: 30m
 find:

@@ -1,11 +1,21 @@
 id: lock-blocks-recovery
 class: stuck_lock
-title: "HA could not start {guests} anywhere: it is locked"
-summary: 'The configuration of {place.fields.guest} has "{place.quote}". A recovery by HA does not remove this lock, so every node refuses to start the guest.'
+title: "A lock prevents HA from starting {guests} on any node"
+summary: "The configuration of {place.fields.guest} contains “{place.quote}”. An HA recovery does not remove this lock, so no node could start the guest after a failover."
+course: fault
 headline:
   subject: "{guests}"
-  says: "is locked, so HA can start it nowhere"
+  says: "had a lock that blocks HA recovery"
+  since: "has had a lock that blocks HA recovery"
+  since_many: "have had locks that block HA recovery"
+  now: "has a lock that blocks HA recovery"
+  now_many: "have locks that block HA recovery"
+  reason: "a lock blocked the HA recovery of {guests}"
+impact: {effect: unknown, text: "Locked; HA could not start it after a failover"}
+check: "Locks that block HA recovery"
+component: ha
 criticality: high
+severity_reason: "the guest would stay down after a failure of its node"
 confidence: 0.85
 per: node
 find:

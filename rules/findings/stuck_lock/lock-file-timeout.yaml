@@ -1,8 +1,16 @@
 id: lock-file-timeout
 class: stuck_lock
-title: "A lock file on {node} was held for too long"
-summary: "Several actions on {node} gave up waiting for {lock.fields.file}[[ from {lock.start}]][[ to {lock.end}]]."
+title: "Actions[[ on {node}]] timed out waiting for a lock file"
+summary: "{lock.count} actions[[ on {node}]] timed out waiting for a lock file[[ from {lock.start}]][[ to {lock.end}]].[[ The first waited for {lock.fields.file}.]]"
+course: event
+intermittent: true
+headline:
+  subject: "Several actions[[ on {node}]]"
+  says: "timed out waiting for a lock file"
+  detail: "[[{lock.fields.file}]]"
+check: "Lock file timeouts"
 criticality: low
+severity_reason: "only the actions that needed the lock failed"
 confidence: 0.8
 per: node
 merge: 30m
@@ -19,7 +27,8 @@ look:
 hold:
   - text: "Do not delete the lock file: the lock is with the process, not with the file"
 press:
-  - text: "Mend what its holder waits for: mostly a storage, or a guest that does not answer"
+  - text: "Check whether the process that holds the lock is waiting for a storage or an unresponsive guest, and stop it if it hangs"
+    follows_check: true
 why: |
   Such a lock goes with its process; a process that hangs in storage keeps it for as long as the storage hangs.
 not_to_confuse:

@@ -1,51 +1,38 @@
 id: lock-without-task
 class: stuck_lock
-title: "{lock.fields.guest} is still locked by {lock.fields.lock}"
-summary: "The configuration of {lock.fields.guest} on {node} has the lock of {lock.fields.lock}: {lock.fields.reason}.[[ The configuration was last written at {lock.fields.written}, so the lock is as old as that or older.]] {lock.fields.cleared_by}."
+title: "{lock.fields.guest} has a stale {lock.fields.lock} lock"
+summary: "The configuration of {lock.fields.guest}[[ on {node}]] still has a {lock.fields.lock} lock, although {lock.fields.reason}.[[ The configuration was last written at {lock.fields.written}, so the lock is at least that old.]] {lock.fields.cleared_by}."
+course: fault
 headline:
   subject: "{lock.fields.guest}"
-  says: "is still locked by {lock.fields.lock}"
+  says: "was left with a stale {lock.fields.lock} lock"
+  since: "has had a stale {lock.fields.lock} lock"
+  now: "has a stale {lock.fields.lock} lock"
+  consequence: "A locked guest cannot be started, migrated or backed up."
+  reason: "{lock.fields.guest} was left with a stale {lock.fields.lock} lock"
 phrases:
-  lock.fields.lock:
-    backup: "a backup that is over"
-    clone: "a clone that is over"
-    create: "its creation, which is over"
-    migrate: "a migration that is over"
-    snapshot: "a snapshot that is over"
-    snapshot-delete: "the deletion of a snapshot that is over"
-    rollback: "a rollback that is over"
-    suspending: "a hibernation that broke off"
-    suspended: "a hibernation whose memory image is gone"
-    disk: "a move of its disk that is over"
+  lock.fields.lock: {migrate: "migration", create: "creation", disk: "disk move", suspending: "hibernation", suspended: "hibernation"}
   lock.fields.reason:
-    image_gone: "its memory image is gone"
-    rebooted: "its task began before the last boot of {lock.fields.task_node}, and cannot run any more"
-    killed: "the kernel killed its task {lock.fields.task} on {lock.fields.task_node} for lack of memory"
-    overtaken: "its task {lock.fields.task} on {lock.fields.task_node} is gone, as a later backup ran there and only one does at a time"
-    task_ended: "its task {lock.fields.task} on {lock.fields.task_node} ended[[ ({lock.fields.status})]] and left the lock"
-    no_task: "no task on {node} that sets this lock is running"
-  lock.fields.action:
-    backup: "Remove what the backup left on its storage, and run it again"
-    clone: "The clone is half made: destroy the new guest, the source is not touched"
-    create: "The guest is half made: mostly it is best destroyed, and created or restored again"
-    migrate: "Look on both nodes for complete disks before unlocking: the guest belongs to the side that has them"
-    snapshot: "After unlocking, look for a section with `snapstate: prepare` in the configuration and delete that snapshot with --force"
-    snapshot-delete: "After unlocking, delete the snapshot again with --force: part of it is gone"
-    rollback: "The disks may be of two times: roll back to the same snapshot again before the guest is started"
-    suspending: "Its memory was not saved whole: unlock it, remove the `vmstate` volume, start it afresh"
-    suspended: "Its memory image is gone: unlock it and start it afresh"
-    disk: "A move of a volume was cut: look which of the two copies is whole before one is removed"
+    image_gone: "its saved memory image is missing"
+    rebooted: "its task began before the last boot of {lock.fields.task_node} and can no longer be running"
+    killed: "the OOM killer terminated its task {lock.fields.task} on {lock.fields.task_node}"
+    overtaken: "a later backup ran on {lock.fields.task_node}, which is possible only after its task {lock.fields.task} has ended"
+    task_ended: "its task {lock.fields.task} on {lock.fields.task_node} has ended[[ ({lock.fields.status})]]"
+    no_task: "no task that sets this lock is running on {node}"
   lock.fields.cleared_by:
-    boot: "The next boot of {node} removes this lock, and so does a recovery by HA"
-    recovery: "No boot of {node} removes this lock, only a recovery by HA does"
-    nothing: "Neither a boot nor a recovery by HA removes this lock"
+    boot: "The next boot of {node} or an HA recovery removes this lock"
+    recovery: "A reboot of {node} does not remove this lock, but an HA recovery does"
+    nothing: "Neither a reboot nor an HA recovery removes this lock"
+impact: {effect: unknown, text: "Locked; cannot be started, migrated or backed up"}
+check: "Stale guest locks"
 criticality: low
+severity_reason: "the lock blocks management actions, but the next boot of the node removes it"
 criticality_when:
-  - {to: high, because: "the guest is under HA, which cannot start it with this lock", when: {state: lock.set, where: {held: "no", ha: "yes", cleared_by: nothing, guest: "{lock.fields.guest}"}, on: same}}
-  - {to: medium, because: "a boot does not remove this lock", when: {state: lock.set, where: {held: "no", cleared_by: [recovery, nothing], guest: "{lock.fields.guest}"}, on: same}}
+  - {to: high, because: "HA manages the guest and cannot start it with this lock", when: {state: lock.set, where: {held: "no", ha: "yes", cleared_by: nothing, guest: "{lock.fields.guest}"}, on: same}}
+  - {to: medium, because: "a reboot does not remove this lock", when: {state: lock.set, where: {held: "no", cleared_by: [recovery, nothing], guest: "{lock.fields.guest}"}, on: same}}
 confidence: 0.8
 confidence_when:
-  - {add: 0.17, because: "its task began before the last boot and cannot exist any more", when: {state: lock.set, where: {reason: rebooted, guest: "{lock.fields.guest}"}, on: same}}
+  - {add: 0.17, because: "its task began before the last boot and can no longer be running", when: {state: lock.set, where: {reason: rebooted, guest: "{lock.fields.guest}"}, on: same}}
 per: node
 find:
   - {as: lock, state: lock.set, where: {held: "no"}, on: same}

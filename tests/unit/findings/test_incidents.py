@@ -66,7 +66,7 @@ def test_within_the_doubt_of_two_clocks_the_order_is_not_claimed():
     cut = finding("network_failure", 110, 220, nodes=("beta",), error_s=3.0)
     (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
     assert (
-        "the two cannot be ordered: they began 2.0 s apart, and the clocks are known to 3.5 s only"
+        "the two cannot be ordered: they began 2.0 s apart, and the clocks are accurate to 3.5 s"
         in incident.links[0].why
     )
 
@@ -290,7 +290,7 @@ def test_between_clocks_that_are_far_apart_nothing_is_claimed():
     cut = finding("network_failure", 150, 900, nodes=("beta",), error_s=3600.0)
     (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
     assert (
-        "cannot be ordered: they began 42.0 s apart, and the clocks are known to 3600.5 s only" in incident.links[0].why
+        "cannot be ordered: they began 42.0 s apart, and the clocks are accurate to 3600.5 s" in incident.links[0].why
     )
 
 
@@ -327,7 +327,7 @@ def test_a_setting_is_the_root_where_it_is_weighed_and_the_loss_is_its_trigger()
     lost = finding("quorum_loss", 108, 220, causes=(Cause("planned", 0.55), Cause("configuration", 0.45)))
     (incident,) = order_incidents([setting, stop, lost], NOTHING_HAPPENED)
     assert (incident.root, incident.trigger) == (setting.id, stop.id)
-    assert "since when it stands so is not known" in next(
+    assert "the time at which it was set is unknown" in next(
         link.why for link in incident.links if link.cause == setting.id
     )
     assert len(order_incidents([setting, LOST], NOTHING_HAPPENED)) == 2

@@ -177,7 +177,7 @@ def test_which_storage_since_when_how_long_and_what_waited():
     assert (found.nodes, found.guests) == (("alpha",), ("vm:100",))
     assert "nas" in found.storages
     assert "from 01:10:00 UTC to 01:12:00 UTC (2 min)" in found.summary
-    assert "pvestatd did" in found.summary
+    assert "failures of pvestatd" in found.summary
     assert "Disks on it: vm:100 (web)" in found.summary
 
 

@@ -1,0 +1,74 @@
+"""Virtual machines whose QEMU process did not respond to QMP commands."""
+
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.by_node import for_every_node
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.episodes import Episode, NodeEpisodes
+from pveforensics.history.trackers.storage import guest_in_backup
+from pveforensics.model import Event, Interval
+from pveforensics.timebase import SECOND
+
+WINDOW_US = 900 * SECOND
+"""Timeouts of one guest that are at most this far apart belong to one episode."""
+
+QUIET_US = 300 * SECOND
+"""pvestatd queries every VM in each round, so a VM responds again once the messages have stopped for this long."""
+
+LEAST_TIMEOUTS = 4
+"""Fewer timeouts on one node within the window are normal while a VM starts or stops."""
+
+_MOST_LINES = 10_000
+_ROUND_US = 60 * SECOND
+_TIMEOUT = re.compile(r"got timeout|socket - timeout")
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` unresponsive; `sporadic` is `yes` if the timeouts paused in between."""
+    events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
+    timeouts = [(at, event) for at, event in events if _is_qmp_timeout(event)]
+    node_times = sorted(us for _, event in timeouts for us in _line_times(event))
+    for vmid, own in group_by_key((event.fields["vmid"], (at, event)) for at, event in timeouts).items():
+        guest = f"vm:{vmid}"
+        episodes = NodeEpisodes(view, node, WINDOW_US, is_grave=lambda episode: _is_repeated(episode, node_times))
+        for at, event in own:
+            episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
+            previous = next((episode.last for episode in episodes.going_on.values()), None)
+            fields = episodes.add(at, event, f"guest:{guest}@{node}", "unresponsive", {"guest": guest}).fields
+            if previous is None:
+                fields["backing_up"] = guest if guest_in_backup(view, node, at) == guest else ""
+            times = [(previous or at).us, *_line_times(event)]
+            if any(later - earlier > QUIET_US for earlier, later in pairwise(times)):
+                fields["sporadic"] = "yes"
+        for episode in episodes.going_on.values():
+            episode.quiet_us = QUIET_US
+        yield from episodes.close()
+
+
+def _is_qmp_timeout(event: Event) -> bool:
+    """Return whether QEMU itself did not respond. A silent guest agent or an error reply does not show that."""
+    is_for_agent = event.fields.get("sock") == "qga" or event.fields.get("cmd", "").startswith("guest-")
+    has_timed_out = event.kind == "guest.qmp_timeout" or bool(_TIMEOUT.search(event.fields.get("reason", "")))
+    return has_timed_out and not is_for_agent
+
+
+def _line_times(event: Event) -> list[int]:
+    """Return the times of an event's lines. Lines that were only counted are taken to have come evenly."""
+    if event.at is None:
+        return []
+    length, lines = (event.last or event.at).us - event.at.us, min(event.count, _MOST_LINES)
+    return [event.at.us + length * index // max(1, lines - 1) for index in range(lines)]
+
+
+def _is_repeated(episode: Episode, node_times: Sequence[int]) -> bool:
+    """Return whether the node logged enough timeouts, of any of its guests, during the episode."""
+    if episode.start is None or episode.last is None:
+        return False
+    first = bisect_left(node_times, episode.start.us - _ROUND_US)
+    times = node_times[first : bisect_right(node_times, episode.last.us + _ROUND_US)]
+    return any(last - start <= WINDOW_US for start, last in zip(times, times[LEAST_TIMEOUTS - 1 :], strict=False))

@@ -1,0 +1,36 @@
+"""The output of `qm status`, which names its VM only in the command or in the name of the file."""
+
+import re
+
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading
+
+KIND = "qm_status"
+
+_COMMAND = re.compile(r"(?a)\bqm[-_ ]+status[-_ ]+(?P<vmid>[1-9]\d{2,8})(?!\d)")
+_STATUS = re.compile(r"(?a)status: (?P<status>[a-z-]{3,20})\s*$")
+
+
+def _score(page: DocumentPage) -> float:
+    lines = plain_lines(page)
+    if not any(map(_STATUS.match, lines)):
+        return 0.0
+    return 0.9 if any(map(_COMMAND.search, (page.path, *lines))) else 0.0
+
+
+def _read(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot for each status whose VM is known."""
+    output, command = CommandOutput(page), _COMMAND.search(page.path)
+    output.dumps = []
+    for text in output:
+        if output.command is not None:
+            command = _COMMAND.search(output.command)
+        elif command and (found := _STATUS.match(text)):
+            output.dumps.append(DumpDraft(node=output.node))
+            output.add({"vmid": command["vmid"], "status": found["status"]})
+            command = None
+    return output.reading(KIND)
+
+
+READERS = (DocumentReader(KIND, _score, _read, False, pasted=True),)
