@@ -178,7 +178,7 @@ def test_which_storage_since_when_how_long_and_what_waited():
     assert "nas" in found.storages
     assert "from 01:10:00 UTC to 01:12:00 UTC (2 min)" in found.summary
     assert "failures of pvestatd" in found.summary
-    assert "Disks on it: vm:100 (web)" in found.summary
+    assert "Guests with disks on it: VM 100 (web)" in found.summary
 
 
 @pytest.mark.parametrize(
