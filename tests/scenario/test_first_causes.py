@@ -246,7 +246,7 @@ def test_metrics_as_pvesh_tells_them_decide_between_load_and_network(tmp_path, p
     sentence, _ = told(
         tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)}
     )
-    assert "because it ran out of memory" in sentence
+    assert "because the node ran out of memory" in sentence
 
 
 def test_a_node_that_somebody_reset_because_its_card_had_hung_for_long(tmp_path, pack):
