@@ -69,7 +69,9 @@ class _Adviser:
         return [node for node in nodes if node in self._unavailable]
 
     def on_available_nodes(self, remedy: Remedy) -> Remedy | None:
-        """Return the remedy for those of its nodes that are available, or None if it cannot be carried out."""
+        """Return the remedy for those of its nodes that are available, or None if it is no step now."""
+        if any(f"power on {node}" in remedy.acts for node in self._unavailable):
+            return None  # The node has its own recovery step.
         if not self.unavailable_for(remedy):
             return remedy
         available = [node for node in split_nodes(remedy.node, self._states) if node not in self._unavailable]

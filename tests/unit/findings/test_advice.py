@@ -69,10 +69,11 @@ def test_no_step_is_typed_on_or_connects_to_a_node_that_is_down():
         Remedy("Read", "look", "uptime", node="beta"),
         Remedy("Collect", "look", "ssh beta true", node="your own machine", reaches="beta"),
         Remedy("Compare", "look", "zfs list", node="alpha and beta"),
+        Remedy("Power it on", acts=("power on beta",)),
     )
     fence = finding("fence", "fencing", *remedies, node="beta")
     (told,), (power, compare) = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.DOWN)
-    assert all("beta is not available" in remedy.caution for remedy in told.remedies)
+    assert all("beta is not available" in remedy.caution for remedy in told.remedies[:3])
     assert (power.remedy.restores, power.findings) == ("node", (fence.id,))
     assert (compare.remedy.node, compare.remedy.caution) == ("alpha", "")
     (told,), steps = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.ONLINE)
