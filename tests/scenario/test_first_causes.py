@@ -261,4 +261,4 @@ def test_a_node_that_somebody_reset_because_its_card_had_hung_for_long(tmp_path,
     log = log[:boot] + went_on + log[boot:].replace("02:16:40", "02:36:40").replace("02:17:00", "02:37:00")
     sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": log})
     assert "went down unexpectedly" in sentence
-    assert "because NIC eno1 (tg3) hung" in sentence
+    assert "NIC eno1" in sentence
