@@ -1,0 +1,59 @@
+"""Every report agrees with itself: for each scenario, each example of a rule, and random cuts of the scenarios."""
+
+import random
+
+import compose
+import pytest
+from invariants import find_contradictions
+
+from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.errors import InputError
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack()
+CUTS_PER_SCENARIO = 4
+
+
+@pytest.mark.parametrize("name", compose.SCENARIOS)
+def test_the_report_of_a_scenario_agrees_with_itself(name, scenarios):
+    assert find_contradictions(analyze([str(scenarios / name / "bundle")], PACK)) == []
+
+
+@pytest.mark.parametrize("rule", PACK.rules, ids=lambda rule: rule.id)
+def test_the_report_of_each_example_agrees_with_itself(rule):
+    contradictions = {}
+    for example in rule.examples:
+        try:
+            case = case_of_example(example, PACK)
+        except InputError:
+            assert not example.fires
+            continue
+        contradictions[example.name] = find_contradictions(case)
+    assert {name: faults for name, faults in contradictions.items() if faults} == {}
+
+
+def cut_at_random(files, chance):
+    """Return the files as an admin might send them: one node may be missing, and logs start late or end early."""
+    nodes = sorted({path.split("/")[0] for path in files})
+    missing = chance.choice([*nodes, None]) if len(nodes) > 1 else None
+    remaining = {}
+    for path, data in files.items():
+        if path.split("/")[0] == missing:
+            continue
+        lines = data.splitlines(keepends=True)
+        if "/log/" in path and not path.endswith(".gz"):
+            first = chance.choice((0, chance.randint(0, len(lines) // 2)))
+            last = chance.choice((len(lines), chance.randint(len(lines) // 2, len(lines))))
+            lines = lines[first:last]
+        remaining[path] = b"".join(lines)
+    return remaining
+
+
+@pytest.mark.parametrize("seed", range(CUTS_PER_SCENARIO))
+@pytest.mark.parametrize("name", compose.SCENARIOS)
+def test_the_report_of_a_random_cut_agrees_with_itself(name, seed, tmp_path):
+    for path, data in cut_at_random(compose.SCENARIOS[name]().files, random.Random(f"{name} {seed}")).items():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_bytes(data)
+    assert find_contradictions(analyze([str(tmp_path)], PACK)) == []
