@@ -79,7 +79,15 @@ def _ancestors(view: IncidentView) -> list[Finding]:
     for link in view.incident.links:
         causes_of[link.effect].add(link.cause)
     ids = set().union(*(reach(finding.id, causes_of) for finding in view.group))
-    return [each for each in view.findings if each.id in ids and not _restates(each, view.head)]
+    linked = (each for each in view.findings if each.id in ids)
+    return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
+
+
+def _is_outweighed(cause: Finding, head: Finding) -> bool:
+    """Return whether a network finding is a symptom: a stalled or crashed node also drops off the network."""
+    weights = [each.confidence for each in head.causes if _describes(cause, each)]
+    is_other_claimed = any(not _describes(cause, each) for each in claimed_causes(head))
+    return cause.class_ == "network_failure" and is_other_claimed and max(weights, default=0) < POSSIBLE
 
 
 def _restates(cause: Finding, head: Finding) -> bool:
