@@ -46,7 +46,7 @@ class _IncidentAccount:
 def add_account(case: Case) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
     index = CaseIndex(case)
-    times = TimePhrases(find_wall_clock(case.nodes), index.end)
+    times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
     accounts = {view: _IncidentAccount(index, view) for view in view_incidents(index)}
     opening = _choose_opening(index, times, accounts)
     if opening.view is not None and opening.view not in accounts:

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from pveforensics.model import NodeInfo, Phrase, WallClock
-from pveforensics.timebase import MINUTE, Instant, load_zone
+from pveforensics.timebase import DAY, MINUTE, Instant, load_zone
 from pveforensics.wording import date_words, is_same_day, time_words
 
 Sentence = tuple[Phrase, ...]
@@ -27,10 +27,11 @@ def _has_stated_zone(node: NodeInfo) -> bool:
 
 
 class TimePhrases:
-    """Writes times for the headline: local time first, UTC in parentheses, and the date unless the logs end that day."""
+    """Writes times for the headline: local time first, then UTC, with the date unless short logs end on that day."""
 
-    def __init__(self, clock: WallClock, end_of_logs: Instant | None) -> None:
+    def __init__(self, clock: WallClock, start_of_logs: Instant | None, end_of_logs: Instant | None) -> None:
         self.clock = clock
+        self.are_logs_long = bool(start_of_logs and end_of_logs and end_of_logs.us - start_of_logs.us > 2 * DAY)
         self.end_of_logs = end_of_logs
 
     def at(self, word: str, moment: Instant) -> Sentence:
@@ -57,7 +58,8 @@ class TimePhrases:
     def _date(self, moment: Instant) -> str:
         if self.end_of_logs is None:
             return date_words(moment, self.clock, year=not self.clock.year_assumed)
-        return "" if is_same_day(moment, self.end_of_logs, self.clock) else date_words(moment, self.clock)
+        is_obvious = is_same_day(moment, self.end_of_logs, self.clock) and not self.are_logs_long
+        return "" if is_obvious else date_words(moment, self.clock)
 
     def _date_and_time(self, moment: Instant) -> str:
         return f"{self._date(moment)} {time_words(moment, self.clock)}".lstrip()

@@ -124,7 +124,7 @@ def _is_notable(finding: Finding) -> bool:
         return finding.criticality is not Criticality.INFO
     is_serious = finding.criticality.rank >= Criticality.MEDIUM.rank
     is_warning = finding.class_ in ("misconfiguration", "near_miss")
-    return is_warning and is_serious and bool(finding.headline.says) and finding.headline.weight >= 0
+    return is_warning and is_serious and bool(finding.headline.says)
 
 
 def _is_same_round(one: Finding, other: Finding) -> bool:
