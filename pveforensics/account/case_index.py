@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Case, Event, Evidence, Finding, Interval
+from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 UNKNOWN_NODE = "unknown"
@@ -60,6 +60,14 @@ class CaseIndex:
         """Return those lines that were written at a moment, in their given order."""
         dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
         return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+
+    def time_of_output(self, finding: Finding) -> Instant | None:
+        """Return when the command output behind an otherwise undated state was taken, if it says so."""
+        if self.is_from_logs(finding) or finding.course is Course.EVENT or finding.end is not None:
+            return None
+        if finding.start is not None:
+            return finding.start if self.lines_at(finding.start, finding.evidence) else None
+        return max(filter(None, map(self.time_of, finding.proof)), default=None)
 
     def last_line(self, name: str) -> tuple[Evidence, ...]:
         """Return the node's last log line, or its last known message where a JSON report lacks that line."""

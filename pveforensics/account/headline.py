@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.account.failures import LIKELY, NODE_ENDING_CLASSES, failure_time
+from pveforensics.account.failures import LIKELY, NODE_ENDING_CLASSES, failure_time, is_failure
 from pveforensics.account.impact import describe_impact
-from pveforensics.account.incident_view import IncidentView
+from pveforensics.account.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.account.root_cause import Explanation
 from pveforensics.account.times import Sentence, TimePhrases
-from pveforensics.model import Course, Ending, Finding, ImpactRow, Phrase
+from pveforensics.model import Course, Criticality, Ending, Finding, ImpactRow, Phrase
 from pveforensics.timebase import MINUTE, SECOND, Instant, duration_words
 from pveforensics.wording import list_nodes, name_guests
 
@@ -49,12 +49,18 @@ def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimeP
     is_undated_fault = start is None and group[0].course is Course.FAULT
     if is_undated_fault or not any(map(index.is_from_logs, group)):
         clause = write_clause(group, "present", index.count_nodes())
-        return (Phrase(clause, strong=True),) if clause else ()
+        return (Phrase(clause, strong=True), *_as_of(index, group, times)) if clause else ()
     is_ongoing = all(each.id in index.case.at_end.ongoing for each in group)
     clause = write_clause(group, "perfect", index.count_nodes())
     if start is None or not is_ongoing or not clause:
         return ()
     return (Phrase(clause, strong=True), *times.since(start))
+
+
+def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return when command output showed a state, if the output has a time."""
+    seen = index.time_of_output(group[0]) if is_failure(group[0]) else None
+    return times.as_of(seen) if seen else ()
 
 
 def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
@@ -119,7 +125,7 @@ def write_headline(
     full = short
     if explanation is not None:
         full = (*failure, Phrase(f"{explanation.conjunction} {name_guests(explanation.clause)}."))
-    impacts = list(_impact_options(index, view, impact))
+    impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
     extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     options = [(*full, second) for second in impacts]
     if any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact):
@@ -140,6 +146,20 @@ def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactR
     if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:
         verb = "has" if len(absent) == 1 else "have"
         yield Phrase(f" {list_nodes(absent)} {verb} not rejoined the cluster.", strong=True)
+
+
+def _other_ongoing_failure(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
+    """Yield the worst failure that persists, where the first sentence is about one that does not."""
+    ongoing = index.case.at_end.ongoing
+    if any(each.id in ongoing for each in view.group):
+        return
+    reason = explanation.finding if explanation else None
+    others = [index.findings[key] for key in ongoing if reason is None or key != reason.id]
+    worst = max(others, key=weigh_finding, default=None)
+    if worst is not None and worst.criticality.rank >= Criticality.MEDIUM.rank:
+        group = [each for each in others if is_same_failure(worst, each)]
+        if clause := write_clause(group, "present", index.count_nodes()):
+            yield Phrase(f" {as_sentence(clause)}", strong=True)
 
 
 def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:

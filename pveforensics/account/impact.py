@@ -156,7 +156,7 @@ _SENTENCES = {
     ),
     "still_down": ("{guests} is still down.", "{guests} are still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
-    "no_restart": ("No restart of {guests} is logged.", "No restart of {guests} is logged."),
+    "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
     "was_down": ("{guests} was down{duration}.", "{guests} were down{duration}."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),

@@ -70,9 +70,15 @@ class IncidentView:
     def _weigh(self, finding: Finding) -> int:
         # A node cannot log the end of what it saw until it went down.
         later_ends = (each for each in self.problems if each.class_ in NODE_ENDING_CLASSES)
-        ended_nodes = {node for each in later_ends if _start_us(each) > _start_us(finding) for node in each.nodes}
+        ended_nodes = {node for each in later_ends if _supersedes(each, finding) for node in each.nodes}
         may_be_over = bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)
         return weigh_finding(finding, affects_guests=bool(self.guests), may_be_over=may_be_over)
+
+
+def _supersedes(node_end: Finding, finding: Finding) -> bool:
+    """Return whether a node's end came after a finding, or says why a node that the finding misses was lost."""
+    explains_loss = finding.class_ == "node_lost" and node_end.class_ != "node_lost"
+    return explains_loss or _start_us(node_end) > _start_us(finding)
 
 
 def _start_us(finding: Finding) -> int:

@@ -82,13 +82,16 @@ class _Node:
         loss = _last_open(self.index, f"node:{self.name}", "unreachable")
         if loss is None or loss.start is None or self._logged_after(loss.start):
             return None
+        if self.index.has_current_log(self.name) and self._stopped_corosync():
+            return None  # Its own log says why it left.
         if loss.fields.get("side") == "inquorate":
             # An isolated node sees all others vanish, which says nothing about them.
             return None if self.index.has_current_log(self.name) else NodeAtEnd(self.name)
         state = NodeState.UNKNOWN
         if self._is_fenced_for_good(loss.start):
             state = NodeState.DOWN
-        return NodeAtEnd(self.name, state, loss.start, loss.evidence[:3], absent=True)
+        lines = self.index.lines_at(loss.start, reversed(loss.evidence)) or loss.evidence
+        return NodeAtEnd(self.name, state, loss.start, lines[:3], absent=True)
 
     def _logged_after(self, loss: Instant) -> bool:
         """Return whether the log continues for longer than a node that is about to be fenced can write."""
@@ -103,15 +106,25 @@ class _Node:
         """A node whose log reaches the end is running, unless that log ends in a crash or a shutdown."""
         if not self.index.has_current_log(self.name) or self._may_have_ended():
             return None
-        stopped = _last_open(self.index, f"service:corosync@{self.name}", "down")
-        if stopped is not None:
-            return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence)
+        if stopped := self._stopped_corosync():
+            if stopped.start and self.boot and self.boot.start and stopped.start.us < self.boot.start.us:
+                return None  # The log ends before corosync starts in the new boot.
+            return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence[::-1])
         inquorate = _last_open(self.index, f"node:{self.name}", "inquorate")
         if inquorate is None:
             booted = self.boot.start if self.boot else None
             return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
         # A node that has just started has no quorum for a moment. That matters only where something failed.
         return self._state(NodeState.NO_QUORUM, inquorate.start, inquorate.evidence) if self.failures else None
+
+    def _stopped_corosync(self) -> Interval | None:
+        """Return the time without corosync that lasts to the end of the log, unless the node has rejoined since."""
+        stopped = _last_open(self.index, f"service:corosync@{self.name}", "down")
+        if stopped is None or stopped.start is None:
+            return stopped
+        windows = self.index.intervals(f"node:{self.name}", "inquorate")
+        returns = [each.end for each in windows if each.fields.get("closed_by") == "gained"]
+        return None if any(at and at.us > stopped.start.us for at in returns) else stopped
 
     def _may_have_ended(self) -> bool:
         if self.boot is not None and self.boot.manner == "unknown" and self.boot.next_start is None:

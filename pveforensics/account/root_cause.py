@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import nodes_of
-from pveforensics.account.failures import CONFIRMED, LIKELY, POSSIBLE, failure_time, is_problem
+from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, failure_time, is_problem
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.findings.incidents.links import CLASSES, reach
 from pveforensics.model import Cause, Criticality, Finding
@@ -94,7 +94,15 @@ def _restates(cause: Finding, head: Finding) -> bool:
     """Return whether a linked finding is the same failure again, as seen by another node or another log."""
     is_same_storage = cause.class_ == head.class_ and bool(set(cause.storages) & set(head.storages))
     is_same_crash = cause.class_ == head.class_ == "kernel_crash" and cause.nodes == head.nodes
-    return cause.rule == head.rule or is_same_storage or is_same_crash
+    return cause.rule == head.rule or is_same_storage or is_same_crash or _is_only_lost_contact(cause, head)
+
+
+def _is_only_lost_contact(cause: Finding, head: Finding) -> bool:
+    """Return whether a network finding shows no more than that a node stopped responding, which explains nothing."""
+    if cause.class_ != "network_failure" or head.class_ not in NODE_ENDING_CLASSES:
+        return False
+    is_weighed_as_other = bool(cause.causes) and cause.causes[0].cause != "network"
+    return cause.criticality is Criticality.INFO or is_weighed_as_other
 
 
 def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.account.incident_view import IncidentView
-from pveforensics.model import AtEnd, Course, Ending, Finding, GuestState, ImpactRow, NodeState, Status
+from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, Status
 from pveforensics.timebase import MINUTE
 
 _SILENCE_US = 10 * MINUTE
@@ -16,10 +16,9 @@ def has_recovered(index: CaseIndex, finding: Finding) -> bool:
     """Return whether there is positive evidence that a failure is over."""
     if finding.id in index.case.at_end.ongoing:
         return False
-    if finding.class_ in NODE_ENDING_CLASSES and finding.course is Course.EVENT:
-        return _have_nodes_returned(index, finding)
     if finding.course is Course.EVENT:
-        return _have_guests_restarted(index.case.at_end, finding)
+        is_about_nodes = finding.class_ in NODE_ENDING_CLASSES | {"planned_shutdown"}
+        return _have_nodes_returned(index, finding) if is_about_nodes else _have_guests_restarted(index, finding)
     if finding.ending is Ending.RECOVERY:
         return True
     if finding.course is Course.FAULT or finding.end is None:
@@ -47,12 +46,15 @@ def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:
     return True
 
 
-def _have_guests_restarted(at_end: AtEnd, finding: Finding) -> bool:
+def _have_guests_restarted(index: CaseIndex, finding: Finding) -> bool:
     if finding.impact.effect != "down" or finding.start is None or not finding.guests:
         return False
-    running = (each for each in at_end.guests if each.state is GuestState.RUNNING)
-    restarted = {each.guest for each in running if each.since is not None and each.since.us >= finding.start.us}
-    return restarted.issuperset(finding.guests)
+    for guest in finding.guests:
+        starts = [down.end for down in index.intervals(f"guest:{guest}", "down")]
+        starts += [run.start for run in index.intervals(f"guest:{guest}", "running")]
+        if not any(at is not None and at.us >= (finding.end or finding.start).us for at in starts):
+            return False
+    return True
 
 
 def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:

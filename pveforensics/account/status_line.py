@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
 from pveforensics.account.clauses import as_sentence, title_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES
@@ -30,6 +32,13 @@ _BAD_GUESTS = {
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
 
+_STATES_OF_RULES = {
+    "lost-quorum": "no_quorum",
+    "start-without-quorum": "no_quorum",
+    "corosync-crashed": "cluster_stopped",
+}
+"""Rules whose ongoing findings say the same as the state of their node."""
+
 _Patterns = dict[str, tuple[str, str]]
 
 
@@ -37,33 +46,50 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
     at_end = index.case.at_end
     size = index.count_nodes()
-    bad = [*_ongoing_failures(index, leading), *_nodes(at_end, _BAD_NODES, size), *_guests(at_end, _BAD_GUESTS)]
+    failures = _group_ongoing_failures(index, leading)
+    bad = [*_ongoing_failures(failures, size), *_nodes(at_end, _BAD_NODES, size)]
+    bad += _guests(_without_described_guests(at_end, failures[:_MOST_FAILURES]), _BAD_GUESTS)
     good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
     unknown = [*_nodes(at_end, _UNKNOWN, size), *_guests(at_end, _UNKNOWN)]
     if at_end.at is None:
         unknown = ["The state of the nodes is unknown, because the bundle has no log with usable timestamps."]
     if status is Status.UNKNOWN and leading:
-        bad.append("No full recovery was detected.")
+        is_task = all(each.class_ == "task_failure" for each in leading)
+        bad.append("It is unknown whether a later attempt succeeded." if is_task else "No full recovery was detected.")
     statement, *rest = [part for part in (bad, good, unknown) if part] or [["The state of the nodes is unknown."]]
     return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
 
 
-def _ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> Iterator[str]:
+def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> list[list[Finding]]:
+    """Return the ongoing failures with equal ones together, those of the leading incident first."""
     at_end = index.case.at_end
     leading_ids = {finding.id for finding in leading}
     findings = [index.findings[key] for key in at_end.ongoing]
     findings = [each for each in findings if not _is_shown_by_states(each, at_end)]
     findings.sort(key=lambda each: (each.id not in leading_ids, -weigh_finding(each)))
-    for _ in range(_MOST_FAILURES):
-        if not findings:
-            return
-        first = findings[0]
-        group = [each for each in findings if is_same_failure(first, each)]
-        findings = [each for each in findings if not is_same_failure(first, each)]
-        clause = write_clause(group, "present", index.count_nodes())
-        yield as_sentence(clause) if clause else f"Not resolved: {title_of(first)}."
-    if findings:
-        yield f"{count_words(len(findings), 'more finding')} {'is' if len(findings) == 1 else 'are'} ongoing."
+    groups: list[list[Finding]] = []
+    for finding in findings:
+        group = next((each for each in groups if is_same_failure(each[0], finding)), None)
+        if group is None:
+            groups.append([finding])
+        else:
+            group.append(finding)
+    return groups
+
+
+def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) -> Iterator[str]:
+    for group in groups[:_MOST_FAILURES]:
+        clause = write_clause(group, "present", cluster_size)
+        yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
+    if others := sum(map(len, groups[_MOST_FAILURES:])):
+        yield f"{count_words(others, 'more finding')} {'is' if others == 1 else 'are'} ongoing."
+
+
+def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
+    """Leave out the guests that are the subject of a sentence about an ongoing failure."""
+    findings = (each for group in groups for each in group if each.headline.about == "guests")
+    described = {guest for each in findings if each.impact.effect in ("down", "hung") for guest in each.guests}
+    return replace(at_end, guests=tuple(each for each in at_end.guests if each.guest not in described))
 
 
 def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
@@ -71,8 +97,8 @@ def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
     if finding.course is Course.EVENT:
         return True
     labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
-    if finding.rule in ("lost-quorum", "start-without-quorum"):
-        return "no_quorum" in labels
+    if finding.rule in _STATES_OF_RULES:
+        return _STATES_OF_RULES[finding.rule] in labels
     is_about_nodes = finding.class_ in NODE_ENDING_CLASSES or finding.class_ == "network_failure"
     return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
 

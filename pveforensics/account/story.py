@@ -62,7 +62,7 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[Sto
 def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Iterator[_Entry]:
     findings = [each for each in view.findings if _has_own_time(index, each)]
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
-    starts = [(at, each) for each in findings if (at := failure_time(each))]
+    starts = [(at, each) for each in findings if (at := failure_time(each) or index.time_of_output(each))]
     for at, group in _simultaneous(starts):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT

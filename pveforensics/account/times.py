@@ -43,6 +43,10 @@ class TimePhrases:
         """Return ` since 02:16` or ` since 14 Mar 02:16`."""
         return (Phrase(f" since {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
+    def as_of(self, moment: Instant) -> Sentence:
+        """Return ` as of 02:16` or ` as of 14 Mar 02:16`."""
+        return (Phrase(f" as of {self._date_and_time(moment)}"), *self._in_utc(moment))
+
     def between(self, first: Instant, last: Instant) -> Sentence:
         """Return ` between 02:16 and 02:40`, or one time if both are less than a minute apart."""
         if last.us - first.us < MINUTE:

@@ -13,7 +13,7 @@ phrases:
     restarted: "Quorum was not reached before corosync was restarted[[ at {loss.end}]]."
     "": "The logs do not show that quorum was reached."
 headline:
-  says: "started without quorum"
+  says: "had to wait for quorum"
   since: "has been waiting for quorum"
   since_many: "have been waiting for quorum"
   now: "is waiting for quorum"
