@@ -3,12 +3,15 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.failures import POSSIBLE, confidence_word
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
+from pveforensics.model import join_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.labels import CLASSES, ROLES, label_of
 from pveforensics.report.phrases import time_us
+from pveforensics.wording import sort_names
 
 _MOST_EQUALS = 12
 _MOST_LINES = 12
@@ -32,6 +35,7 @@ class Card:
         self.ids = [each.id for each in group]
         self.equals = equals[:_MOST_EQUALS]
         self.equals_left_out = len(equals) - len(self.equals)
+        self.equal_nodes = join_names(sort_names({node for each in equals for node in each.nodes} - {UNKNOWN_NODE}))
         self.role = label_of(ROLES, role) if role else label_of(CLASSES, self.finding.class_)
         self.ongoing = set(self.ids).intersection(report.doc.at_end.ongoing)
         self.near = time_us(self.finding.start)

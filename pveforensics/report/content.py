@@ -137,11 +137,12 @@ class ReportContent:
 
     def key_evidence(self) -> list[schema.Evidence]:
         """Return the lines for a short summary: the proof of the headline's finding, the root cause's, then others."""
-        first = [self.lead.head if self.lead else "", self.summary.root_cause or ""]
+        head, root = self.lead.head if self.lead else "", self.summary.root_cause or ""
         others = [key for role in self.lead_roles for key in role.findings[:1]]
         risks = {key for role in self.lead_roles if role.role == "risk" for key in role.findings}
-        findings = self.look_up([key for key in (*first, *others) if key not in risks])
-        keys = [key for each in findings for key in self.proof_of(each)[: 2 if each.id in first else 1]]
+        findings = self.look_up([key for key in (head, root, *others) if key not in risks])
+        most = {root: 2, head: _PROOF_LINES}
+        keys = [key for each in findings for key in self.proof_of(each)[: most.get(each.id, 1)]]
         return [self.doc.evidence[key] for key in dict.fromkeys(keys)]
 
 

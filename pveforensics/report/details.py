@@ -110,10 +110,12 @@ def checks_not_run(report: ReportContent) -> Fold:
     checks = [check for check in report.doc.checks if check.outcome == "could_not_check"]
     by_reason = group_by_key((check.reason, check) for check in checks)
     rows = [
-        Row(f"Not run because {as_sentence(reason)}", items=[": ".join(each) for each in _checks_by_class(members)])
+        Row(capitalize(as_sentence(reason)), items=[": ".join(each) for each in _checks_by_class(members)])
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
-    return Fold("checks-not-run", "Checks not run", f"{_count_checks(checks)} lacked the necessary files", rows)
+    return Fold(
+        "checks-not-run", "Checks not run", f"{_count_checks(checks)} could not be run on the files provided", rows
+    )
 
 
 def _count_checks(checks: Iterable[schema.Check]) -> str:
@@ -135,15 +137,31 @@ def _list_checks(checks: Iterable[schema.Check]) -> str:
 
 
 def recent_changes(report: ReportContent) -> Fold:
-    """Return the changes up to the time that the report is about, newest first."""
-    changes = [each for each in report.doc.changes if _NOT_CHANGES.isdisjoint((each.kind, each.topic))]
-    limit = time_us(report.summary.at) if report.summary.root_cause else None
-    if limit is not None:
-        changes = [each for each in changes if (time_us(each.at) or limit) <= limit]
-    changes.sort(key=lambda each: each.at or "", reverse=True)
-    rows = [Row(_when_and_where(each.at, each.node), as_sentence(each.what), lines=each.evidence) for each in changes]
-    result = f"{count_words(len(rows), 'change')} in the logs" + ("" if limit is None else " before the failure")
-    return Fold("recent-changes", "Recent changes", result, rows)
+    """Return the changes up to the failure, or all of them if nothing failed."""
+    rows = _change_rows(each for each in report.doc.changes if _is_recent_change(report, each))
+    period = "before the failure" if report.summary.root_cause and report.summary.at else "in the logs"
+    return Fold("recent-changes", "Recent changes", f"{count_words(len(rows), 'change')} {period}", rows)
+
+
+def other_activity(report: ReportContent) -> Fold:
+    """Return the logins, the routine tasks and the changes that came after the failure."""
+    rows = _change_rows(each for each in report.doc.changes if not _is_recent_change(report, each))
+    result = f"{count_words(len(rows), 'event')}, such as logins, routine tasks or later changes"
+    return Fold("other-activity", "Other activity", result, rows)
+
+
+def _is_recent_change(report: ReportContent, change: schema.Change) -> bool:
+    failed = time_us(report.summary.at) if report.summary.root_cause else None
+    changed = time_us(change.at)
+    is_later = failed is not None and (changed is None or changed > failed)
+    return not is_later and _NOT_CHANGES.isdisjoint((change.kind, change.topic))
+
+
+def _change_rows(changes: Iterable[schema.Change]) -> list[Row]:
+    newest_first = sorted(changes, key=lambda each: each.at or "", reverse=True)
+    return [
+        Row(_when_and_where(each.at, each.node), as_sentence(each.what), lines=each.evidence) for each in newest_first
+    ]
 
 
 def _when_and_where(time: str | None, node: str) -> str:
@@ -255,6 +273,7 @@ AFTER_OTHER_FINDINGS = (
     checks_passed,
     checks_not_run,
     recent_changes,
+    other_activity,
     node_boots,
     failover_targets,
     postmortem_template,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import functools
 import hashlib
+import re
 from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
@@ -23,6 +24,8 @@ from pveforensics.wording import count_words
 
 if TYPE_CHECKING:
     from jinja2 import Environment
+
+_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4} (?:s|min|h|d))\b")
 
 
 def report_html(document: AnyDocument | ReportContent) -> str:
@@ -56,6 +59,11 @@ def _piece_html(piece: Piece) -> Markup:
     return escape(piece.text)
 
 
+def _keep_together(markup: Markup) -> Markup:
+    """Return the markup with `VM 105` and `81 s` each kept on one line."""
+    return Markup(_UNBROKEN.sub(r'<span class="nb">\g<0></span>', str(markup)))  # noqa: S704 - it was escaped before
+
+
 @functools.cache
 def _environment() -> Environment:
     """Jinja with everything escaped: `select_autoescape` would leave names that end in .j2 alone."""
@@ -70,6 +78,7 @@ def _environment() -> Environment:
         lstrip_blocks=True,
     )
     environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
+    environment.filters.update(unbroken=_keep_together)
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS)
     return environment
 

@@ -12,7 +12,7 @@ from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
 from pveforensics.wording import count_words
 
 WIDTH = 80
-_MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 4, 3
+_MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _LONGEST_LINE = 220
 _VERBATIM = " " * 5  # The indentation of commands and log lines, which are never wrapped so that they can be copied.
 _BOLD, _RED, _PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"

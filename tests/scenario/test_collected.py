@@ -71,14 +71,14 @@ def test_output_of_getpvelogs_is_read_without_a_flag(tmp_path, pack):
     assert next(node.timezone for node in case.nodes if node.name == "alpha") == "Etc/UTC"
 
 
-def test_what_was_changed_shortly_before_stands_in_the_report_with_how_long_before(tmp_path, pack):
+def test_what_was_changed_shortly_before_is_in_the_report_with_its_time(tmp_path, pack):
     case = analyze([packed(tmp_path, getpvelogs())], pack)
     changes = {change.what: change.at.iso() for change in case.history.changes}
     assert changes["corosync was upgraded from 3.1.7-pve2 to 3.1.7-pve3"] == "2026-03-14T01:33:00.000Z"
     told = case_document(case)
     assert "corosync was upgraded from 3.1.7-pve2 to 3.1.7-pve3" in [change["what"] for change in told["changes"]]
     page = html.unescape(re.sub(r"<[^>]+>", "", report_html(told)))
-    assert re.search(r"[Cc]orosync was upgraded from 3\.1\.7-pve2 to 3\.1\.7-pve3\b.{0,40}14 Mar", page)
+    assert re.search(r"01:33:00, \w+: corosync was upgraded from 3\.1\.7-pve2 to 3\.1\.7-pve3\.", page)
 
 
 @pytest.mark.parametrize("release", ["5", "6", "7", "8", "9"])

@@ -74,7 +74,7 @@ GUEST = "name: {}\nmemory: 2048\ncores: 2\nostype: l26\nonboot: {}\nscsi0: san:v
 
 def test_a_guest_that_ha_took_over_was_down_since_its_node_fell_silent(told):
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]})
-    assert "has not come back" in text
+    assert "has not rejoined" in text
     assert "for 2 min 15 s" in text
 
 
@@ -84,15 +84,16 @@ def test_a_guest_without_ha_stays_down_with_its_node(told):
         for n, name, onboot in ((311, "till", 1), (312, "spare", 0))
     }
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]}, files)
-    assert "till (vm 311) is still off" in text
+    assert "VM 311 is still down" in text
+    assert "VM 311 (till): Down." in text
     assert "spare" not in text
 
 
 def test_a_node_that_only_vanished_may_still_run_its_guests(told):
     files = {"birch/etc/pve/nodes/maple/qemu-server/311.conf": GUEST.format("till", 1)}
     text = told({"birch": lost(3, (1, 2), 2), "cedar": lost(3, (1, 2), 2)}, files)
-    assert "maple vanished" in text
-    assert "till" not in text.partition("DO THIS FIRST")[0]
+    assert "maple has been unreachable" in text
+    assert "VM 311" not in text.partition("IMMEDIATE ACTIONS")[0]
 
 
 def test_a_takeover_that_never_ended_comes_first(told):

@@ -70,7 +70,7 @@ def _node_bars(
     last_line = max((end for _, end in logged), default=window[0])
     end_of_logs = report.end_of_logs or window[1]
     by_state = group_by_key((each.state, each) for each in intervals)
-    yield from _bars(filter(_is_network_fault, by_state["network_trouble"]), "degraded", "Network errors", last_line)
+    yield from _network_faults(by_state["network_trouble"], by_state["ended"], last_line)
     # Every node is without quorum while it starts, which is not a fault.
     lost = (each for each in by_state["inquorate"] if each.fields.get("opened_by", "lost") == "lost")
     yield from _bars(lost, "degraded", "No quorum", last_line)
@@ -88,6 +88,15 @@ def _final_downtime(report: ReportContent, node: str, end_of_logs: int) -> Itera
         since = time_us(at_end.since)
         if at_end.name == node and since is not None and at_end.state in ("down", "shut_down"):
             yield _down_bar(since, end_of_logs, is_planned=at_end.state == "shut_down")
+
+
+def _network_faults(
+    faults: Iterable[schema.Interval], boot_ends: Iterable[schema.Interval], last_line: int
+) -> Iterator[Bar]:
+    """Yield each fault up to the end of the boot. Its interval lasts until the rejoin, which includes the next startup."""
+    ends = known_times(*(each.start for each in boot_ends))
+    for bar in _bars(filter(_is_network_fault, faults), "degraded", "Network errors", last_line):
+        yield bar._replace(end=min([bar.end, *(us for us in ends if us > bar.start)]))
 
 
 def _is_network_fault(interval: schema.Interval) -> bool:

@@ -61,7 +61,7 @@ def test_a_line_that_no_rule_knows_leads_where_nothing_else_does(told):
 def test_harmless_phrases_stay_calm(told, line):
     document = told(f"{QUIET}Mar 14 06:02:11 alpha {line}\n")
     assert not document.unexplained
-    assert first_sentence(document).startswith("No failure found")
+    assert first_sentence(document).startswith("No failure was found")
 
 
 def test_a_long_log_tells_the_same_as_a_short_one(told):

@@ -1,0 +1,232 @@
+"""Page, ticket and terminal show what the account says, and add no conclusion of their own."""
+
+import html
+import re
+
+import cases
+import golden_cases
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.model import FindingRole, Link, Phrase
+from pveforensics.report import details, incidents
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.lanes import find_lanes
+from pveforensics.report.html import report_html
+from pveforensics.report.impact_table import impact_cells
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import terminal_summary
+
+EVERY = {**cases.ALL, **golden_cases.GOLDEN}
+
+
+def at(seconds):
+    return cases.t(seconds).iso()
+
+
+def completed(case):
+    return ReportContent(make_document(case)).doc
+
+
+@pytest.fixture(scope="module")
+def fenced():
+    return completed(cases.fenced())
+
+
+def page_text(document, hidden="style|script|textarea"):
+    page = re.sub(rf"<({hidden})\b.*?</\1>", " ", report_html(document), flags=re.DOTALL)
+    page = re.sub(r"</?(?:b|span|a|code|mark)\b[^>]*>", "", page)
+    return " ".join(html.unescape(re.sub(r"<[^>]+>", " ", page)).split())
+
+
+def outputs(document):
+    ticket = markdown_summary(document).replace("**", "")
+    return page_text(document), " ".join(ticket.split()), " ".join(terminal_summary(document).split())
+
+
+def with_summary(document, **changes):
+    return replace(document, summary=replace(document.summary, **changes))
+
+
+def with_head(document, **changes):
+    head = ReportContent(document).lead.head
+    return replace(document, findings=[replace(f, **changes) if f.id == head else f for f in document.findings])
+
+
+def test_every_output_repeats_the_account_whatever_the_findings_say(fenced):
+    fact = schema.KeyFact(topic="root_cause", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
+    changed = with_summary(
+        replace(fenced, at_end=replace(fenced.at_end, statement="All is odd.", detail="vm:7 floats.")),
+        headline="Something odd happened.",
+        headline_parts=[Phrase("Something odd happened.")],
+        severity="low",
+        severity_reason="nobody noticed",
+        facts=[fact],
+        impact="Nobody was hurt.",
+    )
+    expected = (
+        "Something odd happened.",
+        "Severity: low, because nobody noticed.",
+        "All is odd. VM 7 floats.",
+        "The moon. It rose at 03:00:05.",
+        "Nobody was hurt.",
+    )
+    for output in outputs(changed):
+        assert [each for each in expected if each not in output] == []
+
+
+@pytest.mark.parametrize("name", sorted(set(EVERY) - {"hostile"}))
+def test_the_prose_has_nothing_internal_and_no_time_in_another_zone(name):
+    prose = page_text(make_document(EVERY[name]()), hidden="style|script|textarea|pre|code|samp")
+    assert re.findall(r"\b(?:f|e|ev|i)-[0-9a-f]{12}\b|\b(?:vm|ct)[: ]\d+|`|\d\d:\d\d:\d\d UTC|no_failure", prose) == []
+
+
+def test_a_stored_report_gives_the_same_page(fenced):
+    assert report_html(load_document(document_json(fenced))) == report_html(fenced)
+
+
+@pytest.mark.parametrize(
+    ("status", "has_step", "is_calm"),
+    [("no_failure", False, True), ("no_failure", True, False), ("recovered", False, False), ("unknown", True, False)],
+)
+def test_no_action_is_required_only_without_a_failure_and_without_any_step(fenced, status, has_step, is_calm):
+    steps = [schema.AdvisedStep(haste="again", remedy=schema.Remedy(text="Add a link"))] * has_step
+    for output in outputs(with_summary(replace(fenced, steps=steps), status=status)):
+        assert ("No action required." in output) is is_calm
+        assert ("No immediate action was identified." in output) is not is_calm
+
+
+@pytest.mark.parametrize("status", ["ongoing", "recovered", "unknown", "no_failure"])
+def test_the_status_line_is_red_only_while_the_failure_is_ongoing(fenced, status):
+    assert ('class="now ongoing"' in report_html(with_summary(fenced, status=status))) is (status == "ongoing")
+
+
+@pytest.mark.parametrize("expect", ["no errors", "Expected: no errors."])
+def test_the_expected_output_has_its_label_once(fenced, expect):
+    step = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Check", expect=expect), immediate=True)
+    for output in outputs(replace(fenced, steps=[step])):
+        assert "Check. Expected: no errors." in output
+
+
+def test_an_impact_row_claims_no_end_and_no_duration_that_it_does_not_have():
+    row = schema.ImpactRow(guest="vm:105", effect="down", text="Down", start=at(0))
+    assert (impact_cells(row).until, impact_cells(row).duration) == ("Unknown", "Unknown")
+    ongoing = impact_cells(replace(row, ongoing=True, duration_s=7380, bound="at_least"))
+    assert (ongoing.until, ongoing.duration) == ("Ongoing", "at least 2 h 3 min")
+
+
+def test_the_ticket_quotes_the_proof_of_the_headline_then_the_root_cause_and_never_a_risk(fenced):
+    names = ("risk", "root", "head")
+    lead = schema.IncidentSummary(
+        incident="i",
+        head="head",
+        roles=[
+            FindingRole("root_cause", ("root",)),
+            FindingRole("consequence", ("head",)),
+            FindingRole("risk", ("risk",)),
+        ],
+    )
+    document = replace(
+        with_summary(fenced, incident="i", root_cause="root", incidents=[lead]),
+        findings=[schema.Finding(id=name, evidence=["other", name], proof=[name]) for name in names],
+        evidence={name: schema.Evidence(path="syslog", line=1, text=name) for name in (*names, "other")},
+    )
+    assert "```\nsyslog, line 1: head\nsyslog, line 1: root\n```" in markdown_summary(document)
+
+
+def test_a_long_ticket_gives_up_guests_before_its_evidence(fenced):
+    row = schema.ImpactRow(guest="vm:1", name="n" * 400, incident=fenced.summary.incident, text="Down")
+    ticket = markdown_summary(replace(fenced, impact=[row] * 50))
+    assert len(ticket) <= 4000
+    assert "more guests" in ticket
+    assert "### Evidence" in ticket
+
+
+def test_the_page_keeps_the_reasoning(fenced):
+    reasons = [schema.Reason(text="the link went first", weight=2), schema.Reason(text="a ping worked", weight=-1)]
+    causes = [
+        schema.Cause(cause="network", confidence=0.8, reasons=reasons),
+        schema.Cause(cause="gnomes", confidence=0.1),
+    ]
+    link = Link(fenced.findings[0].id, fenced.findings[1].id, "one needs the other")
+    document = replace(with_head(fenced, causes=causes), incidents=[replace(fenced.incidents[0], links=[link])])
+    text = page_text(document)
+    assert "Likely cause: network failure. For: the link went first. Against: a ping worked." in text
+    assert "gnomes" not in text
+    for kept in ("one needs the other", "the line before", "the line after", "Timestamp as written: Mar 14"):
+        assert kept in text
+
+
+@pytest.mark.parametrize("address", ["https://pve.proxmox.com/pve-docs/", "javascript:x", "docs/a.md", "http://a"])
+def test_only_an_https_address_is_linked(fenced, address):
+    assert (f'href="{address}"' in report_html(with_head(fenced, docs=address))) is address.startswith("https")
+
+
+def test_only_measured_steps_of_a_fence_are_counted(fenced):
+    steps = [schema.Measure(step="Step", expected_s=(60, 60), measured_s=seconds) for seconds in (60, 200, None)]
+    untimed = replace(fenced, findings=[replace(finding, stopwatch=[]) for finding in fenced.findings])
+    fold = details.fencing_timing(ReportContent(with_head(untimed, stopwatch=steps)))
+    assert fold.result == "1 of 2 measured steps as expected; 1 could not be measured"
+
+
+def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
+    changes = [
+        schema.Change(at=at(-60), what="corosync was upgraded", kind="package"),
+        schema.Change(at=at(-30), what="root logged in", kind="login"),
+        schema.Change(at=at(-20), what="a backup ran", kind="task", topic="routine"),
+        schema.Change(at=at(3000), what="a kernel was installed", kind="kernel"),
+    ]
+    report = ReportContent(replace(fenced, changes=changes))
+    assert [row.text for row in details.recent_changes(report).rows] == ["corosync was upgraded."]
+    assert len(details.other_activity(report).rows) == 3
+
+
+def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
+    checks = [
+        schema.Check(rule=f"r{n}", name=f"Thing {n}", class_=class_, outcome="could_not_check", reason="It lacks a log")
+        for n, class_ in enumerate(["storage_failure", "fencing"] * 150)
+    ]
+    text = page_text(replace(fenced, checks=checks))
+    assert text.count("It lacks a log") == 1
+    assert all(re.search(rf"{check.name}\b", text) for check in checks)
+
+
+def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
+    document = completed(cases.many(incidents=400))
+    kinds = incidents.other_incidents(ReportContent(document))
+    listed = [each for kind in kinds for each in kind.incidents]
+    assert sum(kind.total for kind in kinds) == 399
+    assert len(listed) == incidents.MOST_LISTED
+    assert sum(each.part is not None for each in listed) == incidents.MOST_IN_FULL
+    assert all(kind.incidents[0].part.key_rows and kind.incidents[0].part.cards for kind in kinds)
+    page = report_html(document)
+    assert len(page) < 1_500_000
+    assert re.search(r"The JSON report .{0,30} has \d+ more incidents", page)
+
+
+def lane_of(document, node, *intervals):
+    report = ReportContent(replace(document, intervals=list(intervals)))
+    lanes, _ = find_lanes(report, (cases.t(0).us, cases.t(600).us))
+    return [(bar.state, bar.label) for bar in next(lane for lane in lanes if lane.name == node).bars]
+
+
+@pytest.mark.parametrize(("opened_by", "is_drawn"), [("start", False), ("lost", True)])
+def test_the_wait_for_quorum_at_startup_is_not_drawn_as_a_fault(fenced, opened_by, is_drawn):
+    window = schema.Interval(
+        subject="node:alpha", state="inquorate", start=at(9), end=at(20), fields={"opened_by": opened_by}
+    )
+    assert (("degraded", "No quorum") in lane_of(fenced, "alpha", window)) is is_drawn
+
+
+def test_a_network_fault_is_not_drawn_into_the_next_startup(fenced):
+    fault = schema.Interval(subject="node:alpha", state="network_trouble", start=at(10), end=at(300))
+    reset = replace(fault, state="ended", start=at(70), end=at(200), fields={"manner": "unclean"})
+    assert [state for state, _ in lane_of(fenced, "alpha", fault, reset)] == ["up", "degraded", "down", "up"]
+
+
+def test_a_lost_node_without_a_log_has_a_lane_and_is_never_drawn_as_up(fenced):
+    lost = schema.Interval(subject="node:delta", state="unreachable", start=at(100), fields={"manner": "vanished"})
+    document = replace(fenced, nodes=[*fenced.nodes, schema.Node(name="delta")])
+    assert lane_of(document, "delta", lost) == [("unknown", ""), ("degraded", "Unreachable")]
