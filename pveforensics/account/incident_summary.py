@@ -9,7 +9,7 @@ from pveforensics.account.impact import describe_impact
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.account.key_facts import find_risks
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Finding, FindingRole, ImpactRow, IncidentSummary, Status
+from pveforensics.model import Criticality, Finding, FindingRole, ImpactRow, IncidentSummary, Status
 from pveforensics.wording import list_guests, sort_names
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}
@@ -52,7 +52,8 @@ def summarize_impact(rows: Sequence[ImpactRow]) -> str:
 
 def _assign_roles(index: CaseIndex, view: IncidentView, root: Finding) -> tuple[FindingRole, ...]:
     """Return the findings by rule and role: the root cause first, and risks last."""
-    findings = {each.id: each for each in (root, *view.findings, *find_risks(index, view)[:1])}
+    relevant = [each for each in view.findings if not is_risk(each) or each.criticality is not Criticality.INFO]
+    findings = {each.id: each for each in (root, *relevant, *find_risks(index, view)[:1])}
     effects = {link.effect for link in view.incident.links}
     groups = group_by_key(((each.rule, _role(view, each, root, effects)), each.id) for each in findings.values())
     roles = [FindingRole(role, tuple(ids)) for (_, role), ids in groups.items()]

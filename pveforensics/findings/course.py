@@ -1,6 +1,6 @@
 """What a rule's matches show about a finding: how it ended, whether it came and went, and which lines prove it."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.conditions import Passes, check_fields
@@ -8,9 +8,10 @@ from pveforensics.findings.context import RuleContext, moment_of
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Course, Ending, Evidence
 from pveforensics.rulepack.clauses import Rule, SnapshotClause
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
 
 PROOF_LINES = 3
+_BACKGROUND_US = 10 * MINUTE
 
 _INTERRUPTIONS = frozenset({"boot_end", "end_of_boot", "stopped", "kill", "again"})
 """The values of a state's `closed_by` field that mean that the observer stopped, not that the problem did."""
@@ -54,7 +55,16 @@ def is_intermittent(rule: Rule, primary: FactMatch) -> bool:
 def choose_proof(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]]) -> tuple[Evidence, ...]:
     """Return the lines to quote first: one of each step that the rule names as `proof`, then their other lines."""
     steps = [name for name in rule.proof if found.get(name)] or [rule.find[0].name]
-    lines_by_step = [first_evidence(found.get(name, ())) for name in steps]
+    lines_by_step = [_lines_of_matches(found.get(name, ())) for name in steps]
     leading = [line for lines in lines_by_step for line in lines[:1]]
     following = [line for lines in lines_by_step for line in lines[1:]]
     return tuple(dict.fromkeys(leading + following))[:PROOF_LINES]
+
+
+def _lines_of_matches(matches: Sequence[FactMatch]) -> tuple[Evidence, ...]:
+    """Return the lines of a step without those from long before it, such as the start of the boot that it ended in."""
+    lines = first_evidence(matches)
+    start = matches[0].start if matches else None
+    if start is None:
+        return lines
+    return tuple(line for line in lines if line.at is None or start.us - line.at.us < _BACKGROUND_US) or lines
