@@ -1,0 +1,145 @@
+"""Running, recovered and ongoing are claims that need evidence. Without it the answer is unknown."""
+
+import pytest
+from small_cases import account, at, downtime, fact, finding, interval, line, node, rebooted, reset
+
+from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline
+
+FULL = Headline(subject="Ceph", about="thing", says="blocked writes", now="is blocking writes")
+
+
+def states(rows):
+    return [each.state for each in rows]
+
+
+@pytest.mark.parametrize(
+    ("course", "ending", "end", "expected"),
+    [
+        (Course.OUTAGE, Ending.RECOVERY, 660, "recovered"),
+        (Course.OUTAGE, Ending.OPEN, None, "ongoing"),
+        (Course.OUTAGE, Ending.SILENCE, 660, "recovered"),
+        (Course.OUTAGE, Ending.LAST_MESSAGE, 660, "recovered"),
+        (Course.OUTAGE, Ending.LAST_MESSAGE, 3500, "unknown"),
+        (Course.FAULT, Ending.SILENCE, 660, "unknown"),
+        (Course.FAULT, Ending.OPEN, None, "ongoing"),
+        (Course.EVENT, Ending.LAST_MESSAGE, 600, "unknown"),
+    ],
+)
+def test_the_status_follows_from_course_and_ending(course, ending, end, expected):
+    assert account(finding(end=end, course=course, ending=ending)).summary.status == expected
+
+
+def test_an_outage_whose_only_witness_stopped_logging_is_not_ongoing():
+    case = account(finding(end=None), nodes=[node("alpha", log_end=700)])
+    assert (case.summary.status, case.summary.headline) == ("unknown", "alpha lost quorum at 02:10.")
+    assert states(case.at_end.nodes) == ["unknown", "online", "online"]
+
+
+def test_online_nodes_do_not_hide_an_ongoing_failure():
+    at_end = account(finding(end=None, class_="storage_failure", headline=FULL)).at_end
+    assert (at_end.statement, at_end.detail) == ("Ceph is blocking writes.", "All 3 nodes are online.")
+
+
+def test_a_failure_that_persists_follows_one_that_recovered_in_the_headline():
+    full = finding("beta", 3000, None, class_="storage_failure", headline=FULL, criticality=Criticality.MEDIUM)
+    case = account(reset(), full, nodes=[rebooted("alpha")])
+    assert (case.summary.status, case.at_end.ongoing) == ("ongoing", (full.id,))
+    assert case.summary.headline.endswith("at about 02:10. Ceph is blocking writes.")
+
+
+def test_a_node_whose_log_ends_with_its_reset_is_not_online():
+    case = account(reset(start=3590, end=3590), nodes=[node("alpha", log_end=3590)])
+    assert (case.summary.status, case.at_end.nodes[0].state) == ("unknown", "unknown")
+
+
+def test_a_fence_is_ongoing_while_the_node_has_not_rejoined():
+    lost = interval("node:alpha", "unreachable", 600, None, "beta", side="quorate", seen_by="beta")
+    case = account(reset(), intervals=[lost], nodes=[node("alpha", log_end=None)])
+    assert (case.summary.status, case.findings[0].end) == ("ongoing", None)
+    assert case.at_end.statement == "alpha has not rejoined the cluster."
+
+
+@pytest.mark.parametrize(("corosync_end", "expected"), [(None, "online"), (900, "unknown")])
+def test_a_node_without_a_log_is_online_only_while_a_peer_still_sees_it(corosync_end, expected):
+    lost = interval("node:alpha", "unreachable", 600, 900, "beta", side="quorate", seen_by="beta")
+    witness = interval("service:corosync@beta", "running", 0, corosync_end, "beta")
+    case = account(reset(), intervals=[lost, witness], nodes=[node("alpha", log_end=None)])
+    assert case.at_end.nodes[0].state == expected
+
+
+def test_a_node_that_only_an_isolated_node_misses_is_online():
+    lost = interval("node:beta", "unreachable", 3550, None, side="inquorate", seen_by="alpha")
+    assert account(intervals=[lost]).at_end.nodes[1].state == "online"
+
+
+def test_a_node_with_stopped_corosync_is_not_called_online():
+    at_end = account(finding(), intervals=[interval("service:corosync@alpha", "down", 3000, None)]).at_end
+    assert at_end.statement == "Corosync is not running on alpha."
+
+
+def test_a_planned_shutdown_leaves_the_node_shut_down_and_is_no_failure():
+    boot = Boot("alpha", None, at(600), "clean", evidence=(line("alpha", 600),))
+    keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
+    stop = finding(end=None, headline=Headline(says="was shut down"), **keys)
+    case = account(stop, nodes=[node("alpha", 600, boots=(boot,))])
+    assert (case.summary.status, case.at_end.nodes[0].state) == ("no_failure", "shut_down")
+    assert case.summary.headline == "No failure was found. alpha was shut down at 02:10."
+
+
+def test_an_unrecognized_error_is_never_no_failure():
+    error = Event("", "alpha", at(600), {"text": "bad thing", "nodes": "alpha", "weight": "3"}, (line("alpha", 600),))
+    summary = account(unexplained=(error,)).summary
+    assert (summary.status, summary.headline) == (
+        "unknown",
+        "alpha logged an unrecognized error at 02:10: “bad thing”.",
+    )
+
+
+@pytest.mark.parametrize(
+    ("end", "beta_log_end", "state", "status"),
+    [(681, 3600, "running", "recovered"), (681, 700, "unknown", "recovered"), (None, 3600, "unknown", "unknown")],
+)
+def test_a_guest_is_running_only_after_a_start_on_a_node_that_still_logs(end, beta_log_end, state, status):
+    nodes = [rebooted("alpha"), node("beta", beta_log_end)]
+    case = account(reset(), intervals=downtime("vm:105", 600, end), nodes=nodes)
+    assert (states(case.at_end.guests), case.summary.status) == ([state], status)
+
+
+def test_a_guest_that_a_finding_only_names_is_listed_without_a_duration():
+    failed = finding(
+        class_="task_failure", course=Course.EVENT, guests=("vm:7",), impact=GuestEffect(text="Backup failed")
+    )
+    (row,) = account(failed).impact
+    assert (row.effect, row.text, row.start, row.duration_s) == ("unknown", "Backup failed", at(660), None)
+
+
+def test_a_guest_hangs_until_the_end_of_the_logs_if_its_finding_is_ongoing():
+    case = account(finding(end=None, class_="storage_failure", guests=("vm:7",), impact=GuestEffect("hung", "Hung")))
+    assert [(row.ongoing, row.duration_s, row.bound) for row in case.impact] == [(True, 3000, "at_least")]
+    assert states(case.at_end.guests) == ["hung"]
+
+
+def test_no_known_guest_is_not_reported_as_no_impact():
+    assert account(finding()).summary.impact.startswith("Unknown.")
+
+
+def test_recent_changes_are_real_changes_before_the_incident():
+    def change(seconds, what, **keys):
+        return Change(at(seconds), "alpha", what, evidence=(line("alpha", seconds),), **keys)
+
+    changes = [
+        change(100, "corosync was upgraded", topic="cluster"),
+        change(200, "vim was upgraded"),
+        change(500, "root logged in", kind="login", topic="login"),
+        change(700, "corosync.conf was edited", topic="cluster"),
+    ]
+    text = fact(account(finding(), changes=changes), "changes")
+    assert text.startswith("corosync was upgraded. This was logged at 2026-03-14 02:01:40 UTC, on alpha.")
+    assert "1 more change " in text
+
+
+def test_of_repeated_incidents_the_last_leads_and_all_have_a_timeline():
+    case = account(finding(), finding(start=2400, end=2460))
+    assert case.summary.headline == "alpha lost quorum at 02:40 for 60 s. This happened 2 times in these logs."
+    assert [row.text for row in case.story] == ["alpha lost quorum.", "alpha regained quorum."] * 2
+    assert {row.incident for row in case.story} == {each.incident for each in case.summary.incidents}
