@@ -795,7 +795,7 @@ class FindingRole(Struct, frozen=True):
 
 
 class IncidentSummary(Struct, frozen=True):
-    """One incident with a failure. `head` is the finding that its title describes; equal incidents share a `kind`."""
+    """One incident with a failure. `title` and `start` describe the finding `head`; equal incidents share a `kind`."""
 
     incident: str
     title: str

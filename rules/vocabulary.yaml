@@ -57,6 +57,7 @@ states:
     inquorate: {fields: opened_by closed_by votes expected needed members}
     expired_undated: {}
     missed: {seen_by: any}
+    listed: {seen_by: any}
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}

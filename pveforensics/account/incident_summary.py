@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from pveforensics.account.case_index import CaseIndex
-from pveforensics.account.clauses import describe, nodes_of
-from pveforensics.account.failures import is_failure, is_risk
+from pveforensics.account.clauses import describe, nodes_of, title_of, write_clause
+from pveforensics.account.failures import failure_time, is_failure, is_risk
 from pveforensics.account.impact import describe_impact
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.account.key_facts import find_risks
@@ -23,18 +23,26 @@ def summarize_incident(
     names = {check.rule: check.name for check in index.case.checks if check.rule == view.head.rule}
     return IncidentSummary(
         incident=view.incident.id,
-        title=title,
+        title=_with_ongoing_failure(index, view, title),
         head=view.head.id,
         kind=view.head.rule,
         kind_title=names.get(view.head.rule) or title,
         severity=most_severe(view.problems, view.head).criticality,
         status=status,
-        start=view.start,
+        start=min(filter(None, map(failure_time, view.group)), default=view.start),
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=_assign_roles(index, view, root),
         impact=summarize_impact(impact),
     )
+
+
+def _with_ongoing_failure(index: CaseIndex, view: IncidentView, title: str) -> str:
+    """Add what makes the incident ongoing, if that is not the failure in its title."""
+    ongoing = [each for each in view.findings if each.id in index.case.at_end.ongoing]
+    if not ongoing or any(each in view.group for each in ongoing):
+        return title
+    return f"{title}. {write_clause(ongoing[:1], 'present', index.count_nodes()) or title_of(ongoing[0])}"
 
 
 def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:

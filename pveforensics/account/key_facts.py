@@ -68,7 +68,7 @@ def describe_recurrence(risks: Sequence[Finding], status: Status, repeats: int) 
     ids = tuple(each.id for each in risks[:1])
     risk = f"{as_sentence(title_of(risks[0]))} {risks[0].headline.consequence}".strip() if risks else ""
     if status is Status.ONGOING:
-        return KeyFact("recurrence", "The failure is ongoing.", risk, ids)
+        return KeyFact("recurrence", "The problem is ongoing.", risk, ids)
     if repeats > 1:
         return KeyFact("recurrence", "High.", f"This happened {repeats} times in these logs. {risk}".strip(), ids)
     if risks:

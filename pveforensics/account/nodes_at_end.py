@@ -1,6 +1,6 @@
 """The state of each node at the end of the logs, from its own log and from what its peers saw."""
 
-from pveforensics.account.case_index import FINAL_EVENTS, CaseIndex
+from pveforensics.account.case_index import CURRENT_US, FINAL_EVENTS, CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.model import Boot, Evidence, Finding, Interval, NodeAtEnd, NodeState
 from pveforensics.timebase import MINUTE, Instant
@@ -41,8 +41,18 @@ class _Node:
         """Return the first state that the evidence supports. The peers' view is newer than a log that has ended."""
         state = self._as_member_for_peers() or self._as_ended() or self._as_lost() or self._as_logging()
         if state is None or not state.evidence:
-            return NodeAtEnd(self.name)
+            return self._as_listed() or NodeAtEnd(self.name)
         return state
+
+    def _as_listed(self) -> NodeAtEnd | None:
+        """A node is online if recent command output lists it as a member, and nothing failed on it afterward."""
+        end = self.index.end
+        for listing in reversed(self.index.intervals(f"node:{self.name}", "listed")):
+            at = listing.start
+            is_recent = end is None or (at is not None and end.us - at.us < CURRENT_US)
+            if is_recent and all(at and each.end and each.end.us < at.us for each in self.failures):
+                return self._state(NodeState.ONLINE, None, listing.evidence)
+        return None
 
     def _state(self, state: NodeState, since: Instant | None, evidence: tuple[Evidence, ...]) -> NodeAtEnd:
         return NodeAtEnd(self.name, state, since, evidence[:3])

@@ -32,6 +32,9 @@ _BAD_GUESTS = {
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
 
+_CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
+"""While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
+
 _STATES_OF_RULES = {
     "lost-quorum": "no_quorum",
     "start-without-quorum": "no_quorum",
@@ -49,9 +52,10 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_nodes(at_end, _BAD_NODES, size)]
     bad += _guests(_without_described_guests(at_end, failures[:_MOST_FAILURES]), _BAD_GUESTS)
+    at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
     good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
     unknown = [*_nodes(at_end, _UNKNOWN, size), *_guests(at_end, _UNKNOWN)]
-    if at_end.at is None:
+    if at_end.at is None and not good and not bad:
         unknown = ["The state of the nodes is unknown, because the bundle has no log with usable timestamps."]
     if status is Status.UNKNOWN and leading:
         is_task = all(each.class_ == "task_failure" for each in leading)
@@ -83,6 +87,11 @@ def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) ->
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):
         yield f"{count_words(others, 'more finding')} {'is' if others == 1 else 'are'} ongoing."
+
+
+def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
+    cut_off = {node for group in groups for each in group if each.class_ in _CUT_OFF for node in each.nodes}
+    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in cut_off))
 
 
 def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:

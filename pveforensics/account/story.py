@@ -109,9 +109,9 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     lines = index.lines_at(at, _lines_of(group))
     why = ""
     is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
-    if not index.is_from_logs(first) and first.course is not Course.EVENT:
+    if at == index.time_of_output(first):
         text = write_clause(group, "present", index.count_nodes()) or text
-        why = "This is the time that the command output or status file shows."
+        why = "This is when the state was recorded. It may have begun earlier."
     elif is_node_end and (first.class_ == "fencing" or index.is_end_unseen(first)):
         why = _why_node_end_is_inferred(index, first)
     elif not lines:
@@ -126,7 +126,7 @@ def _why_node_end_is_inferred(index: CaseIndex, finding: Finding) -> str:
     if finding.class_ == "fencing":
         return "A reset leaves no log line. It happened at this time or shortly afterward."
     if was_seen_by_peers(index, finding):
-        return "The failure left no log line. This is the node's last sign of life."
+        return "This is the node's last sign of life."
     return "This is the node's last sign of life. It went down between then and the next boot."
 
 

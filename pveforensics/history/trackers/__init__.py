@@ -13,6 +13,7 @@ from pveforensics.history.trackers import (
     ha_dumps,
     last_metrics,
     links,
+    listed_members,
     membership,
     network,
     network_cards,
@@ -64,5 +65,6 @@ TRACKERS = tuple(
         shared_switches,
         packet_sizes,
         statistics,
+        listed_members,
     )
 )

@@ -3,7 +3,7 @@
 import pytest
 from small_cases import account, at, downtime, fact, finding, interval, line, node, rebooted, reset
 
-from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline
+from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
 
 FULL = Headline(subject="Ceph", about="thing", says="blocked writes", now="is blocking writes")
 
@@ -143,3 +143,14 @@ def test_of_repeated_incidents_the_last_leads_and_all_have_a_timeline():
     assert case.summary.headline == "alpha lost quorum at 02:40 for 60 s. This happened 2 times in these logs."
     assert [row.text for row in case.story] == ["alpha lost quorum.", "alpha regained quorum."] * 2
     assert {row.incident for row in case.story} == {each.incident for each in case.summary.incidents}
+
+
+@pytest.mark.parametrize(("listed_at", "expected"), [(3700, "online"), (100, "unknown"), (None, "unknown")])
+def test_recent_command_output_shows_a_node_without_a_log_as_online(listed_at, expected):
+    listing = Interval("node:alpha", "listed", at(listed_at), at(listed_at), evidence=(line("beta", 0, "pvecm.txt"),))
+    assert account(intervals=[listing], nodes=[node("alpha", log_end=None)]).at_end.nodes[0].state == expected
+
+
+def test_a_node_that_is_cut_off_is_not_called_online():
+    at_end = account(finding(end=None)).at_end
+    assert (at_end.statement, at_end.detail) == ("alpha has no quorum.", "beta and gamma are online.")
