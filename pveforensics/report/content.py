@@ -12,7 +12,7 @@ from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
-from pveforensics.wording import count_words, sort_names
+from pveforensics.wording import count_words, name_guests, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
@@ -57,7 +57,7 @@ class ReportContent:
         return Action(
             text=as_sentence(remedy.text),
             caution=as_sentence(remedy.caution),
-            node=remedy.node,
+            node=name_guests(remedy.node),
             command=remedy.command,
             expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
             finding=finding,
@@ -108,7 +108,7 @@ class ReportContent:
 
     @property
     def without_actions(self) -> str:
-        """What stands in place of the immediate actions if there are none."""
+        """The sentence that replaces the immediate actions if there are none."""
         is_calm = self.summary.status == "no_failure" and not self.actions
         return "No action required." if is_calm else "No immediate action was identified."
 
