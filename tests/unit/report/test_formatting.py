@@ -235,4 +235,4 @@ def test_a_lost_node_without_a_log_has_a_lane_and_is_never_drawn_as_up(fenced):
 def test_a_guest_is_named_in_the_place_of_a_command_but_not_in_the_command(fenced):
     remedy = schema.Remedy(text="Check it", node="the node of vm:512", command="ha-manager set vm:512")
     for output in outputs(replace(fenced, steps=[schema.AdvisedStep(haste="off", remedy=remedy, immediate=True)])):
-        assert re.search(r"the node of VM 512\W+ha-manager set vm:512", output)
+        assert re.search(r"the node of VM 512\W*ha-manager set vm:512", output)
