@@ -560,6 +560,7 @@ class Finding(Struct, frozen=True, dict=True):
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()
     proof: tuple[Evidence, ...] = ()
+    manual: str = ""
 
     @functools.cached_property
     def id(self) -> str:

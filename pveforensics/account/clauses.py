@@ -10,7 +10,10 @@ from pveforensics.wording import list_guests, list_nodes, name_guests, start_wit
 
 Tense = Literal["past", "perfect", "present", "recovered"]
 
-_COMMON_START = re.compile(r"(?:the|an?|its|one|another|all|no|some|several|both|two|power|too|large|it|this) ")
+_COMMON_START = re.compile(
+    r"(?:the|an?|its?|this|one|two|another|all|no|some|several|both|too|at|large"
+    r"|power|quorum|storage|disks?|packets|nodes|memory|replication|processes|backups) "
+)
 
 
 def nodes_of(group: Sequence[Finding]) -> list[str]:

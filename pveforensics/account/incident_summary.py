@@ -20,13 +20,12 @@ def summarize_incident(
 ) -> IncidentSummary:
     """Return the summary of one incident."""
     title = describe(view.group, index.count_nodes())
-    names = {check.rule: check.name for check in index.case.checks if check.rule == view.head.rule}
     return IncidentSummary(
         incident=view.incident.id,
         title=_with_ongoing_failure(index, view, title),
         head=view.head.id,
         kind=view.head.rule,
-        kind_title=names.get(view.head.rule) or title,
+        kind_title=f"{title}, and similar incidents",
         severity=most_severe(view.problems, view.head).criticality,
         status=status,
         start=min(filter(None, map(failure_time, view.group)), default=view.start),

@@ -40,7 +40,7 @@ _STEPS = {"look": "Look", "hold": "Hold: do not do this yet", "press": "Press", 
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     """A rule, question, benign line or signature with its place as first line: in words, if it has steps or weights, then as it is written.
 
-    `name` is an id, or the `docs` of a finding in an older report (`docs/rules/ID.md`); a finding goes before a signature of its name. Raises UsageError if there is none.
+    `name` is an id, or the `docs` of a finding (`docs/rules/ID.md`); a finding goes before a signature of its name. Raises UsageError if there is none.
     """
     pack = load_pack(extra)
     found = re.fullmatch(r"docs/rules/(?:question-)?(.+)\.md", name)

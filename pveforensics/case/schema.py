@@ -243,6 +243,7 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     remedies: list[Remedy] = []
     stopwatch: list[Measure] = []
     docs: str = ""
+    manual: str = ""
     references: list[str] = []
     course: str = ""
     ending: str = ""

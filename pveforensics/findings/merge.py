@@ -147,7 +147,8 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         headline=replace(rule.headline, **headline),
         severity_reason=finding.severity_reason or wording.fill(rule.severity_reason),
         impact=replace(rule.impact, text=wording.fill(rule.impact.text)),
-        docs=manual_section(rule),
+        docs=f"docs/rules/{rule.id}.md",
+        manual=manual_section(rule),
         references=rule.references,
     )
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)

@@ -55,7 +55,7 @@ class Card:
     @property
     def manual(self) -> str:
         """The address of the finding's section in the manual. Anything but an https address is never linked."""
-        return self.finding.docs if self.finding.docs.startswith("https://") else ""
+        return self.finding.manual if self.finding.manual.startswith("https://") else ""
 
 
 def _weigh(cause: schema.Cause) -> WeighedCause:

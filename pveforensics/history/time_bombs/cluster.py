@@ -41,8 +41,10 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     cluster = view.cluster
     if view.timeline.clusters and len(cluster.members) > 1:
         for topic, what, lines, facts in (*_faults_of_votes(view), *_faults_of_settings(view), *_token(view)):
-            for member in cluster.members:  # the configuration is all nodes' own
-                yield time_bomb(topic, member.name, what, lines, **facts)
+            # The line that identifies the file follows the settings, because stored reports refer to it.
+            cited = distinct_lines(*lines[:4], *cluster.evidence[:1])
+            for member in cluster.members:  # The configuration belongs to all nodes.
+                yield time_bomb(topic, member.name, what, cited, **facts)
         yield from _decisive_nodes(view)
         yield from _shared_networks(view, estate, cluster)
         yield from _unknown_ha_nodes(view, estate)

@@ -161,7 +161,7 @@ def test_the_page_keeps_the_reasoning(fenced):
 
 @pytest.mark.parametrize("address", ["https://pve.proxmox.com/pve-docs/", "javascript:x", "docs/a.md", "http://a"])
 def test_only_an_https_address_is_linked(fenced, address):
-    assert (f'href="{address}"' in report_html(with_head(fenced, docs=address))) is address.startswith("https")
+    assert (f'href="{address}"' in report_html(with_head(fenced, manual=address))) is address.startswith("https")
 
 
 def test_only_measured_steps_of_a_fence_are_counted(fenced):
