@@ -4,9 +4,10 @@ import math
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import product
 from typing import Any
 
-from pveforensics.model import Course, Criticality, Finding, Link
+from pveforensics.model import Course, Criticality, Evidence, Finding, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -23,8 +24,12 @@ MOST_DOUBT_S = 60.0
 """Between two clocks an order within their errors is not claimed; where they are worse than this, nothing is linked across it."""
 
 LOOKED_BACK = 64  # causes of one kind that are considered for one effect at most: the latest
+TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
 OUTAGE_S = 120.0  # one outage of a storage is seen by kernel and pvestatd, and by several nodes, with so much between
 CONTEXT_S = 60.0  # seconds before and after an incident in which what is only told belongs to it
+
+STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
+"""The classes whose undated findings are one incident if they name the same storage or device on the same node."""
 
 
 def find_links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:
@@ -46,7 +51,48 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
                 if _may_have_led_to(leads, cause, effect) and effect.id not in reach(cause.id, causes_of):
                     causes_of[effect.id].add(cause.id)
                     links.append(Link(cause.id, effect.id, _link_reason(leads, cause, effect)))
+    for link in _links_by_lines(findings):
+        if link.effect not in reach(link.cause, causes_of):
+            causes_of[link.effect].add(link.cause)
+            links.append(link)
     return links
+
+
+def _links_by_lines(findings: Sequence[Finding]) -> Iterator[Link]:
+    """Yield a link to each failed task from the failures that its own lines state. This needs no timestamps."""
+    tasks_at: dict[tuple[str, int], list[Finding]] = defaultdict(list)
+    for task in (each for each in findings if each.class_ == "task_failure"):
+        for line in task.proof:
+            tasks_at[line.path, line.line].append(task)
+    endings = _undated_task_endings(findings)
+    for cause in filter(_can_fail_task, findings):
+        for line in cause.proof:
+            for task in tasks_at.get((line.path, line.line), ()):
+                yield Link(cause.id, task.id, "the error message of the task reports this failure")
+            ended = _task_ended_after(line, endings) if cause.start is None else None
+            if ended is not None:
+                yield Link(cause.id, ended.id, "the log of the task reports this failure")
+
+
+def _can_fail_task(finding: Finding) -> bool:
+    return finding.class_ not in ("task_failure", "misconfiguration") and finding.criticality is not Criticality.INFO
+
+
+def _undated_task_endings(findings: Sequence[Finding]) -> dict[str, dict[int, Finding]]:
+    """Return the undated failed tasks by the file and the number of the line that ends their task log."""
+    endings: dict[str, dict[int, Finding]] = defaultdict(dict)
+    for task in (each for each in findings if each.class_ == "task_failure" and each.start is None):
+        for line in task.evidence:
+            if line.text.lstrip().startswith("TASK ERROR"):
+                endings[line.path].setdefault(line.line, task)
+    return endings
+
+
+def _task_ended_after(line: Evidence, endings: Mapping[str, Mapping[int, Finding]]) -> Finding | None:
+    """Return the failed task to whose log a line belongs. A pasted file can hold several task logs in a row."""
+    tasks = endings.get(line.path, {})
+    following = [number for number in tasks if 0 <= number - line.line <= TASK_LOG_LINES]
+    return tasks[min(following)] if following else None
 
 
 def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding) -> Sequence[Finding]:
@@ -212,6 +258,7 @@ def group_findings(findings: Sequence[Finding], links: Iterable[Link]) -> list[l
         *((link.cause, link.effect) for link in links),
         *_on_several_nodes(findings),
         *_same_storage(findings),
+        *_undated_on_same_storage(findings),
     ):
         related[one].add(other)
         related[other].add(one)
@@ -246,6 +293,16 @@ def _same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
                 yield before.id, finding.id
             if _end_us(finding) >= _end_us(before):
                 latest[storage] = finding
+
+
+def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of undated findings about one storage or device. Names such as `sdb` are unique only per node."""
+    first: dict[tuple[str, str], Finding] = {}
+    for finding in findings:
+        is_undated = finding.start is None and finding.end is None
+        if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
+            for place in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
+                yield first.setdefault(place, finding).id, finding.id
 
 
 def _end_us(finding: Finding) -> int:

@@ -420,3 +420,38 @@ def test_a_guest_whose_node_waited_for_quorum_was_not_off_on_purpose():
 
     assert hit(4010) == [False]
     assert hit(9000) == [True]  # somebody started it hours later
+
+
+def undated(class_, line, text, path="task.log", **more):
+    lines = (Evidence(path, line, "alpha", text),)
+    return finding(class_, None, evidence=lines, proof=lines, **more)
+
+
+def test_a_failure_that_the_error_line_of_a_task_states_is_its_cause():
+    text = "start failed: storage 'nas' is not online"
+    offline, task = undated("storage_failure", 1, text), undated("task_failure", 1, text)
+    (incident,) = order_incidents([task, offline], NOTHING_HAPPENED)
+    assert incident.root == offline.id
+    assert [(link.cause, link.effect) for link in incident.links] == [(offline.id, task.id)]
+
+
+def test_an_undated_failure_explains_only_the_task_in_whose_log_it_appears():
+    earlier = undated("task_failure", 1, "TASK ERROR: timeout", guests=("vm:100",))
+    missing = undated("storage_failure", 2, "cannot open 'tank': no such pool")
+    own = undated("task_failure", 3, "TASK ERROR: zfs error", guests=("vm:101",))
+    later = undated("task_failure", 4, "TASK ERROR: timeout", guests=("vm:102",))
+    other = undated("task_failure", 3, "TASK ERROR: timeout", path="other.log", guests=("vm:103",))
+    incidents = order_incidents([earlier, missing, own, later, other], NOTHING_HAPPENED)
+    assert [(link.cause, link.effect) for each in incidents for link in each.links] == [(missing.id, own.id)]
+
+
+def test_undated_findings_about_one_storage_of_one_node_are_one_incident_without_a_claimed_cause():
+    full = finding("storage_failure", None, storages=("local-lvm",))
+    task = finding("task_failure", None, storages=("local-lvm",))
+    elsewhere = finding("storage_failure", None, nodes=("beta",), storages=("local-lvm",))
+    incidents = order_incidents([full, task, elsewhere], NOTHING_HAPPENED)
+    assert {frozenset(each.findings) for each in incidents} == {
+        frozenset({full.id, task.id}),
+        frozenset({elsewhere.id}),
+    }
+    assert not any(each.links for each in incidents)
