@@ -54,7 +54,8 @@ _NAMED_BY = {
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """`storage:<s>@<n>` offline, slow, degraded, full; `closed_by` back, quiet or boot_end."""
-    found = [_add_what_waited(view, node, trouble) for trouble in _find_troubles(view, node)]
+    troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
+    found = [_add_what_waited(view, node, trouble) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
         fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
@@ -128,6 +129,7 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
         else "",
         "how": sign.how,
         "devices": sign.devices,
+        "unusable": sign.unusable,
         "phase": "",
         "blocked": "",
         "brief": "no",
@@ -203,6 +205,24 @@ def _add_knowledge(episode: Episode, sign: StorageSign) -> None:
         # a pool without room for its metadata calls itself damaged too
         fields["how"] = sign.how if sign.how == "metadata" else fields["how"] or sign.how
     episode.quiet_us = FOREVER_US if fields["source"] in SURE_SOURCES and fields["kind"] in TELLS_ITS_END else QUIET_US
+
+
+def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> Interval:
+    """Name the devices of a suspended pool on which the kernel logged I/O errors as the pool was suspended."""
+    if outage.fields["how"] != "suspended":
+        return outage
+    if outage.start is None:
+        errors = [event for at, event in events_of_kinds(view, node, "storage.disk_error") if at is None]
+    else:
+        since_us, until_us = outage.start.us - 60 * SECOND, outage.start.us + 10 * SECOND
+        errors = [event for _, event in view.events_between(node, since_us, until_us, "storage.disk_error")]
+    own = (event for event in errors if event.fields.get("pool") == outage.fields["pool"])
+    names = {event.fields.get("vdev", "").rpartition("/")[2] for event in own} - {""}
+    unusable = join_names(sorted(names), 3)
+    if not unusable and outage.start is None:  # Undated messages and `zpool status` describe the same suspension.
+        reports = (sign for sign, _ in read_storage_reports(view, node) if sign.name == outage.fields["pool"])
+        unusable = next((sign.unusable for sign in reports if sign.unusable), "")
+    return replace(outage, fields={**outage.fields, "unusable": unusable})
 
 
 def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interval:

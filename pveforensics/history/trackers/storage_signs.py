@@ -9,7 +9,7 @@ from pveforensics.history.by_node import first_field
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Snapshot
+from pveforensics.model import Event, Evidence, Snapshot, join_names
 from pveforensics.resources import read_table
 
 
@@ -18,7 +18,7 @@ class StorageSign(NamedTuple):
 
     `state` is offline, slow, degraded or full; empty if the storage is back. `source` is who noticed: kernel, daemon, zed or tool. `how` is
     suspended or missing, of a pool, disk, of one that a single disk slows, or why a server refuses; `devices` are those of a
-    pool that failed or are slow.
+    pool that failed or are slow. `unusable` names the failed or missing devices of a pool that is suspended or faulted.
     """
 
     name: str = ""
@@ -28,6 +28,7 @@ class StorageSign(NamedTuple):
     source: str = "daemon"
     how: str = ""
     devices: str = ""
+    unusable: str = ""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -294,10 +295,17 @@ def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     pool = StorageSign(dump.fields.get("pool", ""), "pool", "zfs", "degraded", "dump", devices=devices)
     lines = distinct_lines(*dump.evidence, *(evidence_of_row(dump, row) for row in bad[:4]))
     if state in {"SUSPENDED", "UNAVAIL", "FAULTED"}:
-        yield pool._replace(state="offline", how="suspended" if state == "SUSPENDED" else "faulted"), lines
+        how = "suspended" if state == "SUSPENDED" else "faulted"
+        yield pool._replace(state="offline", how=how, unusable=_unusable_devices(parts)), lines
     elif state == "DEGRADED" or any(row["state"] != "OFFLINE" for row in bad):
         how = "errors" if state == "ONLINE" and bad == erring else ""
         yield pool._replace(how="rebuilding" if "resilver in progress" in dump.fields.get("scan", "") else how), lines
+
+
+def _unusable_devices(devices: Sequence[Mapping[str, str]]) -> str:
+    """Return the names of the devices that `zpool status` lists as failed or missing."""
+    names = [row["name"] for row in devices if row.get("state") in ("FAULTED", "UNAVAIL", "REMOVED")]
+    return join_names(names, 3)
 
 
 _COUNT = re.compile(r"(\d+(?:\.\d+)?)([KMGTP]?)")

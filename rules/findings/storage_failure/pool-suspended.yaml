@@ -1,7 +1,7 @@
 id: pool-suspended
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[, first seen at {store.start}]][[ ({store.fields.devices})]]. In this state, all I/O to the pool hangs or fails.[[ The logs show delays or failures of {store.fields.blocked} at the same time.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]] In this state, all I/O to the pool hangs or fails.[[ The logs also show delays or failures of {store.fields.blocked}.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
@@ -9,6 +9,7 @@ headline:
   since: "has been {store.fields.how}"
   now: "is {store.fields.how}"
   recovered: "resumed I/O"
+  because: "[[{store.fields.unusable} became unusable]]"
   consequence: "[[A USB device disconnected from {usb.node} at about that time.]]"
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
 phrases:
@@ -27,37 +28,37 @@ find:
 causes:
   - name: disk
     cause: hardware
-    prior: 1.0
+    prior: 0.3
     for:
-      - {weight: 2.0, because: "disks of the node had I/O errors", state: disk.failing, on: same}
-      - {weight: 2.0, because: "zpool status shows devices that failed", snapshot: zpool_status, rows: {state: [FAULTED, UNAVAIL, REMOVED]}, on: same}
+      - {weight: 2.0, because: "a disk of the node had I/O errors", state: disk.failing, on: same}
+      - {weight: 2.0, because: "`zpool status` shows a failed or missing device", snapshot: zpool_status, rows: {state: [FAULTED, UNAVAIL, REMOVED]}, on: same}
       - {weight: 1.5, because: "a USB device disconnected at that time", event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s]}
-    decided_by: "`smartctl -a` of each device of the pool, and the cables and controller of those that are gone"
+    decided_by: "the output of `smartctl -a` for each disk of the pool, and the cables and controller of any missing disk"
   - name: path
     cause: storage_stall
     prior: 0.0
     for:
       - {weight: 3.0, because: "the node lost an iSCSI session or all paths to a storage", event: [storage.iscsi_down, storage.iscsi_lost, storage.all_paths_down], on: same}
-    decided_by: "whether the devices lie behind iSCSI, a USB bridge or a controller that was reset"
+    decided_by: "whether the devices are attached through iSCSI, a USB bridge or a controller that was reset"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which devices are gone"
+  - text: "Check which devices of the pool are faulted or missing"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
 hold:
-  - text: "Do not export or force-import the pool, and do not reboot {node}, before the devices are back: what waits to be written is still in memory"
+  - text: "Do not export or force-import the pool or reboot {node} until the devices are available again, because pending writes are held only in memory"
 press:
   - text: "Reconnect the missing devices, then resume the pool with `zpool clear`"
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
-    caution: "Only when `zpool status` finds all devices: with one missing the pool stops again, and writes that wait may be lost."
+    caution: "Run this only when `zpool status` finds all devices. If one is missing, the pool is suspended again, and pending writes can be lost."
     while: lasting
 why: |
-  A suspended pool blocks every process that touches it, `zfs` and pvestatd included; a node under HA may be reset by its watchdog then.
-  A pool of disks without redundancy is lost with one of them.
+  A suspended pool blocks every process that accesses it, including `zfs` and pvestatd. On a node with HA, this can
+  trigger a watchdog reset. A pool without redundancy fails when any one of its disks fails.
 not_to_confuse:
-  - "The date of the last scrub or resilver in `zpool status`: it says nothing of when the fault came."
+  - "The date of the last scrub or resilver in `zpool status`, which does not indicate when the failure occurred."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs
 examples:

@@ -76,7 +76,7 @@ def test_suspended_pool_in_a_dump_has_no_time_whatever_its_scrub_says():
     dumps = [dump("zpool_status", {"pool": "tank", "state": "SUSPENDED", "scan": scan}, rows)]
     [(start, end, fields)] = told(storage.track(log(snapshots=dumps)), "storage:tank@alpha", "offline")
     assert (start, end, fields["how"]) == (None, None, "suspended")
-    assert fields["devices"] == "sdc FAULTED"
+    assert (fields["devices"], fields["unusable"]) == ("sdc FAULTED", "sdc")
 
 
 def test_pool_without_a_device_is_degraded_and_one_taken_offline_by_hand_is_not():
@@ -163,3 +163,15 @@ def test_hung_task_of_zfs_is_a_stall_and_that_of_a_guest_is_not():
     )
     assert fields["source"] == "kernel"
     assert storage.track(log((100, "kernel: INFO: task CPU 0/KVM:1234 blocked for more than 120 seconds."))) == ()
+
+
+def test_suspended_pool_names_only_its_own_devices_that_failed_at_that_time():
+    error = "kernel: zio pool={} vdev=/dev/{} error=5 type=1 offset=8192 size=8192 flags=721601"
+    lines = (
+        (100, error.format("tank", "sda1")),
+        (899, error.format("other", "sdb1")),
+        (899, error.format("tank", "sdc1")),
+        (900, "kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended."),
+    )
+    [(_, _, fields)] = told(storage.track(log(*lines)), "storage:tank@alpha", "offline")
+    assert fields["unusable"] == "sdc1"
