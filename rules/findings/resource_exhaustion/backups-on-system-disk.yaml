@@ -1,7 +1,7 @@
 id: backups-on-system-disk
 class: resource_exhaustion
 title: "Backups filled the system disk of {node} because nothing was mounted at {stray.fields.path}"
-summary: "The root file system of {node} filled up[[ at {stray.start}]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
+summary: "The root file system of {node} filled up[[ (first logged at {stray.start})]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
 course: fault
 headline:
   subject: "The system disk of {node}"
@@ -22,26 +22,26 @@ storages: "{stray.fields.storage}"
 find:
   - {as: stray, state: storage.unmounted, on: same}
 look:
-  - text: "See whether its disk is there, and what lies in the folder"
+  - text: "Check whether the backup disk is mounted and how much data the directory contains"
     on: "{node}"
     command: "lsblk -f; findmnt {stray.fields.path}; du -sh {stray.fields.path}"
-    expect: "No line of `findmnt` and a size of gigabytes: the backups lie on the system disk."
+    expect: "`findmnt` lists the mount. If it lists nothing and the directory is large, the backups are on the system disk."
 hold:
-  - text: "Do not mount the disk over the folder before it is empty: what lies there would be hidden and still fill the system disk"
+  - text: "Do not mount the disk until the directory is empty, because the files would be hidden and still use space on the system disk"
 press:
-  - text: "Move the backups in {stray.fields.path}/dump to another disk, or delete those that you have elsewhere; then mount the disk"
+  - text: "Move the backups in {stray.fields.path}/dump to another disk, or delete those that also exist elsewhere, and then mount the disk"
     on: "{node}"
     command: "ls -lh {stray.fields.path}/dump"
-    caution: "They may be the only backups of the last days: check before you delete one."
+    caution: "These files could be the only recent backups. Check before you delete any of them."
 later:
-  - text: "Tell Proxmox VE to use the storage only when its disk is mounted"
+  - text: "Configure the storage to be active only while its disk is mounted"
     on: "{node}"
     command: "pvesm set {stray.fields.storage} --is_mountpoint yes"
 why: |
-  A directory storage without `is_mountpoint` is used also when its disk is missing. The next backups fill the root file system, and then the
-  cluster file system, the logs and the locks of HA cannot be written.
+  Without `is_mountpoint`, Proxmox VE uses a directory storage even when its disk is not mounted. Backups then fill the
+  root file system, which prevents pmxcfs from writing its database and the node from writing logs and HA locks.
 not_to_confuse:
-  - "A backup disk that is full itself: then `df` lists it."
+  - "A backup disk that is mounted but full. In that case, `df` lists it."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_directory
 examples:

@@ -1,7 +1,7 @@
 id: ceph-monitor-without-space
 class: resource_exhaustion
 title: "The Ceph monitor[[ on {node}]] stopped for lack of disk space"
-summary: "The Ceph monitor[[ on {node}]] stopped[[ at {space.start}]] because the file system that holds its data had only {space.fields.left} ({space.fields.percent}%) free."
+summary: "The Ceph monitor[[ on {node}]] reported[[ at {space.start}]] that the file system that holds its data had only {space.fields.left} ({space.fields.percent}%) free. A monitor shuts down or refuses to start at this level."
 course: fault
 headline:
   subject: "The Ceph monitor[[ on {node}]]"
@@ -20,20 +20,21 @@ merge: 1d
 find:
   - {as: space, event: storage.ceph_mon_no_space, on: same}
 look:
-  - text: "See what fills the disk"
+  - text: "Check the free space and find the largest directories in /var"
     on: "{node}"
     command: "df -h /var/lib/ceph; du -xh --max-depth=2 /var | sort -h | tail -n 20"
-    expect: "5 % or less available: the monitor does not start."
+    expect: "more than 5% of the file system is free. Otherwise, the monitor does not start."
 hold:
-  - text: "Stop no other monitor: without a majority of them Ceph stands still"
+  - text: "Do not stop any other monitor, because Ceph blocks I/O without a monitor quorum"
 press:
-  - text: "Make room (old packages by `apt clean`, old logs once they are saved elsewhere), then start the monitor"
+  - text: "Free up space by running `apt clean` and moving old logs elsewhere, then start the monitor"
     on: "{node}"
     command: "systemctl reset-failed ceph-mon@{node} && systemctl start ceph-mon@{node}"
 why: |
-  A monitor ends itself when less than 5 % of its file system is free (`mon_data_avail_crit`), since a full disk would damage its data.
+  A Ceph monitor shuts down when its file system has 5% or less free space (`mon_data_avail_crit`), because a full disk
+  could damage its database.
 not_to_confuse:
-  - "Full OSDs, which hold the guests' disks: the monitor's data lies on the root file system as a rule."
+  - "Full OSDs, which hold the guest disks. The monitor data is usually stored on the root file system."
 references:
   - https://docs.ceph.com/en/latest/rados/configuration/mon-config-ref/
 examples:

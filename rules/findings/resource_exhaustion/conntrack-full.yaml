@@ -1,7 +1,7 @@
 id: conntrack-full
 class: resource_exhaustion
 title: "The connection tracking table of {node} was full"
-summary: "{node} dropped packets of new connections[[ from {full.start}]][[ to {full.end}]] because its connection tracking table (conntrack) was full."
+summary: "{node} dropped packets of new connections because its connection tracking table (conntrack) was full.[[ This was first logged at {full.start}.]]"
 course: event
 intermittent: true
 headline:
@@ -10,21 +10,22 @@ headline:
   reason: "the connection tracking table[[ on {elsewhere}]] was full"
 check: "Connection tracking table usage"
 criticality: high
-severity_reason: "new connections of guests, storage and the cluster fail at random"
+severity_reason: "new connections of guests, storage and the cluster can fail"
 confidence: 0.97
 per: node
 merge: 10m
 find:
   - {as: full, event: net.conntrack_full, on: same}
 look:
-  - text: "See how full the connection table is now"
+  - text: "Compare the number of tracked connections with the limit"
     on: "{node}"
     command: "sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"
 hold: []
 press:
-  - text: "Raise `nf_conntrack_max` in the firewall options of {node}, and find the guest that opens so many connections"
+  - text: "Raise `nf_conntrack_max` in the firewall options of {node}, and identify the source of the connections"
 why: |
-  Everything that opens a connection fails at random: guests, storage, the web interface and the cluster's own traffic.
+  While the connection tracking table is full, the kernel drops packets of new connections. This can affect guests,
+  storage, the web interface and cluster traffic.
 not_to_confuse:
   - "A firewall rule that drops packets."
 references:

@@ -18,20 +18,20 @@ merge: 1h
 find:
   - {as: full, event: corosync_storage_failure, on: same}
 look:
-  - text: "See how much room there is"
+  - text: "Check the free space and the owner of the corosync directory"
     on: "{node}"
     command: "df -h /dev/shm /var/lib/corosync && ls -ld /var/lib/corosync"
-    expect: "Room on both, and `root` as owner."
+    expect: "both file systems have free space, and the directory is owned by `root`."
 hold:
-  - text: "Do not restart corosync before there is room: it would not start"
+  - text: "Do not restart corosync until it can write its files, because it would fail to start"
 press:
-  - text: "Make room on the file system that is full"
+  - text: "Free up space on any file system that is full"
     while: lasting
 why: |
-  Corosync ends at the next change of the membership if it cannot write down the number of its ring; a client that finds no room in /dev/shm
-  cannot talk to it.
+  Corosync exits at the next membership change if it cannot store the ring ID. Its clients cannot connect if /dev/shm is
+  full.
 not_to_confuse:
-  - "A configuration that corosync refuses."
+  - "An invalid corosync configuration."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

@@ -1,7 +1,7 @@
 id: file-system-full
 class: resource_exhaustion
 title: "A file system[[ on {node}]] ran out of space[[ ({full.fields.path})]]"
-summary: "Writes[[ on {node}]] failed for lack of space[[ from {full.start}]][[ to {full.end}]] ({full.fields.path})."
+summary: "Writes[[ on {node}]] failed for lack of space ({full.fields.path}).[[ This was first logged at {full.start}.]]"
 course: fault
 headline:
   subject: "A file system[[ on {node}]][[ ({full.fields.path})]]"
@@ -10,7 +10,7 @@ headline:
   now: "is full"
   reason: "a file system[[ on {elsewhere}]] ran out of space"
 phrases:
-  full.fields.path: {root: "no path logged"}
+  full.fields.path: {root: "path not determined"}
 check: "Write errors from full file systems"
 criticality: high
 severity_reason: "services cannot write their state, logs or locks to a full file system"
@@ -22,23 +22,24 @@ merge: 1h
 find:
   - {as: full, state: filesystem.full, on: same}
 look:
-  - text: "Find what fills the disk, also below mount points"
+  - text: "Find the largest directories on the root file system, including those hidden below mount points"
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: "Often backups in the folder of a storage that was not mounted, below /run/root/mnt/pve."
-  - text: "See how much room is left"
+    expect: "no unusually large directory. Backups written to an unmounted storage appear below /run/root/mnt/pve."
+  - text: "Check the free space and inodes"
     on: "{node}"
     command: "df -h / /var/lib/pve-cluster; df -i /"
-    expect: "`Use%` below 95 in both: there is room again."
+    expect: "`Use%` and `IUse%` are below 95%."
 hold:
-  - text: "Delete nothing below /var/lib/pve-cluster"
+  - text: "Do not delete anything in /var/lib/pve-cluster"
 press:
-  - text: "Move away what does not belong there; only then, if pve-cluster has failed, start it again"
+  - text: "Free up space on the root file system, then restart pve-cluster if it has failed"
     on: "{node}"
-    caution: "First there must be room: without it the cluster file system does not come back, and an armed node is reset after 60 s."
+    caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
     command: "systemctl restart pve-cluster"
 why: |
-  pmxcfs, logs and locks need space on the root file system: without it the node can change nothing, and an armed one may be reset.
+  pmxcfs, logs and locks need free space on the root file system. If it is full, the node cannot change its
+  configuration, and an armed HA watchdog can reset the node.
 not_to_confuse:
   - "A full share below /mnt/pve."
 references:

@@ -1,7 +1,7 @@
 id: guest-out-of-memory
 class: resource_exhaustion
 title: "{kill.fields.guest}[[ on {node}]] reached its memory limit"
-summary: "{kill.fields.guest}[[ on {node}]] reached its own memory limit[[ at {kill.start}]].[[ The OOM killer terminated {kill.fields.comm}.]][[ The process belonged to {kill.fields.unit}.service.]] The limit was that of a control group, not the memory of the node."
+summary: "{kill.fields.guest}[[ on {node}]] reached its own memory limit[[ at {kill.start}]].[[ The OOM killer terminated {kill.fields.comm}.]][[ The process belonged to {kill.fields.unit}.service.]] The limit was set by a control group (cgroup)."
 course: event
 headline:
   subject: "{kill.fields.guest}[[ on {node}]]"
@@ -21,17 +21,18 @@ find:
   - {as: kill, state: memory.exhausted, where: {scope: group}, on: same}
 guests: "{kill.fields.guest}"
 look:
-  - text: "See which group ran into its limit"
+  - text: "Check which control group reached its limit"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | grep oom-kill: | tail"
-    expect: "`oom_memcg=/lxc/` with the number of the container."
+    expect: "`oom_memcg=` names the control group. For a container, it is `/lxc/` followed by the container ID."
 hold: []
 press:
-  - text: "Give it more memory, or run less in it"
+  - text: "Raise the memory limit of the guest or service, or reduce its workload"
 why: |
-  The service inside the container fails; nobody else notices.
+  When a control group reaches its memory limit, the OOM killer terminates a process in that group. Other guests and
+  services keep running.
 not_to_confuse:
-  - "The node itself out of memory."
+  - "A node that runs out of memory."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pct.html#pct_memory
 examples:

@@ -1,7 +1,7 @@
 id: memory-short
 class: resource_exhaustion
 title: "{node} was short of memory"
-summary: "{node} was short of memory[[ from {short.start}]][[ to {short.end}]], and pvestatd logged slow status updates.[[ The OOM killer then terminated {short.fields.killed}.]] Timeouts of locks, storages and guests in this period can be a result of the shortage."
+summary: "{node} was short of memory, and pvestatd logged slow status updates.[[ The first sign was logged at {short.start}.]][[ The OOM killer then terminated {short.fields.killed}.]] Timeouts of locks, storages and guests around that time can be a result of the shortage."
 course: outage
 headline:
   says: "was short of memory"
@@ -21,26 +21,26 @@ merge: 30m
 find:
   - {as: short, state: memory.short, on: same}
 look:
-  - text: "See how much memory is left, and how much waits for it"
+  - text: "Check the available memory and the memory pressure"
     on: "{node}"
     command: "grep -E 'MemAvailable|SwapFree' /proc/meminfo; cat /proc/pressure/memory"
-    expect: "`MemAvailable` above 2 GB and `full avg60` near 0: it has recovered."
-  - text: "See which guests run now, and how much the cache of ZFS holds"
+    expect: "`MemAvailable` is above 2 GB, and `full avg60` is near 0."
+  - text: "List the running guests and check the size of the ZFS ARC"
     on: "{node}"
     command: "qm list; pct list; head -n 20 /proc/spl/kstat/zfs/arcstats"
 hold:
-  - text: "Do not remove locks or storages that timed out meanwhile: they are well"
+  - text: "Do not remove locks or storages because of timeouts during the memory shortage"
 press:
-  - text: "Move a guest away or shut one down, so that memory is free before the kernel chooses one"
+  - text: "Migrate or shut down a guest to free up memory before the OOM killer terminates one"
     while: lasting
 later:
-  - text: "Give the guests of {node} together less memory than it has, less 2 GB for the system and the cache of ZFS"
+  - text: "Limit the total guest memory on {node} so that at least 2 GB remain for the host, in addition to the ZFS ARC"
 why: |
-  A node without free memory reads its own programs from disk again and again. Everything on it still works, but seconds late: status
-  rounds, locks, backups and the answers of guests run into their time limits, and look like many faults at once.
+  A node without free memory repeatedly evicts and rereads program code, which delays all processes. Status updates,
+  locks, backups and guest commands then time out, which can look like several unrelated failures.
 not_to_confuse:
-  - "One or two such lines of the journal: it gives its caches up on healthy nodes as well."
-  - "A storage that hangs: there the other nodes miss it too, and memory is free."
+  - "One or two memory pressure messages from journald, which also flushes its caches on healthy nodes."
+  - "A hung storage. In that case, memory is free, and other nodes are usually affected too."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_zfs_limit_memory_usage
 examples:

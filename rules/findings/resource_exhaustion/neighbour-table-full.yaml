@@ -1,7 +1,7 @@
 id: neighbour-table-full
 class: resource_exhaustion
 title: "The neighbor table of {node} overflowed"
-summary: "The neighbor table (ARP or NDP cache) of {node} overflowed[[ at {full.start}]] ({times} times)."
+summary: "The neighbor table (ARP or NDP cache) of {node} overflowed[[ at {full.start}]]."
 course: event
 intermittent: true
 headline:
@@ -17,16 +17,17 @@ merge: 1h
 find:
   - {as: full, event: net.arp_overflow, on: same}
 look:
-  - text: "Count the addresses that it knows, beside what it may"
+  - text: "Compare the number of neighbor entries with the limits"
     on: "{node}"
     command: "ip neigh | wc -l && sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3"
 hold: []
 press:
-  - text: "Raise the three `gc_thresh` values for IPv4 and IPv6 in a file of /etc/sysctl.d, or divide the network"
+  - text: "Raise the three `gc_thresh` values for IPv4 and IPv6 in a file in /etc/sysctl.d, or split the network into smaller subnets"
 why: |
-  Connections to addresses that find no room fail at random: guests, storage and the cluster's own traffic.
+  While the neighbor table is full, the node cannot reach addresses that have no entry in it. This can affect guests,
+  storage and cluster traffic.
 not_to_confuse:
-  - "The connection table of the firewall (`nf_conntrack`)."
+  - "The connection tracking table of the firewall (`nf_conntrack`)."
 references:
   - https://www.kernel.org/doc/html/latest/networking/ip-sysctl.html
 examples:

@@ -1,7 +1,7 @@
 id: no-memory-in-one-piece
 class: resource_exhaustion
 title: "A kernel memory allocation failed[[ on {node}]]"
-summary: "The kernel of {node} could not allocate memory for {lack.fields.comm}[[ at {lack.start}]] ({times} times). This happens when free memory is low or fragmented."
+summary: "The kernel of {node} could not allocate memory for {lack.fields.comm}[[ at {lack.start}]]. This happens when free memory is low or fragmented."
 course: event
 headline:
   says: "had a kernel memory allocation failure"
@@ -21,18 +21,19 @@ merge: 1h
 find:
   - {as: lack, event: memory.allocation_failed, on: same}
 look:
-  - text: "See how much memory is free, and in pieces of which size"
+  - text: "Check the amount of free memory and its fragmentation"
     on: "{node}"
     command: "cat /proc/buddyinfo && grep -E 'MemAvailable|MemFree|SwapFree' /proc/meminfo"
-    expect: "Zeros in the right columns: there are no large pieces."
+    expect: "the right-hand columns of /proc/buddyinfo are not all zero. Zeros there mean that no large contiguous blocks are free."
 hold: []
 press: []
 later:
-  - text: "Leave more memory free on {node}: fewer guests, or a smaller `zfs_arc_max`; `vm.min_free_kbytes` keeps some back for the kernel"
+  - text: "Keep more memory free on {node} by running fewer guests, lowering `zfs_arc_max` or raising `vm.min_free_kbytes`"
 why: |
-  Mostly network packets or one request wait and are tried again. Where it goes on, connections break and file systems stand still.
+  A failed allocation usually delays only a network packet or a single request, which is then retried. Persistent
+  failures can break connections and stall file systems.
 not_to_confuse:
-  - "Memory that ran out, where the kernel kills a process."
+  - "An out-of-memory condition in which the OOM killer terminates a process."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_zfs_limit_memory_usage
 examples:

@@ -16,14 +16,15 @@ merge: 30m
 find:
   - {as: full, event: process.fork_failed, on: same}
 look:
-  - text: "See what uses the memory, and how many processes there are"
+  - text: "Check the memory usage and the number of processes"
     on: "{node}"
     command: "grep -E 'Mem|Swap' /proc/meminfo; ps -eo user= | sort | uniq -c | sort -n | tail -n 5; cat /proc/sys/kernel/pid_max"
 hold: []
 press:
-  - text: "Stop or move away a guest that is not needed now, so that the daemons can work"
+  - text: "Shut down or migrate a noncritical guest to free up resources for the daemons"
 why: |
-  Backups, migrations and the web interface fail; guests run on until the kernel ends one of them.
+  Backups, migrations and the web interface fail when the daemons cannot fork worker processes. Guests keep running
+  unless the OOM killer terminates them.
 not_to_confuse:
   - "A guest that reached its own limit."
 references:

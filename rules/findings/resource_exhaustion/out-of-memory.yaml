@@ -24,11 +24,11 @@ find:
   - {as: kill, state: memory.exhausted, where: {scope: host}, on: same}
 guests: "{kill.fields.guest}"
 look:
-  - text: "See who used the memory at that moment"
+  - text: "Check which processes were using the memory at that time"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | head -n 80"
-    expect: "The table of processes: `rss` counts pages of 4 KiB."
-  - text: "See which guests run now, and how much the cache of ZFS holds"
+    expect: "the log contains a process table, in which `rss` is given in pages of 4 KiB."
+  - text: "List the running guests and check the size of the ZFS ARC"
     on: "{node}"
     command: "qm list; pct list; head -n 20 /proc/spl/kstat/zfs/arcstats"
 hold: []
@@ -40,11 +40,12 @@ press:
   - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
     where: {victim: process}
 later:
-  - text: "Give the guests of {node} together less memory than it has, less 2 GB for the system and the cache of ZFS"
+  - text: "Limit the total guest memory on {node} so that at least 2 GB remain for the host, in addition to the ZFS ARC"
 why: |
-  The kernel takes the largest process, mostly a guest: for it this is a power cut. If it takes a daemon of the cluster, the node follows.
+  The OOM killer usually terminates the process that uses the most memory, which is often a VM. For that VM, the effect
+  is the same as a power loss. If a cluster service is terminated, the HA watchdog can reset the node.
 not_to_confuse:
-  - "A container that ran into its own limit: the node has memory left."
+  - "A container that reached its own memory limit while the node had free memory."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_zfs_limit_memory_usage
 examples:

@@ -1,7 +1,7 @@
 id: root-full
 class: resource_exhaustion
 title: "The root file system of {node} is full"
-summary: "`df`[[ on {node}]] shows the root file system at 100%. At most the blocks that are reserved for root are still free."
+summary: "`df`[[ on {node}]] shows the root file system at 100%."
 course: fault
 headline:
   subject: "The root file system of {node}"
@@ -17,22 +17,22 @@ per: node
 find:
   - {as: full, snapshot: df, rows: {mount: "/", percent: {above: 99}}, on: same}
 look:
-  - text: "Find what fills the disk, also below mount points"
+  - text: "Find the largest directories on the root file system, including those hidden below mount points"
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: "Often backups in the folder of a storage that was not mounted, below /run/root/mnt/pve."
+    expect: "no unusually large directory. Backups written to an unmounted storage appear below /run/root/mnt/pve."
 hold:
-  - text: "Delete nothing below /var/lib/pve-cluster, and no journals before those of the incident are saved elsewhere"
+  - text: "Do not delete anything in /var/lib/pve-cluster, and do not delete journals until you have copied those of the incident"
 press:
-  - text: "Move away what does not belong there; only then, if pve-cluster has failed, start it again"
+  - text: "Free up space on the root file system, then restart pve-cluster if it has failed"
     on: "{node}"
-    caution: "First there must be room: without it the cluster file system does not come back, and an armed node is reset after 60 s."
+    caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
     command: "systemctl restart pve-cluster"
 why: |
-  Without space pmxcfs cannot write its database: /etc/pve becomes read-only, guests cannot be changed or started, and a node that HA has armed
-  may be reset by its watchdog.
+  pmxcfs cannot write its database when the root file system is full. /etc/pve then becomes read-only, guests cannot be
+  changed or started, and an armed HA watchdog can reset the node.
 not_to_confuse:
-  - "A full backup storage on a file system of its own."
+  - "A full backup storage on a separate file system."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -1,7 +1,7 @@
 id: swap-not-usable
 class: resource_exhaustion
 title: "The swap device of {node} had I/O errors"
-summary: "The kernel of {node} logged I/O errors on its swap device[[ from {error.start}]][[ to {error.end}]] ({times} times): “{error.quote}”."
+summary: "The kernel of {node} logged I/O errors on its swap device[[, starting at {error.start}]]: “{error.quote}”."
 course: event
 headline:
   subject: "The swap device of {node}"
@@ -16,19 +16,19 @@ merge: 1h
 find:
   - {as: error, event: host.swap_failed, on: same}
 look:
-  - text: "See what the swap space lies on, and how full it and the memory are"
+  - text: "Check which device holds the swap space, and the swap and memory usage"
     on: "{node}"
     command: "cat /proc/swaps; head -n 5 /proc/meminfo"
-    expect: "`/dev/zram0`: it lies in memory, and is full when that is. Any other device: see what the kernel says of its disk."
+    expect: "memory and swap space are available. `/dev/zram0` is stored in memory and fails when memory is full. For any other device, check the kernel log for disk errors."
 hold: []
 press:
-  - text: "Stop a guest, or take memory away from some"
+  - text: "Shut down a guest, or reduce the memory that is assigned to guests"
     while: lasting
 why: |
-  Compressed swap in memory (zram) refuses pages when memory itself is short: then nothing can be freed any more, and the kernel begins to kill
-  programs. On a disk the same line means that the disk failed.
+  Compressed swap in memory (zram) rejects pages when memory is low. The kernel then cannot free memory and invokes the
+  OOM killer. For swap on a disk, the same message indicates a disk I/O error.
 not_to_confuse:
-  - "Swap space that is nearly full: that alone is no error."
+  - "Swap space that is nearly full, which is not an error on its own."
 references:
   - https://pve.proxmox.com/wiki/Zram
 examples:

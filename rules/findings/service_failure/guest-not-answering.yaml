@@ -1,7 +1,7 @@
 id: guest-not-answering
 class: service_failure
 title: "{guests}[[ on {node}]] did not respond to QMP commands"
-summary: "QMP commands to {guests}[[ on {node}]] timed out[[ from {silent.start}]][[ to {silent.end}]]: “{silent.quote}”.[[ A backup of {silent.fields.backing_up} was running when the timeouts began.]] An unresponsive QEMU process is usually waiting for storage I/O."
+summary: "QMP commands to {guests}[[ on {node}]] failed or timed out: “{silent.quote}”.[[ This was first logged at {silent.start}.]][[ A backup of {silent.fields.backing_up} was running when the first timeout was logged.]]"
 course: outage
 intermittent: {sporadic: "yes"}
 headline:
@@ -18,7 +18,7 @@ phrases:
 impact: {effect: hung, text: "Unresponsive (QMP commands timed out)"}
 check: "VM responses to QMP commands"
 criticality: low
-severity_reason: "the timeouts affect individual VMs and not the node"
+severity_reason: "a QMP timeout on its own shows a problem with a VM, not with the node"
 confidence: 0.8
 per: node
 merge: {within: 5m, on: same, edges: both}
@@ -36,25 +36,26 @@ causes:
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 3.0, because: "a storage was unavailable, slow or degraded at that time", state: [storage.offline, storage.slow, storage.degraded], on: same, between: [silent.start - 10m, silent.end + 1m]}
+      - {weight: 3.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow, storage.degraded], on: same, between: [silent.start - 10m, silent.end + 1m]}
       - {weight: 3.0, because: "Ceph was blocking I/O at that time", state: ceph.blocked, on: any, between: [silent.start - 1m, silent.start + 1m]}
-    decided_by: "whether its process waits in the kernel (state `D`), and in what"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "load of the node, and a backup of the guest at that time"}
+    decided_by: "whether the QEMU process is blocked in the kernel (state `D`), and in which function"
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the load of the node and whether a backup of the guest was running at that time"}
 look:
-  - text: "See whether processes of guests wait in the kernel"
+  - text: "Check whether any QEMU process is blocked in the kernel"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | grep kvm"
-    expect: "A `D` in the second column: the guest waits for its storage."
+    expect: "no process shows `D` in the second column. State `D` usually means that the VM is waiting for storage I/O."
 hold:
-  - text: "Do not stop such a guest by force while it waits for its storage: it goes on when the storage is back"
+  - text: "Do not force-stop a VM that is waiting for its storage, because it resumes when the storage responds again"
 press:
-  - text: "If the guest is not waiting for a storage, stop it and start it again; otherwise restore that storage first"
+  - text: "If the VM is waiting for a storage, restore that storage; otherwise, stop the VM and start it again"
     follows_check: true
     while: lasting
 why: |
-  A guest whose process does not answer cannot be shut down, moved or backed up, and shows a grey question mark.
+  A VM whose QEMU process does not respond cannot be shut down, migrated or backed up, and the GUI shows it with a gray
+  question mark. A common cause is blocked storage I/O.
 not_to_confuse:
-  - "The agent inside a guest (`guest-ping`), which may be missing."
+  - "The QEMU guest agent (`guest-ping`), which is not installed in every guest."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html
 examples:

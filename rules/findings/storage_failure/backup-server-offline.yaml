@@ -1,7 +1,7 @@
 id: backup-server-offline
 class: storage_failure
 title: "Backup server[[ {store.fields.ids}]] was unavailable[[ on {node}]]"
-summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]][[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ It also holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]].[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ The storage holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
 course: outage
 headline:
   subject: "Backup server[[ {store.fields.ids}]]"
@@ -24,21 +24,22 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether the backup server answers now"
+  - text: "Check that the backup server is reachable"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --content backup"
-    expect: "`active` beside {store.fields.storage}."
+    expect: "the status of {store.fields.storage} is `active`."
 hold: []
 press:
-  - text: "Check the backup server, its certificate fingerprint and the token in storage.cfg; backups fail until this is fixed"
+  - text: "Check the backup server and its certificate fingerprint and API token in storage.cfg, because backups fail until the connection works"
     while: lasting
     haste: unprotected
 later:
-  - text: "Let the backup jobs use fleecing (Proxmox VE 8.2 or newer): without it a guest that is being saved waits for the backup server whenever it writes"
+  - text: "Enable fleecing for the backup jobs (Proxmox VE 8.2 or later), so that guest writes do not wait for the backup server during a backup"
 why: |
-  Backups fail while it is away. Guests go on, but one that is being saved at that moment may stand still.
+  Backups fail while the backup server is unavailable. Guests keep running, but a guest that is being backed up at that
+  time can hang.
 not_to_confuse:
-  - "A storage with guest disks: no guest runs from a backup server."
+  - "A failure of a storage that holds guest disks. Guests do not run from a backup server."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_pbs
 examples:

@@ -1,31 +1,32 @@
 id: boot-loader-failed
 class: storage_failure
 title: "The boot loader of {node} failed"
-summary: "The boot loader of {node} did not find the disk or the files to boot from[[: {halt.fields.reason}]]."
+summary: "The boot loader of {node} could not start the system[[: {halt.fields.reason}]]."
 course: event
 headline:
   says: "failed to boot"
-  because: "the boot loader found no system to start"
+  because: "the boot loader could not start the system"
   detail: "[[{halt.fields.reason}]]"
-  reason: "the boot loader[[ on {elsewhere}]] found no system to start"
+  reason: "the boot loader[[ on {elsewhere}]] could not start the system"
 check: "Boot loader errors"
 criticality: high
-severity_reason: "a node that does not boot runs no guests and needs work at its console"
+severity_reason: "a node that does not boot runs no guests and must be repaired at its console"
 confidence: 0.93
 per: node
 merge: 10m
 find:
   - {as: halt, event: boot.loader_failed, on: same}
 look:
-  - text: "See in the firmware whether the disk of the system is there, and first in the order of the boot"
+  - text: "Check in the firmware setup that the system disk is detected and is first in the boot order"
 hold:
-  - text: "Do not install anew: the data mostly are whole"
+  - text: "Do not reinstall the node, because its data is usually intact"
 press:
-  - text: "Start the installer of Proxmox VE in its rescue mode (Advanced Options, Rescue Boot), then write the boot loader anew: `proxmox-boot-tool refresh`, or `update-grub` and `grub-install`"
+  - text: "Boot the Proxmox VE installer in rescue mode (Advanced Options > Rescue Boot), then reinstall the boot loader with `proxmox-boot-tool refresh`, or with `update-grub` and `grub-install`"
 why: |
-  Nothing of the node runs: no network, no cluster, no guests. Somebody has to go to its console.
+  If the boot loader fails, the node has no network, does not join the cluster and starts no guests. The repair requires
+  console access.
 not_to_confuse:
-  - "A start that stops at its root file system: there the kernel runs already."
+  - "A boot that stops at the root file system. In that case, the kernel is already running."
 references:
   - https://pve.proxmox.com/wiki/Recover_From_Grub_Failure
 examples:

@@ -1,7 +1,7 @@
 id: ceph-osd-away
 class: storage_failure
 title: "{node} lost Ceph osd.{osd.fields.osd}"
-summary: "The Ceph kernel client of {node} reported osd.{osd.fields.osd} as unavailable[[ at {osd.start}]] ({osd.fields.what}). No message in the following 30 minutes of the logs shows the OSD as up again."
+summary: "The Ceph kernel client of {node} reported osd.{osd.fields.osd} as unavailable[[ at {osd.start}]] ({osd.fields.what}). No recovery of the OSD was detected in the kernel log within 30 minutes."
 course: fault
 headline:
   subject: "Ceph osd.{osd.fields.osd}"
@@ -23,18 +23,19 @@ find:
   - {as: planned, absence: {any: [{state: node.ended, where: {manner: clean}, on: any, between: [osd.start - 10m, osd.start + 10m]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [osd.start - 10m, osd.start + 10m]}]}, coverage: best_effort}
   - {as: whole, absence: {state: storage.offline, where: {kind: [ceph, rbd, cephfs], count: {above: 2}}, on: same, between: [osd.start - 10m, osd.end + 10m]}, coverage: best_effort}
 look:
-  - text: "See which OSDs are down, and on which host"
+  - text: "List the OSDs that are down and their hosts"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down"
-    expect: "No line: all are up again."
+    expect: "no OSD is listed."
 hold: []
 press:
-  - text: "See why the service of that OSD ended, on its own host"
+  - text: "Check the service log of the OSD on its host for the reason that it is down"
     while: lasting
 why: |
-  One OSD that is away costs a copy, not the data: Ceph makes a new copy elsewhere after ten minutes.
+  A replicated pool loses one replica, not data, when an OSD goes down. By default, Ceph starts to rebuild that replica
+  on other OSDs after ten minutes.
 not_to_confuse:
-  - "`socket closed (con state OPEN)` alone: idle connections are closed all the time."
+  - "The message `socket closed (con state OPEN)` on its own. Idle connections are closed routinely."
 references:
   - https://docs.ceph.com/en/latest/rados/troubleshooting/troubleshooting-osd/
 examples:

@@ -1,7 +1,7 @@
 id: ceph-osd-unheard
 class: storage_failure
 title: "Ceph osd.{osd.fields.osd} missed heartbeats"
-summary: "osd.{osd.fields.by} received no heartbeat reply from osd.{osd.fields.osd}[[ at {osd.start}]]. Missed heartbeats were logged {times} times. Ceph marks an OSD as down when enough of its peers report it."
+summary: "osd.{osd.fields.by} reported[[ at {osd.start}]] that it had received no heartbeat reply from osd.{osd.fields.osd}. Ceph marks an OSD as down when enough of its peers report it."
 course: event
 headline:
   subject: "Ceph osd.{osd.fields.osd}"
@@ -23,30 +23,30 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "a NIC lost its link or hung", event: [nic_link_down, nic_tx_hang, bond_slave_down, bond_all_slaves_down], on: any, between: [osd.start - 2m, osd.start]}
-    decided_by: "the counters of the cards and switch ports of Ceph's network"
+    decided_by: "the error counters of the NICs and switch ports in the Ceph network"
   - name: slow-disk
     cause: storage_stall
     prior: 0.3
     for:
       - {weight: 2.0, because: "a disk timed out or a kernel task hung", event: [storage.disk_timeout, hung_task], on: any, between: [osd.start - 2m, osd.end]}
-    decided_by: "the kernel log of the host of osd.{osd.fields.osd}, and the health of its disk"
-  - {name: unknown, cause: unknown, prior: 0.2, decided_by: "the log of osd.{osd.fields.osd} itself: whether it ran, hung or was cut off"}
+    decided_by: "the kernel log on the host of osd.{osd.fields.osd} and the SMART data of its disk"
+  - {name: unknown, cause: unknown, prior: 0.2, decided_by: "the log of osd.{osd.fields.osd} for a crash, a hang or lost connections"}
 look:
-  - text: "See which OSDs are down, and on which host"
+  - text: "List the OSDs that are down and their hosts"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down; timeout -k 5 20 ceph health detail"
-    expect: "No line below the heading: all are up again."
+    expect: "no OSD is listed below the heading."
 hold:
-  - text: "Restart no OSD on other hosts until all data are complete again"
+  - text: "Do not restart OSDs on other hosts until all placement groups are `active+clean`"
 press:
-  - text: "If it is still down, see why its service ended or hangs, on its own host"
+  - text: "If the OSD is still down, check on its host why the service stopped or hangs"
     follows_check: true
     while: lasting
 why: |
-  OSDs ask each other every few seconds. One that answers nobody hangs, mostly on its disk, or cannot be reached; one that misses many others is cut
-  off itself.
+  OSDs exchange heartbeats every few seconds. An OSD that responds to none of its peers is unreachable or hung, usually
+  on its disk. An OSD that misses heartbeats from many peers has usually lost its own network connection.
 not_to_confuse:
-  - "A node that is down: then all its OSDs are silent."
+  - "A node that is down. In that case, all of its OSDs stop responding."
 references:
   - https://docs.ceph.com/en/latest/rados/configuration/mon-osd-interaction/
 examples:

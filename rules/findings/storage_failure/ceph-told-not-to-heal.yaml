@@ -1,7 +1,7 @@
 id: ceph-told-not-to-heal
 class: storage_failure
 title: "The noout flag kept Ceph from rebuilding the data of {health.fields.lost}"
-summary: "Ceph reported {health.fields.lost} as down while the noout flag was set, and was unhealthy for at least an hour[[ from {health.start}]][[ to {health.end}]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
+summary: "Ceph reported {health.fields.lost} as down while the noout flag was set. The health warnings spanned at least an hour[[ and were first logged at {health.start}]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
 course: outage
 headline:
   subject: "Ceph"
@@ -23,24 +23,25 @@ find:
   - {as: health, state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, flags: {contains: noout}}, min: 1h, on: same}
 storages: "{health.fields.ids}"
 look:
-  - text: "See which OSDs are down, and how much of the data lacks a copy"
+  - text: "List the OSDs that are down, and check how much data is degraded"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down; timeout -k 5 20 ceph -s"
-    expect: "`degraded`: that part has fewer copies than it should."
+    expect: "no objects are `degraded`. Degraded objects have fewer replicas than configured."
 hold:
-  - text: "Stop no further node and no further OSD before all placement groups are `active+clean`"
+  - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
 press:
-  - text: "Let Ceph rebuild the data, unless the disk is back within minutes"
+  - text: "Unset the `noout` flag so that Ceph rebuilds the data, unless the OSD will be up again within minutes"
     on: "any node"
-    caution: "It copies for hours then, which slows guests, and the other disks need room for it."
+    caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."
     command: "timeout -k 5 20 ceph osd unset noout"
     while: lasting
-  - text: "Replace the disk of {health.fields.lost} if it is broken"
+  - text: "Replace the disk of {health.fields.lost} if it has failed"
     while: lasting
 why: |
-  Ceph makes new copies ten minutes after a disk is gone. `noout` is set for a reboot and easily forgotten: then the next failure may hit the last copies.
+  By default, Ceph rebuilds missing replicas ten minutes after an OSD goes down. The `noout` flag prevents this and is
+  easily forgotten after a reboot. A further failure can then affect the last replicas.
 not_to_confuse:
-  - "A node that was shut down on purpose with `noout` set: its disks come back with it."
+  - "A planned shutdown of a node with `noout` set. Its OSDs start again with the node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pveceph.html
 examples:

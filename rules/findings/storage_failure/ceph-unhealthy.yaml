@@ -1,7 +1,7 @@
 id: ceph-unhealthy
 class: storage_failure
 title: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]][[ because {health.fields.cause}]]"
-summary: "Ceph was unhealthy[[ from {health.start}]][[ to {health.end}]] and reported: {health.fields.detail}.[[ I/O was first blocked at {blocked.start}.]][[ The block was cleared at {blocked.end}.]][[ Ceph had been warning of low space since {early.start}, {early.duration} before it was full.]][[ The monitor on {gone.node} had stopped for lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
+summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ The first warning of this episode was logged at {health.start}.]][[ Blocked I/O was first reported at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
 course: outage
 intermittent: {spells: {above: 1}}
 headline:
@@ -11,7 +11,7 @@ headline:
   now: "[[is blocking {health.fields.blocks}]][[is {health.fields.condition}]]"
   recovered: "[[stopped blocking {health.fields.blocks}]][[was no longer {health.fields.condition}]]"
   because: "[[{health.fields.cause}]]"
-  consequence: "[[Ceph had been warning of low space for {early.duration}.]][[ The monitor on {gone.node} had stopped for lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
+  consequence: "[[Ceph had warned of low space {early.duration} earlier.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
   reason: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]]"
 phrases:
   health.fields.blocks:
@@ -45,7 +45,7 @@ criticality: high
 severity_reason: "slow operations, damaged data and CephFS failures can stall guest I/O"
 criticality_when:
   - {to: catastrophic, because: "guests that use the affected data cannot complete their I/O", when: {state: ceph.unhealthy, where: {io: blocked, how: "{health.fields.how}"}, on: same}}
-  - {to: low, because: "Ceph reported no blocked or slow I/O", when: {state: ceph.unhealthy, where: {condition: [osd, manager, monitor, filling, crashed], how: "{health.fields.how}"}, on: same}}
+  - {to: low, because: "no blocked or slow I/O was detected", when: {state: ceph.unhealthy, where: {condition: [osd, manager, monitor, filling, crashed], how: "{health.fields.how}"}, on: same}}
 confidence: 0.95
 per: node
 merge: {within: 10m, on: any, edges: gap}
@@ -60,19 +60,19 @@ start: blocked.start
 end: blocked.end
 guests: "{health.fields.guests}"
 look:
-  - text: "See what Ceph says of itself, and which OSDs are full, slow or down"
+  - text: "Check the Ceph health status and list the OSDs that are full, slow or down"
     on: "any node"
     command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd df tree"
-    expect: "`HEALTH_OK`: it is over."
+    expect: "`HEALTH_OK`. Any other status is followed by the remaining problems."
 hold:
-  - text: "Stop no further node and no further OSD before all placement groups are `active+clean`"
+  - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
 press:
-  - text: "Take back the flag `noup`: while it is set, no OSD that starts is taken for up"
+  - text: "Unset the `noup` flag, which prevents starting OSDs from being marked as up"
     on: "any node"
     command: "timeout -k 5 20 ceph osd unset noup"
     where: {flags: {contains: noup}}
     while: lasting
-  - text: "Raise the quota of the pool, if Ceph has room left; `ceph df detail` shows both"
+  - text: "Raise the quota of the pool if `ceph df detail` shows enough free space"
     where: {cause: quota}
     while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
@@ -82,14 +82,15 @@ press:
     where: {how: {not: [full, filling, damaged]}}
     follows_check: true
     while: lasting
-  - text: "Find the disk behind the damaged placement groups and check its SMART values before you repair them"
+  - text: "Identify the disks that hold the damaged placement groups, and check their SMART data before you run a repair"
     where: {how: damaged}
     while: lasting
 why: |
-  All guests with disks on Ceph wait as soon as one placement group that they use cannot be written.
+  A guest with a disk on Ceph hangs when it accesses a placement group that cannot serve I/O. Degraded placement groups
+  continue to serve I/O as long as enough replicas are available.
 not_to_confuse:
-  - "Scrubs that are late, and flags such as `noout`: no data are in danger."
-  - "OSDs that are down with a node that was shut down on purpose, with `noout` set before."
+  - "Overdue scrubs and flags such as `noout`. On their own, they do not endanger data."
+  - "OSDs that are down during a planned shutdown of their node, with `noout` set beforehand."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pveceph.html
 examples:

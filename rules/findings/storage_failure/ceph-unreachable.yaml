@@ -1,7 +1,7 @@
 id: ceph-unreachable
 class: storage_failure
 title: "{node} lost its connection to Ceph"
-summary: "The Ceph client of {node} lost its monitor session or could not connect[[ from {store.start}]][[ to {store.end}]] ({store.fields.count} messages).[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "The Ceph client of {node} lost its monitor session or could not connect.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   says: "lost the connection to Ceph"
@@ -17,7 +17,7 @@ component: ceph
 criticality: high
 severity_reason: "guests with disks on Ceph can hang while their node cannot reach it"
 criticality_when:
-  - {to: low, because: "the connection errors lasted no more than 30 s", when: {state: storage.offline, where: {brief: "yes", kind: [ceph, rbd, cephfs]}, on: same, between: [store.start, store.start]}}
+  - {to: low, because: "the logged connection errors span no more than 30 s", when: {state: storage.offline, where: {brief: "yes", kind: [ceph, rbd, cephfs]}, on: same, between: [store.start, store.start]}}
 confidence: 0.85
 per: node
 merge: 10m
@@ -26,19 +26,19 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See what Ceph says of itself"
+  - text: "Check the Ceph status"
     on: "any node"
     command: "timeout -k 5 20 ceph -s"
-    expect: "`HEALTH_OK`, and all monitors in quorum. No answer: the monitors cannot be reached."
+    expect: "`HEALTH_OK`, with all monitors in quorum. A timeout means that the monitors are unreachable or have no quorum."
 hold:
-  - text: "Do not restart OSDs or monitors before it is known which of them, and which network, is gone"
+  - text: "Do not restart OSDs or monitors until you know which daemons or networks have failed"
 press:
   - text: "Check that the Ceph monitors are running and that {node} can reach them on ports 3300 and 6789"
     while: lasting
 why: |
-  Guests with disks on RBD hang until a monitor and the OSDs answer again.
+  Guests with disks on RBD can hang until their node reaches a monitor and the OSDs again.
 not_to_confuse:
-  - "A single lost session: the client hunts for the next monitor and finds it."
+  - "A single lost monitor session. The client then connects to another monitor."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pveceph.html
 examples:

@@ -1,14 +1,14 @@
 id: data-damaged-on-all-copies
 class: storage_failure
 title: "Data in {damage.fields.place}[[ on {node}]] is damaged on {damage.fields.copies}"
-summary: "Data in {damage.fields.place}[[ on {node}]] has matching checksum errors on {damage.fields.copies}[[, first at {damage.start}]]. Independent disks rarely fail in the same way, so the memory, CPU or a controller probably damaged the data.[[ The damage affects disks of {guests}.]][[ The node also logged a hardware error: “{memory.quote}”.]]"
+summary: "Data in {damage.fields.place}[[ on {node}]] has matching checksum errors on {damage.fields.copies}[[ (first logged at {damage.start})]]. Independent disks rarely fail in the same way, so the likely cause is the memory, the CPU or a controller.[[ The damage affects disks of {guests}.]][[ The node also logged a hardware error: “{memory.quote}”.]]"
 course: fault
 headline:
   subject: "Data in {damage.fields.place}[[ on {node}]]"
   says: "was found damaged on {damage.fields.copies}"
   since: "has been damaged on {damage.fields.copies}"
   now: "is damaged on {damage.fields.copies}"
-  consequence: "This pattern points to faulty memory rather than to a disk."
+  consequence: "This pattern usually points to faulty memory rather than to a disk."
   reason: "data in {damage.fields.place}[[ on {elsewhere}]] was damaged"
   weight: 10
 phrases:
@@ -31,32 +31,33 @@ causes:
     cause: hardware
     prior: 1.5
     for:
-      - {weight: 3.0, because: "the memory controller reports errors", event: memory_error, on: same}
-    decided_by: "a memory test of some hours, then the controller that all disks of the pool hang on"
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "a memory test"}
+      - {weight: 3.0, because: "the node reported memory errors", event: memory_error, on: same}
+    decided_by: "the result of a memory test of several hours, and then the controller that the disks of the pool share"
+  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a memory test"}
 look:
-  - text: "See which files and disks of guests hold damaged data"
+  - text: "List the damaged files and guest disks, and check the error counters of each disk"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {damage.fields.pool}"
-    expect: "The list below `errors:`. A name such as `vm-100-disk-0` is a guest's disk."
+    expect: "`No known data errors`. Otherwise, the damaged files are listed below `errors:`. A name such as `vm-100-disk-0` is a guest disk."
     where: {type: zfs}
-  - text: "See which files hold damaged data; `btrfs subvolume list` tells which guest's disk a `root` is"
+  - text: "List the damaged files, and use `btrfs subvolume list` to map each `root` number to a guest disk"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'BTRFS.*(checksum error|csum failed)'"
     where: {type: btrfs}
 hold:
-  - text: "Replace no disk and start no resilver or scrub before the memory is tested: each would write or condemn more data"
+  - text: "Do not replace a disk or start a resilver or scrub until the memory has been tested, because faulty memory can damage more data"
 press:
-  - text: "Move the guests of {node} to other nodes, then test its memory and replace the module that has errors"
+  - text: "Migrate the guests of {node} to other nodes, then test its memory and replace any faulty module"
 later:
-  - text: "With good memory, restore what `zpool status -v` lists from a backup that is older than the damage, then scrub the pool twice: the list then empties"
+  - text: "After the memory passes the test, restore the files listed by `zpool status -v` from a backup that predates the damage, then scrub the pool twice to clear the list"
     where: {type: zfs}
-  - text: "With good memory, restore the damaged files and disks from a backup that is older than the damage, then scrub again"
+  - text: "After the memory passes the test, restore the damaged files and disks from a backup that predates the damage, then run another scrub"
     where: {type: btrfs}
 why: |
-  ZFS and btrfs repair a block from its other copy. Where all copies carry the same damage there is nothing to repair from, and a new disk gets the same wrong data.
+  ZFS and btrfs repair a damaged block from a redundant copy. If all copies have the same damage, no repair is possible,
+  and a replacement disk receives the same damaged data.
 not_to_confuse:
-  - "Checksum errors on one disk alone: there the disk, its cable or its slot is at fault."
+  - "Checksum errors on only one disk. These point to that disk, its cable or its slot."
 references:
   - https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A
 examples:

@@ -22,23 +22,24 @@ find:
   - {as: lost, state: pool.data_lost, on: same}
 guests: "{lost.fields.guests}"
 causes:
-  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the counters of `zpool status`: errors on one disk speak against that disk, its cable or slot; on several, or on none, against the memory"}
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "a memory test"}
+  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the error counters in `zpool status` (errors on one disk point to that disk, its cable or its slot; errors on several disks or on none point to the memory)"}
+  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a memory test"}
 look:
-  - text: "See which files and disks of guests hold damaged data, and which disk counts errors"
+  - text: "List the damaged files and guest disks, and check the error counters of each disk"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {lost.fields.pool}"
-    expect: "The list below `errors:`. A name such as `vm-100-disk-0` is a guest's disk."
+    expect: "`No known data errors`. Otherwise, the damaged files are listed below `errors:`. A name such as `vm-100-disk-0` is a guest disk."
 hold:
-  - text: "Delete no backup of these guests: new ones may hold the damage, or fail at it"
+  - text: "Do not delete backups of the affected guests, because newer backups can contain the damage or fail"
 press:
-  - text: "Restore what is listed from a backup that is older than the damage"
+  - text: "Restore the listed files and disks from a backup that predates the damage"
 later:
-  - text: "Test the memory of {node}, replace the disk that counts errors, then scrub the pool twice: the list then empties"
+  - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"
 why: |
-  A guest that reads such a place gets an I/O error, and may stop or lose its file system. ZFS has no good copy to repair it from.
+  ZFS reports a permanent error when it has no intact copy of a block. A guest that reads such a block gets an I/O
+  error, which can stop the guest or damage its file system.
 not_to_confuse:
-  - "Checksum errors that ZFS repaired: the list of files is empty then."
+  - "Checksum errors that ZFS repaired. In that case, `zpool status -v` lists no files."
 references:
   - https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A
 examples:

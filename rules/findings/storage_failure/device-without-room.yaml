@@ -1,7 +1,7 @@
 id: device-without-room
 class: storage_failure
 title: "The storage backing {full.fields.dev}[[ on {node}]] ran out of space"
-summary: "{full.fields.dev}[[ on {node}]] rejected writes[[ from {full.start}]][[ to {full.end}]] because the array or thin pool that backs it had no free space. This error does not indicate a defective disk."
+summary: "{full.fields.dev}[[ on {node}]] rejected writes because the storage that backs it could not allocate space.[[ This was first logged at {full.start}.]] This error does not indicate a defective disk."
 course: fault
 headline:
   subject: "The storage backing {full.fields.dev}[[ on {node}]]"
@@ -18,17 +18,18 @@ merge: 1h
 find:
   - {as: full, event: storage.device_without_room, on: same}
 look:
-  - text: "See which disk it is, and whose array or pool it comes from"
+  - text: "Identify the device and the array or thin pool that provides it"
     on: "{node}"
     command: "lsblk -o NAME,SIZE,VENDOR,MODEL,TRAN {full.fields.dev}"
 hold:
-  - text: "Order no new disk: this one is well, it only has no room"
+  - text: "Do not replace the disk because of this error, which indicates only a lack of space"
 press:
-  - text: "Make room on the array or thin pool that it lies on, then start the guests again that reported errors"
+  - text: "Free up space on the array or thin pool that backs the device, then restart the guests that reported errors"
 why: |
-  An array may promise more room than it has. When the last block is taken, writes fail at once for all that lies on it.
+  A thin-provisioned array can offer more capacity than it has. When its last free block is allocated, writes that need
+  new blocks fail on all of its volumes.
 not_to_confuse:
-  - "`critical medium error`: there the disk itself is broken."
+  - "The message `critical medium error`, which indicates a defective disk."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

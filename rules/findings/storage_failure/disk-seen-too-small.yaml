@@ -1,7 +1,7 @@
 id: disk-seen-too-small
 class: storage_failure
 title: "Disk {small.fields.storage}[[ on {node}]] appeared smaller than the volumes on it"
-summary: "The kernel of {node} found that a volume extends beyond the end of disk {small.fields.storage}[[ at {small.start}]]. Either the node had not rescanned the disk after it was enlarged, or the disk was shrunk. The node cannot activate such a volume."
+summary: "The kernel of {node} reported[[ at {small.start}]] that a volume extends beyond the end of disk {small.fields.storage}. This usually means that the disk was enlarged without a rescan on this node, or that it was shrunk. The node cannot activate such a volume."
 course: fault
 headline:
   subject: "Disk {small.fields.storage}[[ on {node}]]"
@@ -20,22 +20,22 @@ merge: 1h
 find:
   - {as: small, state: storage.degraded, where: {kind: lun}, on: same}
 look:
-  - text: "Compare the size of the disk with that on the other nodes and on the storage server"
+  - text: "Compare the size of the disk on all nodes and on the storage server"
     on: "every node"
     command: "lsblk -o NAME,SIZE,WWN,VENDOR,MODEL"
-    expect: "Smaller on {node} alone: it only has to ask for the size again. Smaller everywhere: the disk itself was cut, so enlarge it again before anything is written."
+    expect: "the size is the same everywhere. If it is smaller only on {node}, a rescan is enough. If the disk itself was shrunk, enlarge it again before anything writes to it."
 hold:
-  - text: "Do not run `pvresize` on {node} before it sees the full size: it would cut the volume group to the old one"
+  - text: "Do not run `pvresize` on {node} until the node detects the full size, because it would shrink the physical volume to the old size"
 press:
-  - text: "Let {node} ask its disks for their size again, and with multipath the map too (`multipathd resize map`); guests go on running"
+  - text: "Rescan the disks on {node}, and run `multipathd resize map` if multipath is used (guests can keep running)"
     on: "{node}"
     command: "echo 1 | tee /sys/class/scsi_device/*/device/rescan"
     haste: off
 why: |
-  Each node asks for the size of a LUN once, when it logs in. After the LUN was enlarged, only nodes that rescan it know the new part; guests
-  with disks there start on these nodes alone.
+  A node reads the size of a LUN when it logs in. After a LUN is enlarged, only nodes that rescan it can access the
+  added space. Guests with disks in that space can start only on those nodes.
 not_to_confuse:
-  - "A failed disk: this one reads and writes well as far as it reaches."
+  - "A failed disk. A disk with an outdated size works normally up to that size."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_lvm
 examples:

@@ -1,7 +1,7 @@
 id: disk-slows-pool
 class: storage_failure
 title: "Disk {store.fields.devices} slowed {store.fields.storage}[[ on {node}]]"
-summary: "ZFS reported slow I/O on one disk of {store.fields.storage}[[ on {node}]], {store.fields.devices}[[ from {store.start}]][[ to {store.end}]]. Requests that involve this disk wait for it.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "ZFS reported slow I/O on disk {store.fields.devices} of {store.fields.storage}[[ on {node}]].[[ This was first logged at {store.start}.]] Requests that involve this disk wait for it.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: fault
 headline:
   subject: "One slow disk ({store.fields.devices})"
@@ -22,22 +22,22 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether that disk still answers later than its neighbours"
+  - text: "Compare the latency of the disks in the pool"
     on: "{node}"
     command: "timeout -k 5 20 zpool iostat -vl 5 3"
-    expect: "`total_wait` of one disk many times that of the others: it is the slow one."
+    expect: "all disks have a similar `total_wait`. A value many times higher than the rest identifies the slow disk."
 hold: []
 press:
-  - text: "If all other disks of its group are ONLINE, take it out of the pool, which then is as fast as before; then replace it"
+  - text: "If the vdev is redundant and all of its other disks are ONLINE, take the slow disk offline and replace it"
     follows_check: true
     on: "{node}"
     command: "zpool status -s"
     while: lasting
 why: |
-  A pool waits for its slowest disk. One that answers late reports no error, so the pool stays ONLINE and no alarm comes; often it is a model
-  with shingled tracks (SMR) among others, or one that repeats reads before it fails.
+  A ZFS pool waits for its slowest disk. A slow disk reports no errors, so the pool stays ONLINE and raises no alert.
+  Common causes are shingled (SMR) disks and failing disks that retry reads.
 not_to_confuse:
-  - "All disks of the pool at once: then the load, the controller or a cable is to blame."
+  - "Slow I/O on all disks of the pool. This points to the load, the controller or a cable."
 references:
   - https://openzfs.github.io/openzfs-docs/man/master/8/zpool-status.8.html
 examples:

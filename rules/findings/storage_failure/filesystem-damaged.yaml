@@ -1,7 +1,7 @@
 id: filesystem-damaged
 class: storage_failure
 title: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}"
-summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}. The kernel logged {fs.fields.count} messages[[, beginning at {fs.start}]][[: “{fs.quote}”]].[[ Guests with disks on it: {fs.fields.lying}.]]"
+summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ Errors were first logged at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
 course: fault
 headline:
   subject: "The file system on {fs.fields.dev}[[ of {node}]]"
@@ -32,29 +32,30 @@ causes:
     cause: hardware
     prior: 0.5
     for:
-      - {weight: 2.5, because: "a disk of the node had I/O errors at that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
-    decided_by: "errors of the disk below it in the kernel's log, and its SMART values"
+      - {weight: 2.5, because: "a disk of the node had I/O errors around that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
+    decided_by: "the kernel log and the SMART data of the underlying disk"
   - name: storage
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "a storage of the node was offline or full at that time", state: [storage.offline, storage.full], on: same, between: [fs.start - 1h, fs.end + 10m]}
-    decided_by: "whether it lies on a thin pool or on a network storage"
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "a check of the file system"}
+      - {weight: 3.0, because: "a storage of the node was offline or full around that time", state: [storage.offline, storage.full], on: same, between: [fs.start - 1h, fs.end + 10m]}
+    decided_by: "the state of the underlying thin pool or network storage, if there is one"
+  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a file system check"}
 guests: "{fs.fields.guests}"
 look:
-  - text: "See what is mounted from it, and which guest it belongs to"
+  - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINTS; dmesg --level=emerg,alert,crit,err | tail -n 50"
-    expect: "A name such as vm-105-disk-0 is the disk of a container; `/` is the node's own."
+    expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
 hold:
-  - text: "Repair nothing while it is mounted, and copy what matters first"
+  - text: "Do not repair the file system while it is mounted or before you have copied important data"
 press:
-  - text: "Once the underlying disk or storage works, unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again; use a rescue system for the root file system"
+  - text: "After the underlying disk or storage works again, unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
 why: |
-  Nothing can be written there any more. If it is the root of the node, its logs end here and the cluster services fail next.
+  After a serious error, the kernel can shut a file system down or remount it read-only. If this affects the root file
+  system, the node stops writing logs and its cluster services fail.
 not_to_confuse:
-  - "A journal that is replayed after an unclean end: that is no damage."
+  - "A journal replay after an unclean shutdown, which does not indicate damage."
 references:
   - https://docs.kernel.org/admin-guide/ext4.html
 examples:

@@ -1,7 +1,7 @@
 id: iscsi-lost
 class: storage_failure
 title: "Storage {store.fields.storage} ({store.fields.kind}) was unreachable[[ from {node}]]"
-summary: "{node} could not use {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "{node} could not use {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage} ({store.fields.kind})"
@@ -32,43 +32,44 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}
       - {weight: 1.5, because: "the address of the storage did not respond", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
-    decided_by: "counters and log of the switch ports of the storage network"
+    decided_by: "the error counters and logs of the switch ports in the storage network"
   - name: target
     cause: storage_stall
     prior: 0.5
     for:
       - {weight: 1.5, because: "the address of the storage did not respond, as when the target is down", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
-    decided_by: "the target's own log"
+    decided_by: "the log of the storage target"
   - name: configuration
     cause: configuration
     prior: -0.5
     for:
       - {weight: 2.0, because: "the iSCSI login of QEMU failed", event: storage.iscsi_connect_failed, where: {login: {contains: [LUN]}}, on: same}
       - {weight: 2.5, because: "the storage refused the login", event: storage.iscsi_connect_failed, where: {reason3: {contains: [initiator, authentic, target]}}, on: same, between: [store.start - 5m, store.start + 5m]}
-    decided_by: "portal, target name and the initiators that the target allows"
+    decided_by: "the portal address, the target name and the initiators that the target allows"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which paths are there"
+  - text: "Check the iSCSI sessions and multipath paths"
     on: "{node}"
     command: "iscsiadm -m session -P 1; multipath -ll"
-    expect: "`LOGGED_IN` sessions, and `active ready` paths."
+    expect: "every session shows `LOGGED_IN`, and every path shows `active ready`."
     allow: {program: "both come with the storage that this is about"}
 hold:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 press:
-  - text: "Check that the iSCSI target is running and that {node} can reach its portal; lost paths are restored automatically"
+  - text: "Check that the storage target is running and reachable from {node} (lost paths are then restored automatically)"
     while: lasting
-  - text: "Look into each guest on it, and reset those whose file systems became read-only: after two minutes without the storage writes fail"
+  - text: "Check each guest on this storage, and reset those whose file systems became read-only (by default, writes fail after two minutes without the storage)"
     where: {brief: "no", guests: {not: ""}}
     haste: off
 why: |
-  Guests on it get I/O errors or hang, and mount their file systems read-only; most need a reset afterwards.
+  Guests hang or get I/O errors while their storage is unreachable. They can remount their file systems read-only and
+  then need a reset.
 not_to_confuse:
-  - "One failed path of several: the map goes on over the others."
-  - "A LUN that was deleted on purpose."
+  - "The failure of one of several paths. Multipath then uses the remaining paths."
+  - "A LUN that was deleted intentionally."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_open_iscsi
 examples:

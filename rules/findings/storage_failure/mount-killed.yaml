@@ -20,18 +20,19 @@ find:
   - {as: kill, event: storage.mount_killed, on: same}
   - {as: down, absence: {any: [{event: [node_shutdown_requested, node_reboot_requested, node_poweroff_requested, clean_reboot_requested, clean_poweroff_requested, clean_kexec_requested], on: same, between: [kill.start - 10m, kill.start + 5m]}, {state: node.ended, where: {manner: clean}, on: same, between: [kill.start - 10m, kill.start + 5m]}]}, coverage: best_effort}
 look:
-  - text: "See which storage is not mounted now"
+  - text: "Check which storages are still mounted"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; grep fuse /proc/mounts"
-    expect: "`inactive`, or a mount that answers `Transport endpoint is not connected`."
+    expect: "every storage is `active`. A lost mount shows `inactive` or reports `Transport endpoint is not connected`."
 hold:
   - text: "Do not restart {kill.fields.unit} again while guests use the storage"
 press:
-  - text: "Mount the storage again outside of {kill.fields.unit} (from /etc/fstab or a unit of its own), then start the guests that had their disks on it"
+  - text: "Mount the storage outside of {kill.fields.unit} (from /etc/fstab or a separate mount unit), then start the guests that have disks on it"
 why: |
-  Whoever first needs a storage mounts it. If that is a daemon of Proxmox VE, the program behind the mount lives in its service, and ends with it.
+  Proxmox VE mounts a storage from the first process that needs it. If that process is a daemon, the FUSE process of the
+  mount runs in the same systemd service and is killed when that service stops.
 not_to_confuse:
-  - "A node that is shut down: then all mounts go."
+  - "A node shutdown, during which all storages are unmounted."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

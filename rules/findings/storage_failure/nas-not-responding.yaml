@@ -1,7 +1,7 @@
 id: nas-not-responding
 class: storage_failure
 title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
-summary: "The kernel of {node} reported that storage {store.fields.storage} ({store.fields.kind}) was unavailable[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ The logs show delays or failures of {store.fields.blocked} at the same time.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "The kernel of {node} reported that storage {store.fields.storage} ({store.fields.kind}) was unavailable.[[ This was first logged at {store.start}.]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -11,7 +11,7 @@ headline:
   recovered: "responded again"
   nodes_after: on
   because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
-  consequence: "[[A backup of {store.fields.backing_up} was running when it stopped responding.]]"
+  consequence: "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
   reason: "storage {store.fields.storage} stopped responding"
 phrases:
   store.fields.storage: {a Windows share: "on an SMB server"}
@@ -23,7 +23,7 @@ criticality: medium
 severity_reason: "every process that accesses an unresponsive share hangs or fails"
 criticality_when:
   - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: low, because: "the errors lasted no more than 30 s", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
+  - {to: low, because: "the logged errors span no more than 30 s", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
   - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
@@ -37,43 +37,44 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 2.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 1.5, because: "another node lost it at the same time as well", state: storage.offline, where: {storage: "{store.fields.storage}"}, on: other, between: [store.start - 2m, store.start + 2m]}
-    decided_by: "`ping` and `rpcinfo -t` or `nc -z` from the node to the server at such a time, and the switch's log"
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "the node had cluster network errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 1.5, because: "another node lost the same storage around that time", state: storage.offline, where: {storage: "{store.fields.storage}"}, on: other, between: [store.start - 2m, store.start + 2m]}
+    decided_by: "the switch log, and the results of `ping` and `rpcinfo -t` or `nc -z` from the node to the server during an outage"
   - name: server
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 1.0, because: "the node logged no link errors at that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
-    decided_by: "the server's own log: reboot, sleeping disks, full pool, or a path to it that a guest of this cluster carries"
+      - {weight: 1.0, because: "no link errors were detected on the node around that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
+    decided_by: "the log of the file server for a reboot, disk standby or a full pool, and whether the network path to it runs through a guest of this cluster"
   - name: server-off
     cause: server_off
     prior: -3.0
     for:
       - {weight: 9.0, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
-    decided_by: "the start time in the log of the server"
+    decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which shares answer now"
+  - text: "Check which shares respond"
     on: "{node}"
     command: "findmnt -rno TARGET -t nfs,nfs4,cifs | while read -r m; do timeout -k 5 5 stat -f \"$m\" >/dev/null && echo \"ok $m\" || echo \"hangs $m\"; done"
-    expect: "`hangs`: the server, its export or the path to it is still away."
+    expect: "every share shows `ok`. `hangs` means that the server, its export or the network path is still unavailable."
 hold:
-  - text: "Do not reset {node} for processes that hang on the share: they go on when it is back"
+  - text: "Do not reset {node} because of processes that hang on the share, as they resume when the server responds again"
 press:
-  - text: "Check that the file server is running and reachable from {node}; the mount resumes automatically"
+  - text: "Check that the file server is running and reachable from {node} (the mount then resumes automatically)"
     while: lasting
     haste: off
 later:
-  - text: "Before {store.fields.host} is switched off again, shut down the guests that have their disks on {store.fields.server}"
+  - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |
-  A hard NFS mount waits for ever, and with it pvestatd (grey question marks), backups and guests whose disks lie there. If the server is a
-  guest of this very cluster, a backup of that guest onto itself stops both.
+  A hard NFS mount waits indefinitely for its server. This blocks pvestatd (gray question marks in the GUI), backups and
+  guests with disks on the share. If the server is a guest of the same cluster, backing it up to its own share can block
+  both.
 not_to_confuse:
-  - "Messages while the node is being shut down: the network goes first."
+  - "Messages during a node shutdown, when the network can stop before the share is unmounted."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_nfs
 examples:

@@ -1,7 +1,7 @@
 id: path-failed
 class: storage_failure
 title: "{node} lost a multipath path"
-summary: "{node} marked a path to a multipath device as failed[[ at {path.start}]] ({times} times): “{path.quote}”. I/O continues as long as another path works."
+summary: "{node} marked a path to a multipath device as failed[[ at {path.start}]]: “{path.quote}”. I/O continues as long as another path works."
 course: fault
 headline:
   says: "lost a multipath path"
@@ -14,7 +14,7 @@ headline:
 check: "Multipath path failures"
 component: san
 criticality: low
-severity_reason: "the logs show reduced path redundancy, but no loss of all paths"
+severity_reason: "path redundancy is reduced, but no loss of all paths was detected"
 confidence: 0.85
 per: node
 merge: 10m
@@ -25,19 +25,20 @@ find:
       - {event: storage.paths_remaining, where: {count: {above: 0}}, on: same}
   - {as: known, absence: {any: [{state: [storage.offline, storage.degraded], on: same}, {event: storage.lun_deleted, on: any, between: [path.start - 5m, path.start + 1m]}]}, coverage: best_effort}
 look:
-  - text: "See which paths are down"
+  - text: "Check the state of the multipath paths"
     on: "{node}"
     command: "multipath -ll"
-    expect: "`active ready running` behind each path: all are back."
+    expect: "every path shows `active ready running`."
 hold:
-  - text: "Pull no other cable of the storage before this path is back: it may be the last one"
+  - text: "Do not unplug any other storage cable until the failed path is restored, because it could carry the last working path"
 press:
-  - text: "Follow the path: cable, port of the switch, controller of the storage"
+  - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
     while: lasting
 why: |
-  Two paths are there so that one may fail. Until it is mended the next fault takes the disks of all guests there.
+  Multipath tolerates the failure of a path. Until that path is restored, a further failure can disconnect all guest
+  disks on the storage.
 not_to_confuse:
-  - "All paths at once: then the storage itself is gone."
+  - "The failure of all paths, which makes the storage unreachable."
 references:
   - https://pve.proxmox.com/wiki/Multipath
 examples:

@@ -1,7 +1,7 @@
 id: path-lost
 class: storage_failure
 title: "{node} lost a path to {store.fields.storage}"
-summary: "At least one path from {node} to {store.fields.storage} failed[[, first seen at {store.start}]][[: {store.fields.devices}]]. The logs do not show that all paths failed at that time.[[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "At least one path from {node} to {store.fields.storage} failed[[ (first logged at {store.start})]][[: {store.fields.devices}]]. No loss of all paths was detected at that time.[[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Storage {store.fields.storage}"
@@ -15,7 +15,7 @@ impact: {effect: unknown, text: "Reduced path redundancy"}
 check: "Multipath redundancy"
 component: san
 criticality: low
-severity_reason: "the logs show reduced path redundancy, but no loss of all paths"
+severity_reason: "path redundancy is reduced, but no loss of all paths was detected"
 confidence: 0.9
 per: node
 merge: 1h
@@ -27,10 +27,10 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which path failed"
+  - text: "Check the state of the multipath paths"
     on: "{node}"
     command: "multipath -ll"
-    expect: "`failed faulty` beside a path: look at its cable, port and the controller of the storage."
+    expect: "every path shows `active ready running`. A failed path shows `failed faulty`."
     allow: {program: "it comes with the storage that this is about"}
 hold: []
 press:
@@ -38,9 +38,9 @@ press:
     haste: unprotected
     while: lasting
 why: |
-  Guests notice nothing yet. With the last path all disks on the storage stand still.
+  Guests keep running as long as one path works. If the last path fails, I/O to all disks on the storage stops.
 not_to_confuse:
-  - "A LUN that was deleted on purpose: its paths fail too."
+  - "A LUN that was deleted intentionally, which also makes its paths fail."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -1,7 +1,7 @@
 id: pool-degraded
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[, first seen at {store.start}]].[[ Affected devices: {store.fields.devices}.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
@@ -25,29 +25,29 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which device is missing, and whether the pool is being rebuilt"
+  - text: "Check which device failed and whether the pool is resilvering"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v"
-    expect: "`resilver in progress`: wait for its end. `ONLINE` everywhere: it is whole again."
+    expect: "every device is `ONLINE`. If the output shows `resilver in progress`, wait for the resilver to finish."
     where: {how: {not: errors}}
-  - text: "See which disk counts errors, and whether `errors:` names files"
+  - text: "Check which disk has errors and whether any files are damaged"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {store.fields.pool}"
-    expect: "`No known data errors`: ZFS has mended all of them from the other disks."
+    expect: "`No known data errors`, which means that ZFS found no damage that it could not repair."
     where: {how: errors}
 hold:
-  - text: "Pull no disk before its serial number says that it is the broken one: it may hold the last good copy"
+  - text: "Do not remove a disk until you have identified the failed one by its serial number, because another disk could hold the last intact copy"
 press:
-  - text: "If a cable was loose, put it right and bring the device back with `zpool online`; only if the disk itself is dead, replace it, and a boot disk by the steps of the handbook"
+  - text: "If a cable was loose, reconnect it and run `zpool online`; if the disk has failed, replace it (for a boot disk, follow the steps in the Proxmox VE manual)"
     follows_check: true
     haste: unprotected
     where: {how: {not: errors}}
-  - text: "Look at the health of that disk by `smartctl -x` and at its cable; if both are good, set the counters back by `zpool clear` and scrub the pool: new errors mean that the disk is to be replaced"
+  - text: "Check the disk with `smartctl -x` and inspect its cable; if both are fine, run `zpool clear` and a scrub, and replace the disk if new errors appear"
     where: {how: errors}
 why: |
-  The next disk that fails may take the pool with it.
+  A pool with a failed or unreliable disk has reduced redundancy. A further disk failure can make the pool unavailable.
 not_to_confuse:
-  - "A device that somebody took offline on purpose (OFFLINE)."
+  - "A device that an administrator took offline (OFFLINE)."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_zfs_administration
 examples:

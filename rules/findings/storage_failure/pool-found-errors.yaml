@@ -1,7 +1,7 @@
 id: pool-found-errors
 class: storage_failure
 title: "ZFS pool {error.fields.pool}[[ on {node}]] reported I/O or checksum errors"
-summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[ from {error.start}]][[ to {error.end}]] ({times} times).[[ A scrub finished at {scrub.start}.]]"
+summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[, starting at {error.start}]].[[ A scrub finished at {scrub.start}.]]"
 course: fault
 headline:
   subject: "ZFS pool {error.fields.pool}[[ on {node}]]"
@@ -28,20 +28,21 @@ find:
     coverage: best_effort
 storages: "{error.fields.pool}"
 causes:
-  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "errors on one disk: that disk; on several: their cable, controller or the memory"}
+  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the error counters in `zpool status` (errors on one disk point to that disk; errors on several disks point to a shared cable, the controller or the memory)"}
 look:
-  - text: "See which disk counts errors, and whether files are damaged"
+  - text: "Check which disk has errors and whether any files are damaged"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {error.fields.pool}"
-    expect: "`No known data errors`: ZFS mended all from another copy. A list of files: those are damaged."
+    expect: "`No known data errors`, which means that ZFS found no damage that it could not repair. Any listed files are damaged."
 hold:
-  - text: "Do not clear the counters before the disk is known: they say which one it is"
+  - text: "Do not clear the error counters until you have used them to identify the disk"
 press:
-  - text: "Restore damaged files from a backup, and replace the disk that counts errors"
+  - text: "Restore any damaged files from a backup, and replace the disk that has errors"
 why: |
-  With a mirror or RAID-Z a single error is mended from the other copy. The next one may meet both.
+  In a mirror or RAIDZ vdev, ZFS repairs an error from the redundant data. Data is lost if errors affect all copies of a
+  block.
 not_to_confuse:
-  - "A scrub that ended without errors."
+  - "A scrub that finished without errors."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs
 examples:

@@ -1,7 +1,7 @@
 id: pool-missing
 class: storage_failure
 title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]]"
-summary: "{node} could not open or import ZFS pool {store.fields.pool}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "{node} could not open or import ZFS pool {store.fields.pool}[[ (first logged at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   subject: "ZFS pool {store.fields.pool}"
@@ -25,22 +25,23 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which of its devices are missing"
+  - text: "Check whether the pool can be imported and whether any of its devices are missing"
     on: "{node}"
     command: "timeout -k 5 60 zpool import; lsblk"
-    expect: "The pool with `state: ONLINE`: Proxmox VE imports it by itself within seconds."
+    expect: "the pool is listed with `state: ONLINE`. Proxmox VE then imports it automatically."
 hold:
-  - text: "Do not force the import while another node may have the pool"
+  - text: "Do not force the import while another node could be using the pool"
     forbids: ["zpool import -f"]
 press:
-  - text: "If {node} never had this pool, limit the storage to the nodes that have it: Datacenter, Storage, Edit, Nodes"
+  - text: "If the pool does not exist on {node}, restrict the storage to the nodes that have it (Datacenter > Storage > Edit > Nodes)"
     follows_check: true
-  - text: "Bring the missing devices back; Proxmox VE then imports the pool"
+  - text: "Reconnect any missing devices so that Proxmox VE can import the pool"
     while: lasting
 why: |
-  Guests with disks on the pool do not start; a replication or migration to this node fails.
+  While a pool is not imported, guests with disks on it cannot start. Replication and migration of those guests to the
+  node also fail.
 not_to_confuse:
-  - "A dataset of one guest that is missing on a pool that is there."
+  - "A missing dataset of one guest in a pool that is imported."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs
 examples:

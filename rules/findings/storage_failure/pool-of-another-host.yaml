@@ -1,7 +1,7 @@
 id: pool-of-another-host
 class: storage_failure
 title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]] because another system used it last"
-summary: "{node} did not import ZFS pool {store.fields.pool} because its label names another system.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "{node} did not import ZFS pool {store.fields.pool} because its label names another system.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
@@ -23,16 +23,17 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See what can be imported, and from which machine it comes"
+  - text: "List the importable pools and check which system used them last"
     on: "{node}"
     command: "timeout -k 5 60 zpool import"
 hold:
-  - text: "Do not force the import while the other machine runs and can reach the disks: two writers destroy the pool"
+  - text: "Do not force the import while the other system is running and can access the disks, because importing a pool on two systems destroys it"
     forbids: ["zpool import -f"]
 press:
-  - text: "Export the pool on the other machine; if that one is gone for good, import it here by force, once"
+  - text: "Export the pool on the other system, or force the import once if that system no longer exists"
 why: |
-  The pool's label names the machine that had it open. After a move of the disks, or a new installation, that is another one.
+  The label of a ZFS pool records the system that last imported it. After the disks are moved or the node is
+  reinstalled, the label no longer matches, and ZFS refuses the import.
 not_to_confuse:
   - "A pool whose disks are missing."
 references:

@@ -1,14 +1,14 @@
 id: raid-volume-offline
 class: storage_failure
 title: "RAID storage {store.fields.storage}[[ on {node}]] went offline"
-summary: "The RAID controller of {node} reported {store.fields.storage} as offline[[, first seen at {store.start}]]. A controller does this when more disks have failed than the RAID level tolerates.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "The RAID controller of {node} reported {store.fields.storage} as offline[[ (first logged at {store.start})]]. A controller usually does this when more disks have failed than the RAID level tolerates.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "RAID storage {store.fields.storage}[[ on {node}]]"
   says: "went offline"
   since: "has been offline"
   now: "is offline"
-  because: "too many of its disks failed"
+  consequence: "This usually means that too many of its disks failed or disconnected."
   reason: "RAID storage {store.fields.storage}[[ on {elsewhere}]] went offline"
   weight: 10
 impact: {effect: unknown, text: "Disk on the offline RAID volume"}
@@ -24,16 +24,17 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "Ask the controller which disks it misses, with its own program (`storcli64 /c0 show`, `perccli64`, `ssacli`)"
+  - text: "List the missing disks with the controller's management tool (`storcli64 /c0 show`, `perccli64` or `ssacli`)"
 hold:
-  - text: "Start no rebuild, import no foreign configuration and swap no disk before you know which disk went last: its data is the newest"
+  - text: "Do not start a rebuild, import a foreign configuration or replace a disk until you know which disk failed last, because that disk has the most recent data"
 press:
-  - text: "Check the power and the cables of the disks: several that vanish at once are seldom broken. If the volume does not come back, restore its guests from their backups"
+  - text: "Check the power supply and cables of the disks, because several disks rarely fail at once; if the volume stays offline, restore its guests from backups"
     while: lasting
 why: |
-  A RAID 5 bears the loss of one disk, a RAID 6 of two. Beyond that the volume is gone for every guest on it at once.
+  RAID 5 tolerates the loss of one disk, and RAID 6 the loss of two. If more disks are lost, the volume goes offline for
+  all guests on it.
 not_to_confuse:
-  - "A degraded volume: it lacks a disk and still works."
+  - "A degraded volume, which is missing a disk but still works."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

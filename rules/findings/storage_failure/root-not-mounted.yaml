@@ -11,7 +11,7 @@ headline:
 proof: [halt, said]
 check: "Root file system mount at boot"
 criticality: high
-severity_reason: "a node that does not boot runs no guests and needs work at its console"
+severity_reason: "a node that does not boot runs no guests and must be repaired at its console"
 confidence: 0.95
 per: node
 merge: 10m
@@ -19,21 +19,22 @@ find:
   - {as: halt, event: boot.root_missing, on: same}
   - {as: said, event: storage.mount_refused, on: same, between: [halt.start - 5m, halt.end + 1m], optional: true}
 look:
-  - text: "See whether the disk of the system is there, and what the start was told to mount"
+  - text: "Check that the system disk is detected and that the kernel command line names the correct root device"
     on: "the console of {node}"
     command: "cat /proc/cmdline; ls /dev/disk/by-id /dev/mapper"
-    expect: "No disk: its cable, controller or the disk itself. The disk is there: it came too late, or its pool or volume group was not activated."
+    expect: "the system disk is listed. If it is missing, check the disk, its cable and its controller. If it is listed, it was probably detected too late, or its pool or volume group was not activated."
 hold:
-  - text: "Do not install anew: the data mostly are whole"
+  - text: "Do not reinstall the node, because its data is usually intact"
 press:
-  - text: "If the root lies on ZFS, import its pool without mounting it (`zpool import -N rpool`); on LVM, activate its group (`vgchange -ay`). Then leave the shell with `exit`"
+  - text: "If the root file system is on ZFS, run `zpool import -N rpool`; if it is on LVM, run `vgchange -ay`; then continue the boot with `exit`"
     follows_check: true
 later:
-  - text: "If disks come up slowly, give the kernel `rootdelay=10`"
+  - text: "Add `rootdelay=10` to the kernel command line if the disks are detected late"
 why: |
-  Nothing of the node runs yet: no network, no cluster, no guests. Somebody has to go to its console.
+  A node that stops in the initramfs has no network, does not join the cluster and starts no guests. The repair requires
+  console access.
 not_to_confuse:
-  - "Emergency mode for a mount of /etc/fstab: there the root file system is well."
+  - "Emergency mode after a failed mount from /etc/fstab. In that case, the root file system is mounted."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysboot
 examples:

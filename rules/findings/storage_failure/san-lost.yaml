@@ -1,7 +1,7 @@
 id: san-lost
 class: storage_failure
 title: "Storage connection {store.fields.storage} failed[[ on {node}]]"
-summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind})[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage connection {store.fields.storage} ({store.fields.kind})"
@@ -26,18 +26,18 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which disks are there, and what the kernel said first"
+  - text: "List the detected disks and review the first kernel errors"
     on: "{node}"
     command: "lsblk -o NAME,TRAN,HCTL,SIZE,STATE[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
 hold:
-  - text: "Remove no volume group or disk that seems to be missing"
+  - text: "Do not remove volume groups or physical volumes that seem to be missing"
 press:
   - text: "Check the cable, transceiver and switch port of the connection, and that the storage or peer node is running"
     while: lasting
 why: |
-  Guests on it get errors or stand still; their file systems may become read-only.
+  Guests that depend on a failed storage connection hang or get I/O errors. Their file systems can become read-only.
 not_to_confuse:
-  - "A link that is taken down while the node starts or stops."
+  - "A link that goes down while the node boots or shuts down."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -1,7 +1,7 @@
 id: share-full
 class: storage_failure
 title: "Storage {store.fields.storage}[[ on {node}]] ran out of space"
-summary: "Storage {store.fields.storage}[[ on {node}]] had no free space, inodes or quota left[[, first seen at {store.start}]].[[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "Storage {store.fields.storage}[[ on {node}]] had no free space, inodes or quota left[[ (first logged at {store.start})]].[[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Storage {store.fields.storage}"
@@ -24,16 +24,16 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See how much room is left on the share"
+  - text: "Check the free space and inodes on the storage"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; timeout -k 5 20 df -i"
 hold: []
 press:
-  - text: "Make room on the share, or raise its quota; prune old backups by their retention, not by hand"
+  - text: "Free up space on the storage or raise its quota, and prune old backups through the retention settings instead of deleting them manually"
 why: |
-  Backups fail, and pvestatd cannot create the storage's folders.
+  Backups to a full storage fail, and pvestatd cannot create the directories of the storage.
 not_to_confuse:
-  - "A full root file system of the node."
+  - "A full root file system on the node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

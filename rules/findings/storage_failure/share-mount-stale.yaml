@@ -1,7 +1,7 @@
 id: share-mount-stale
 class: storage_failure
 title: "The mount of storage {store.fields.storage}[[ on {node}]] was stale"
-summary: "{node} could not use {store.fields.storage}[[ from {store.start}]][[ to {store.end}]] because its file handles were stale. This happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "{node} could not use {store.fields.storage} because its file handles were stale[[ (first logged at {store.start})]]. This usually happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -28,24 +28,24 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether the storage is back"
+  - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "`active` beside {store.fields.storage}."
+    expect: "the status of {store.fields.storage} is `active`."
 hold:
-  - text: "Do not reboot {node} for it: a new mount is enough"
+  - text: "Do not reboot {node} for this error, because remounting the share is enough"
 press:
-  - text: "Unmount the old mount; Proxmox VE mounts the storage anew within a minute"
+  - text: "Unmount the stale share so that Proxmox VE mounts it again, which takes up to a minute"
     on: "{node}"
-    caution: "Guests with disks on it must be off."
+    caution: "Shut down all guests with disks on this storage first."
     command: "umount -f -l /mnt/pve/{store.fields.ids}"
     while: lasting
     haste: off
 why: |
-  A client knows the files of a share by numbers of the server's file system. After that was made anew, restored or exported from another place
-  the numbers mean nothing, and only a new mount helps. The server itself is well, and other nodes may use the share.
+  An NFS client identifies files by handles that the server issues. These handles become invalid when the exported file
+  system is recreated, restored or moved, and the share must then be remounted. Other nodes can be unaffected.
 not_to_confuse:
-  - "A server that does not answer."
+  - "A server that does not respond."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_nfs
 examples:

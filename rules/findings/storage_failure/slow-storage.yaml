@@ -1,7 +1,7 @@
 id: slow-storage
 class: storage_failure
 title: "Storage I/O stalled[[ on {node}]] ({store.fields.storage})"
-summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or blocked[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or blocked.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: fault
 intermittent: {count: {above: 1}}
 headline:
@@ -26,30 +26,31 @@ causes:
     cause: storage_stall
     prior: 1.0
     for:
-      - {weight: 1.5, because: "disks of the node had I/O errors at that time", state: disk.failing, on: same, between: [store.start - 10m, store.start + 10m]}
-      - {weight: 1.5, because: "a storage was offline at that time", state: storage.offline, on: same, between: [store.start - 10m, store.start + 10m]}
-    decided_by: "latencies of the devices (`iostat -x 5`, `zpool iostat -l 5`) under the same load"
+      - {weight: 1.5, because: "a disk of the node had I/O errors around that time", state: disk.failing, on: same, between: [store.start - 10m, store.start + 10m]}
+      - {weight: 1.5, because: "a storage was offline around that time", state: storage.offline, on: same, between: [store.start - 10m, store.start + 10m]}
+    decided_by: "the device latencies (`iostat -x 5`, `zpool iostat -l 5`) under the same load"
   - name: starved
     cause: starved_host
     prior: -0.5
     for:
-      - {weight: 2.0, because: "a CPU locked up or memory ran out at that time", event: [soft_lockup, rcu_stall, oom_kill], on: same, between: [store.start - 10m, store.start + 10m]}
-    decided_by: "load and memory pressure of that time"
+      - {weight: 2.0, because: "a CPU locked up or memory ran out around that time", event: [soft_lockup, rcu_stall, oom_kill], on: same, between: [store.start - 10m, store.start + 10m]}
+    decided_by: "the CPU load and memory pressure at that time"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether the storage is still slow"
+  - text: "Check the current I/O pressure and disk latency"
     on: "{node}"
     command: "cat /proc/pressure/io; timeout -k 5 20 zpool iostat -l 5 3"
-    expect: "`full avg300` above 20: a fifth of the time everything waits for disks."
+    expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time."
 hold: []
 press: []
 later:
-  - text: "Take load from it (backups at another time, no scrub meanwhile), then find the slow device"
+  - text: "Reduce the load on the storage by rescheduling backups and scrubs, then identify the slow device"
 why: |
-  Processes that wait for a disk renew no HA lock and feed no watchdog; guests see it as a freeze.
+  A process that waits for storage I/O makes no progress, so guests appear frozen. If the HA services are blocked, they
+  cannot renew their locks or update the watchdog.
 not_to_confuse:
-  - "A status update of pvestatd that takes some seconds."
+  - "A pvestatd status update that takes a few seconds."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs
 examples:

@@ -10,24 +10,25 @@ headline:
 check: "Invalidated LVM snapshots"
 component: lvm
 criticality: medium
-severity_reason: "a backup or copy that was reading from the snapshot is unusable"
+severity_reason: "a backup or clone that reads from an invalid snapshot is unusable"
 confidence: 0.95
 per: node
 merge: 1h
 find:
   - {as: lost, event: storage.snapshot_lost, on: same}
 look:
-  - text: "See which snapshot is marked invalid, and how large it was"
+  - text: "Check which snapshot is invalid and how large it was"
     on: "{node}"
     command: "lvs -o vg_name,lv_name,origin,lv_size,snap_percent,lv_attr"
-    expect: "An `I` as fifth letter of the attributes: that snapshot is lost. Its origin is well."
+    expect: "no volume has `I` as its fifth attribute character. That flag marks an invalid snapshot, whose origin volume is not affected."
 hold: []
 press:
-  - text: "Start the backup that used it again; with `size` in /etc/vzdump.conf its next snapshot gets more room"
+  - text: "Increase `size` in /etc/vzdump.conf, then repeat any backup that used the snapshot"
 why: |
-  The disk itself is not touched. A backup or a copy that read from the snapshot is worthless.
+  An invalid snapshot does not affect its origin volume. A backup or clone that was reading from the snapshot is
+  unusable.
 not_to_confuse:
-  - "Snapshots of a thin pool: they share its room."
+  - "Snapshots in a thin pool, which share the space of the pool."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

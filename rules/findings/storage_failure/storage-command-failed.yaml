@@ -1,7 +1,7 @@
 id: storage-command-failed
 class: storage_failure
 title: "A storage command failed[[ on {node}]]"
-summary: "A storage command failed[[ on {node}]][[ at {refused.start}]] ({times} times): “{refused.quote}”."
+summary: "A storage command failed[[ on {node}]][[ at {refused.start}]]: “{refused.quote}”."
 course: event
 headline:
   subject: "A storage command"
@@ -26,21 +26,22 @@ find:
     absence: {any: [{state: [storage.offline, storage.slow, storage.full, storage.degraded], on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [refused.start - 1m, refused.end + 1m]}]}
     coverage: best_effort
 causes:
-  - {name: network, cause: network, prior: 0.3, decided_by: "`ping` and the service's port from this node"}
-  - {name: configuration, cause: configuration, prior: 0.3, decided_by: "storage.cfg beside the server's exports, names and permissions"}
+  - {name: network, cause: network, prior: 0.3, decided_by: "whether the node can reach the storage server with `ping` and on the port of the service"}
+  - {name: configuration, cause: configuration, prior: 0.3, decided_by: "the entry in storage.cfg against the exports, names and permissions on the server"}
 look:
-  - text: "See which storages are active"
+  - text: "Check that all storages are active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "`active` behind each: it is over."
+    expect: "every enabled storage is `active`."
 hold: []
 press:
   - text: "Compare the server address, export or pool name, and credentials in /etc/pve/storage.cfg with the settings on the storage server"
     while: lasting
 why: |
-  Proxmox VE tries again every ten seconds. Until it succeeds, guests with disks there do not start, and backups to it fail.
+  pvestatd tries to activate each storage every ten seconds. While a storage is inactive, guests with disks on it cannot
+  start, and backups to it fail.
 not_to_confuse:
-  - "A storage that is named: it has a finding of its own."
+  - "An error that names its storage, which is reported as a separate finding."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

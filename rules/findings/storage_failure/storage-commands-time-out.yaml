@@ -1,7 +1,7 @@
 id: storage-commands-time-out
 class: storage_failure
 title: "Storage commands[[ on {node}]] timed out ({store.fields.storage})"
-summary: "{store.fields.storage} commands[[ on {node}]] timed out {store.fields.count} times[[ from {store.start}]][[ to {store.end}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "{store.fields.storage} commands[[ on {node}]] timed out repeatedly.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 intermittent: true
 headline:
@@ -23,17 +23,18 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which storage does not answer"
+  - text: "Check that all storages respond"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "A list within seconds: it is over. No end: one storage makes the command for all of them hang."
+    expect: "the list appears within seconds. A single unresponsive storage can make the command hang."
 hold: []
 press:
   - text: "Find the pool, volume group or mount that does not respond, and check its disks or its server"
 why: |
-  pvestatd and tasks give up such commands after some seconds: storages turn grey and tasks fail, though guests may run on.
+  pvestatd and tasks abort storage commands after a timeout. The GUI then shows the storage with a gray question mark,
+  and tasks fail. Guests can keep running.
 not_to_confuse:
-  - "A single timeout under the load of a backup."
+  - "A single timeout during a backup."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -1,7 +1,7 @@
 id: storage-offline
 class: storage_failure
 title: "Storage {store.fields.storage} was offline[[ on {node}]]"
-summary: "{node} could not use storage {store.fields.storage}[[ from {store.start}]][[ to {store.end}]][[ ({store.duration})]].[[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "{node} could not use storage {store.fields.storage}.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -33,44 +33,45 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 2.0, because: "a NIC, bond or link of the node had errors at that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 2.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
-    decided_by: "`ping` and the service's port from this node at such a time"
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "the node had cluster network errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+    decided_by: "whether the node can reach the storage server with `ping` and on the port of the service during an outage"
   - name: storage
     cause: storage_stall
     prior: 0.5
-    decided_by: "the server's own log, and whether other nodes lost the storage too"
+    decided_by: "the log of the storage server, and whether other nodes also lost the storage"
   - name: configuration
     cause: configuration
     prior: -0.5
-    decided_by: "storage.cfg beside the server's exports and permissions"
+    decided_by: "the entry in storage.cfg against the exports and permissions on the server"
   - name: server-off
     cause: server_off
     prior: -3.0
     for:
       - {weight: 9.0, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
-    decided_by: "the start time in the log of the server"
+    decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether the storage is back"
+  - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "`active` beside {store.fields.storage}."
+    expect: "the status of {store.fields.storage} is `active`."
 hold:
-  - text: "Write nothing into the folder below a mount point that is not mounted: it fills the disk of {node}"
+  - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
 press:
-  - text: "Check that the server or disk of storage {store.fields.storage} is online and reachable from {node}; Proxmox VE then reactivates the storage automatically"
+  - text: "Check that the server or disk of storage {store.fields.storage} is online and reachable from {node} (Proxmox VE then reactivates the storage automatically)"
     while: lasting
     haste: off
 later:
-  - text: "Before {store.fields.host} is switched off again, shut down the guests that have their disks on {store.fields.server}"
+  - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |
-  Guests whose disks lie there stop writing, backups fail, and HA cannot start a guest on a node that does not see its storage.
+  While a storage is offline, guests can lose access to their disks on it, and backups to it fail. HA cannot start a
+  guest on a node that cannot access its storage.
 not_to_confuse:
-  - "'No space left on device' below /mnt/pve speaks of the share, not of the node's own disk."
-  - "A line or two in the first minutes of a boot, before the network is up."
+  - "`No space left on device` for a path below /mnt/pve, which refers to the share and not to the local disk."
+  - "Isolated errors in the first minutes after boot, before the network is up."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -1,7 +1,7 @@
 id: storage-refuses-login
 class: storage_failure
 title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
-summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]][[ from {store.start}]][[ to {store.end}]] because {store.fields.how}.[[ Guests with disks on it: {store.fields.lying}.]][[ It also holds {store.fields.serves}.]]"
+summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]] because {store.fields.how}.[[ This was first logged at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -35,36 +35,37 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See whether the storage is back"
+  - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "`active` beside {store.fields.storage}."
+    expect: "the status of {store.fields.storage} is `active`."
 hold: []
 press:
-  - text: "Set a new password for its account on the server, then type it in for the storage"
+  - text: "Set a new password for the account on the server, then update the password of the storage"
     on: "any node"
     command: "pvesm set {store.fields.ids} --password"
     where: {how: [expired, login]}
     while: lasting
     haste: off
-  - text: "Unlock its account on the server, or give the storage another one"
+  - text: "Unlock the account on the server, or configure the storage to use another account"
     where: {how: account}
     while: lasting
     haste: off
-  - text: "Unmount the share on {node}, as the old mount keeps the old password; Proxmox VE mounts it anew within a minute"
+  - text: "Unmount the share on {node} so that Proxmox VE mounts it again with the new credentials, which takes up to a minute"
     on: "{node}"
     command: "umount /mnt/pve/{store.fields.ids}"
-    caution: "Guests with disks on it must be off."
+    caution: "Shut down all guests with disks on this storage first."
     where: {how: [expired, login, account]}
     while: lasting
-  - text: "Let the server export the share to the address that {node} comes from"
+  - text: "Add the address of {node} to the export on the server"
     where: {how: export}
     while: lasting
     haste: off
 why: |
-  pvestatd only misses the storage and says that it is not online; the reason stands in the kernel's log. Backups to it fail meanwhile.
+  When a server denies access, pvestatd often reports only that the storage is not online. The reason usually appears in
+  the kernel log. Backups to the storage fail until access is restored.
 not_to_confuse:
-  - "A server that does not answer at all."
+  - "A server that does not respond."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_cifs
 examples:

@@ -1,7 +1,7 @@
 id: tasks-hang
 class: storage_failure
 title: "Processes[[ on {node}]] hung in the kernel"
-summary: "The kernel of {node} reported hung tasks[[ from {stuck.start}]][[ to {stuck.end}]] ({times} reports). The first was {stuck.fields.comm}[[, which had been blocked for more than {stuck.fields.seconds} s]]. The logs of the node show no storage failure at that time."
+summary: "The kernel of {node} reported[[ at {stuck.start}]] that {stuck.fields.comm} was hung[[ and had been blocked for more than {stuck.fields.seconds} s]]."
 course: fault
 headline:
   says: "had processes that hung in the kernel[[ ({stuck.fields.comm})]]"
@@ -25,30 +25,30 @@ find:
     absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
     coverage: best_effort
 causes:
-  - {name: storage, cause: storage_stall, prior: 0.5, decided_by: "the call trace below each report: functions of a file system, of nfs, ceph or the block layer point to storage"}
+  - {name: storage, cause: storage_stall, prior: 0.5, decided_by: "the call trace after each hung task message (file system, NFS, Ceph or block layer functions point to storage)"}
   - name: memory
     cause: out_of_memory
     prior: -0.5
     for:
-      - {weight: 2.0, because: "memory ran out at that time", state: memory.exhausted, on: same, between: [stuck.start - 30m, stuck.end + 10m]}
-    decided_by: "memory pressure of that time"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the call traces"}
+      - {weight: 2.0, because: "memory ran out around that time", state: memory.exhausted, on: same, between: [stuck.start - 30m, stuck.end + 10m]}
+    decided_by: "the memory pressure at that time"
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the call traces in the kernel log"}
 look:
-  - text: "See what they waited in"
+  - text: "Review the call traces of the hung processes"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {stuck.start}]] --no-pager | grep -A25 'blocked for more than' | head -n 150"
-    expect: "The upper lines of `Call Trace` name the driver or file system."
-  - text: "See whether they still hang"
+    expect: "the first lines of each `Call Trace` name the driver or file system in which the process was waiting."
+  - text: "Check whether any processes are still blocked"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /D/'"
-    expect: "Nothing: it is over. A process that stays there for ever ends only with a reboot."
+    expect: "no output. A process that stays in state `D` indefinitely can be removed only by a reboot."
 hold: []
 press: []
 why: |
-  A process that waits in the kernel cannot be killed: a backup, a guest or `reboot` itself stands still behind it, and on an armed node the HA
-  daemons may be next.
+  A process that is blocked in the kernel usually cannot be killed. Backups, guests and even `reboot` can hang while
+  they wait for it. If the HA services are blocked, an armed watchdog resets the node.
 not_to_confuse:
-  - "Storage that is known to be gone: there the waiting is a consequence."
+  - "A known storage outage, in which hung processes are a consequence."
 references:
   - https://docs.kernel.org/admin-guide/sysctl/kernel.html#hung-task-timeout-secs
 examples:

@@ -1,7 +1,7 @@
 id: thin-pool-damaged
 class: storage_failure
 title: "Thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}"
-summary: "LVM thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "LVM thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}[[ (first logged at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
@@ -27,18 +27,19 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See the state of the pool, and how full its metadata are"
+  - text: "Check the health and metadata usage of the pool"
     on: "{node}"
     command: "lvs -a -o+lv_health_status,metadata_percent; vgs"
-    expect: "`Meta%` near 100: it ran full, and needs a larger metadata volume. No size in the column `VFree`: a repair has no room for its copy."
+    expect: "`Meta%` is well below 100. Otherwise, the pool needs a larger metadata volume. A repair also needs free space in the volume group (`VFree`)."
 hold:
-  - text: "Start nothing from the pool and write nothing to it; copy the disks underneath before anything is repaired, if they fail"
+  - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
 press:
-  - text: "With its guests stopped, repair the pool by `lvconvert --repair`, which keeps the old metadata as a copy, then activate it and check the guests' file systems"
+  - text: "Stop the guests on the pool, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
 why: |
-  Which block belongs to which guest stands only in these metadata: a wrong step loses all disks on the pool.
+  Only the metadata of a thin pool records which blocks belong to which volume. An incorrect repair can destroy all
+  disks in the pool.
 not_to_confuse:
-  - "A pool that is only full of data."
+  - "A pool that has only run out of data space."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

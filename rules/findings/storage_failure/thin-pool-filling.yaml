@@ -1,7 +1,7 @@
 id: thin-pool-filling
 class: storage_failure
 title: "LVM thin pool {fill.fields.pool}[[ on {node}]] was nearly full"
-summary: "Thin pool {fill.fields.pool}[[ on {node}]] reached {fill.fields.percent}% of its {fill.fields.what} space[[ at {fill.start}]]."
+summary: "LVM reported[[ at {fill.start}]] that thin pool {fill.fields.pool}[[ on {node}]] was using {fill.fields.percent}% of its {fill.fields.what} space."
 course: fault
 headline:
   subject: "LVM thin pool {fill.fields.pool}[[ on {node}]]"
@@ -12,7 +12,7 @@ headline:
 check: "Thin pool usage warnings"
 component: lvm
 criticality: medium
-severity_reason: "all guests on the pool get write errors once it is full"
+severity_reason: "writes that need new blocks hang or fail once the pool is full"
 confidence: 0.95
 per: node
 merge: 1d
@@ -20,17 +20,17 @@ find:
   - {as: fill, event: storage.thin_filling, where: {percent: {above: 89}}, pick: last, on: same}
   - {as: room, absence: {state: storage.offline, where: {kind: lvmthin}, on: same}, coverage: best_effort}
 look:
-  - text: "See how full data and metadata are, and how much room the volume group has left"
+  - text: "Check the data and metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+data_percent,metadata_percent; vgs"
 hold:
-  - text: "Take no snapshots on the pool, and start no restore onto it"
+  - text: "Do not create snapshots or restore guests on this pool"
 press:
-  - text: "Remove old snapshots and unused disks, run `fstrim` inside the guests, or grow the pool by `lvextend`"
+  - text: "Remove old snapshots and unused disks, run `fstrim` inside the guests, or extend the pool with `lvextend`"
 why: |
-  When it is full, all guests on it get write errors at once.
+  When a thin pool fills up, writes that need new blocks hang or fail for all guests on it.
 not_to_confuse:
-  - "The marks of 80 and 85 per cent, which many pools pass for months."
+  - "Warnings at 80% or 85% usage, at which many pools run for months."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

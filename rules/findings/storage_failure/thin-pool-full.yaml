@@ -1,7 +1,7 @@
 id: thin-pool-full
 class: storage_failure
 title: "LVM thin pool {store.fields.storage}[[ on {node}]] filled up"
-summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[ at {store.start}]].[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[ (first logged at {store.start})]].[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
@@ -28,19 +28,20 @@ find:
 guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
 look:
-  - text: "See how full data and metadata are, and how much room the volume group has left"
+  - text: "Check the data and metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+data_percent,metadata_percent; vgs"
-    expect: "`Data%` or `Meta%` near 100: still full. `VFree`: room to grow."
+    expect: "`Data%` and `Meta%` are well below 100. `VFree` shows the space that is available to extend the pool."
 hold:
-  - text: "Start and restore nothing on the pool. After its first minute writes have failed: paused guests need `qm resume` once there is room, read-only file systems a check"
+  - text: "Do not start or restore guests on this pool until it has free space"
 press:
-  - text: "Grow the pool with `lvextend` if the volume group has room, else remove snapshots or unused disks of guests"
+  - text: "Extend the pool with `lvextend` or remove snapshots and unused disks, then resume paused VMs with `qm resume` and check any guest file systems that became read-only"
     haste: off
 why: |
-  A thin pool can be promised to more guests than it holds. When it is full all of them get write errors or hang; full metadata can damage the pool.
+  A thin pool can be overprovisioned. When it fills up, writes that need new blocks hang and, by default, fail after 60
+  s. Running out of metadata space can also damage the pool.
 not_to_confuse:
-  - "A warning at a fill level below 100 %."
+  - "A usage warning below 100%."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

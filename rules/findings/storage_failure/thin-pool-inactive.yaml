@@ -1,7 +1,7 @@
 id: thin-pool-inactive
 class: storage_failure
 title: "Thin pool {store.fields.storage}[[ on {node}]] was not active"
-summary: "LVM thin pool {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "LVM thin pool {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
@@ -22,17 +22,17 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See why it is not activated"
+  - text: "Check why the pool was not activated"
     on: "{node}"
     command: "lvs -a; journalctl -b -t lvm --no-pager | tail -n 50"
-    expect: "`Manual repair required`: the metadata are damaged. A volume that is already active: it was activated in part, and has to be deactivated first."
+    expect: "no activation errors. `Manual repair required` indicates damaged metadata. If a subvolume is reported as active, deactivate it first."
 hold: []
 press:
-  - text: "Activate it by `lvchange -ay` with its name; if its parts `_tmeta` and `_tdata` are active alone, deactivate them first"
+  - text: "Activate the pool with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
 why: |
-  All guests with disks on the pool stay off until it is active.
+  Guests with disks in a thin pool cannot start until the pool is active.
 not_to_confuse:
-  - "A pool of a volume group that is not meant to be active on this node."
+  - "A pool in a volume group that is not meant to be active on this node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

@@ -1,7 +1,7 @@
 id: thin-pool-metadata-full
 class: storage_failure
 title: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space"
-summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space[[ at {store.start}]]. The kernel switches such a pool to read-only mode.[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space[[ (first logged at {store.start})]]. The kernel switches such a pool to read-only mode.[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
@@ -26,21 +26,22 @@ find:
 guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
 look:
-  - text: "See how full the metadata are, and how much room the volume group has left"
+  - text: "Check the metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+lv_health_status,metadata_percent; vgs"
-    expect: "`Meta%` near 100 while `Data%` is lower: it is the metadata. `VFree`: room for a larger metadata volume and for the copy that a repair makes."
+    expect: "`Meta%` is well below 100. `VFree` shows the space that is available for a larger metadata volume and for a repair."
 hold:
-  - text: "Start nothing from the pool, and take no snapshots on it"
+  - text: "Do not start guests or create snapshots on this pool"
 press:
-  - text: "Stop its guests, deactivate the pool, repair it by `lvconvert --repair`, enlarge its metadata by `lvextend --poolmetadatasize`, activate it, and check the guests' file systems"
+  - text: "Stop the guests on the pool, deactivate it, run `lvconvert --repair` and `lvextend --poolmetadatasize`, then activate it and check the guest file systems"
     haste: off
 later:
-  - text: "Remove snapshots that nobody needs: each one takes room in the metadata, however much space for data is left"
+  - text: "Remove snapshots that are no longer needed, because each one uses metadata space regardless of the free data space"
 why: |
-  The metadata say which block belongs to which guest. Without room for them nothing can be written, and the pool stays read-only until it is repaired.
+  The metadata of a thin pool records which blocks belong to which volume. When the metadata volume fills up, the pool
+  becomes read-only and can require a repair.
 not_to_confuse:
-  - "A pool that is full of data: there the column `Data%` of `lvs` is at 100."
+  - "A pool that has run out of data space. In that case, `lvs` shows `Data%` at 100."
 references:
   - https://man7.org/linux/man-pages/man7/lvmthin.7.html
 examples:

@@ -1,12 +1,12 @@
 id: volume-group-full
 class: storage_failure
 title: "Volume group {store.fields.storage}[[ on {node}]] had too little free space for a new volume"
-summary: "LVM volume group {store.fields.storage}[[ on {node}]] had too little free space for a new volume[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ A task for {task.fields.guest} failed for this reason.]]"
+summary: "LVM volume group {store.fields.storage}[[ on {node}]] had too little free space for a new volume[[ (first logged at {store.start})]].[[ Message: “{store.quote}”.]][[ A task for {task.fields.guest} failed for lack of free space.]]"
 course: event
 headline:
   subject: "Volume group {store.fields.storage}[[ on {node}]]"
   says: "had too little free space for a new volume"
-  consequence: "[[A task for {task.fields.guest} failed for this reason.]]"
+  consequence: "[[A task for {task.fields.guest} failed for lack of free space.]]"
   reason: "volume group {store.fields.storage}[[ on {elsewhere}]] had too little free space"
 impact: {effect: unknown, text: "Task failed"}
 proof: [store, task]
@@ -23,16 +23,16 @@ find:
 guests: "{task.fields.guest}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See how much room is left, and what takes it"
+  - text: "Check the free space in the volume group and list its largest volumes"
     on: "{node}"
     command: "vgs; lvs -o lv_name,vg_name,lv_size --sort -lv_size"
 hold: []
 press:
-  - text: "Remove disks that no guest uses, or add a disk to the group by `vgextend`"
+  - text: "Remove unused guest disks, or add a disk to the volume group with `vgextend`"
 why: |
-  What runs goes on; new disks, restores and migrations to it fail.
+  A full volume group does not affect existing volumes. Creating disks, restoring guests and migrating disks to it fail.
 not_to_confuse:
-  - "A thin pool that is full: there running guests are hit."
+  - "A full thin pool, which also affects running guests."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

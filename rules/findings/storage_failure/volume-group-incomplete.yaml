@@ -1,7 +1,7 @@
 id: volume-group-incomplete
 class: storage_failure
 title: "Volume group {store.fields.storage}[[ on {node}]] was missing a disk"
-summary: "LVM[[ on {node}]] did not find a physical volume of volume group {store.fields.storage}[[, first seen at {store.start}]].[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "LVM[[ on {node}]] did not find a physical volume of volume group {store.fields.storage}[[ (first logged at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Volume group {store.fields.storage}[[ on {node}]]"
@@ -24,19 +24,20 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See which disk is missing, and which volumes lie on it"
+  - text: "Check which physical volume is missing and which logical volumes use it"
     on: "{node}"
     command: "pvs -o+pv_uuid; lvs -a -o+devices,lv_health_status; lsblk"
-    expect: "`[unknown]` or `missing` beside the group: that disk is gone."
+    expect: "no physical volume is shown as `[unknown]` or `missing`."
 hold:
-  - text: "Do not remove the missing disk from the group: that destroys all volumes that lie on it"
+  - text: "Do not remove the missing disk from the volume group, because this destroys all volumes that use it"
     forbids: ["vgreduce"]
 press:
-  - text: "Bring the disk back: cable, slot, controller, or the network storage that it lies on; then activate the group by `vgchange -ay`"
+  - text: "Reconnect the missing disk (check its cable, slot, controller or network storage), then activate the volume group with `vgchange -ay`"
 why: |
-  Guests whose disks lie on it do not start. What lies on other disks of the group goes on.
+  Guests with volumes on a missing physical volume cannot start. Volumes on the other disks of the volume group keep
+  working.
 not_to_confuse:
-  - "A disk that appears some seconds later while the node starts."
+  - "A disk that is detected a few seconds late during boot."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

@@ -1,7 +1,7 @@
 id: volume-group-twice
 class: storage_failure
 title: "{node} had more than one volume group named {store.fields.storage}"
-summary: "{node} found more than one LVM volume group named {store.fields.storage}. LVM does not activate a volume group by an ambiguous name.[[ Message: “{store.quote}”.]][[ Guests with disks on it: {store.fields.lying}.]]"
+summary: "{node} found more than one LVM volume group named {store.fields.storage}. LVM does not activate a volume group by an ambiguous name.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   says: "had duplicate volume groups named {store.fields.storage}"
@@ -25,18 +25,18 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "See both groups with their ids and disks"
+  - text: "List the volume groups with their UUIDs and disks"
     on: "{node}"
     command: "vgs -o vg_name,vg_uuid,vg_size; pvs -o pv_name,vg_name,vg_uuid"
-    expect: "Two lines with one name: the one on the old or foreign disk has to get another."
+    expect: "each name appears only once. If a name appears twice, rename the volume group on the old or foreign disk."
 hold:
-  - text: "Remove neither group before it is clear which one the guests use"
+  - text: "Do not remove either volume group until you know which one the guests use"
 press:
-  - text: "Unplug the old disk, or give its group another name by `vgrename` with its id (duplicate names cannot be told apart otherwise)"
+  - text: "Disconnect the old disk, or rename its volume group with `vgrename`, using the UUID to identify it"
 why: |
-  It happens when a disk of an earlier installation, or a copy of the disk, is built in.
+  Duplicate names usually appear when a disk from an earlier installation or a cloned disk is attached.
 not_to_confuse:
-  - "One group that is seen over several paths: that is a missing multipath configuration."
+  - "One volume group that is visible through several paths, which indicates a missing multipath configuration."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_lvm
 examples:

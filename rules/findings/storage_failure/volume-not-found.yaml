@@ -25,21 +25,21 @@ find:
         - {event: ha_service_start_failed, on: same, between: [gone.start - 1m, gone.end + 10m]}
     coverage: best_effort
 causes:
-  - {name: storage, cause: storage_stall, prior: 0.3, decided_by: "whether other disks of that storage are there"}
-  - {name: configuration, cause: configuration, prior: 0.3, decided_by: "the disk's name in the guest's configuration beside the list of the storage, on all nodes"}
+  - {name: storage, cause: storage_stall, prior: 0.3, decided_by: "whether other volumes on the same storage are available"}
+  - {name: configuration, cause: configuration, prior: 0.3, decided_by: "the volume name in the guest configuration against the content of the storage on all nodes"}
 look:
-  - text: "See which volumes are there, and which are active"
+  - text: "List the volumes and check that they are active"
     on: "{node}"
     command: "lvs -a -o vg_name,lv_name,lv_attr,lv_size; zfs list -t volume,filesystem -o name,used"
-    expect: "An `a` as fifth letter of the attributes: the volume is active. A volume that is not in the list may be on another node."
+    expect: "the volume is listed, for LVM with `a` (active) as its fifth attribute character. A volume that is not listed could be on another node."
 hold:
-  - text: "Do not make a new disk of the same name before it is sure that no node has the old one"
+  - text: "Do not create a disk with the same name until you have checked that no node has the original"
 press:
-  - text: "Start the guest on the node that has the disk, or activate the volume group or pool that it lies on"
+  - text: "Start the guest on the node that has the disk, or activate the volume group or pool that contains it"
 why: |
-  The guest does not start without its disk, and a backup or a replication of it fails.
+  A guest cannot start without its disk. Its backups and replication jobs also fail.
 not_to_confuse:
-  - "An unused disk that was removed on purpose."
+  - "An unused disk that was removed intentionally."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

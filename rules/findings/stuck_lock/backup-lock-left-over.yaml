@@ -15,17 +15,18 @@ per: node
 find:
   - {as: lock, event: lock.stuck_lock_removed, on: same}
 look:
-  - text: "See whether the backup that was cut left something behind"
+  - text: "List the backup storages, and check them for an incomplete backup"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --content backup"
-    expect: "The active backup storages: the newest file of guest {lock.fields.vmid} there may be cut."
+    expect: "the backup storages are `active`. The latest backup of guest {lock.fields.vmid} on them could be incomplete."
 hold: []
 press:
   - text: "Run the backup of guest {lock.fields.vmid} again"
 why: |
-  There is no usable backup of that run; the guest itself is free again.
+  An interrupted backup leaves its lock on the guest and usually produces no usable backup. Proxmox VE removes such
+  locks when it starts the guests at boot.
 not_to_confuse:
-  - "A lock that somebody removed by hand."
+  - "A lock that an administrator removed manually."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

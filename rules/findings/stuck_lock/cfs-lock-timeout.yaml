@@ -12,7 +12,7 @@ phrases:
   lock.fields.reason: {got lock request timeout: could not be acquired, "": was held until its command timed out}
 check: "Cluster lock timeouts"
 criticality: low
-severity_reason: "only the operations that needed this lock failed"
+severity_reason: "a lock timeout affects only the operations that need the lock"
 confidence: 0.9
 per: node
 merge: 10m
@@ -27,26 +27,27 @@ causes:
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 2.0, because: "a storage was unavailable, slow or degraded at that time", state: [storage.offline, storage.slow], on: any, between: [lock.start - 30m, lock.start + 1m]}
-    decided_by: "for a lock `storage-<id>`: a task on any node that hangs in a command on that storage"
+      - {weight: 2.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow], on: any, between: [lock.start - 30m, lock.start + 1m]}
+    decided_by: "the tasks on all nodes for a hung storage command, if the lock is named `storage-<id>`"
   - name: busy
     cause: unknown
     prior: 0.3
-    decided_by: "running tasks of all nodes at that time"
+    decided_by: "the tasks that were running on all nodes at that time"
 look:
-  - text: "See which tasks run on all nodes, and how old the lock is"
+  - text: "List the tasks on all nodes and check the age of the lock"
     on: "any node"
     command: "pvesh get /cluster/tasks; timeout -k 5 10 ls -ld --time-style=full-iso /etc/pve/priv/lock/*"
-    expect: "The time of the lock is that of its last refresh. Older than 120 s: nobody holds it any more."
+    expect: "no task is hung. The timestamp of a lock is that of its last refresh, and a lock older than 120 s is no longer held."
 hold:
-  - text: "Do not remove the lock by hand: it falls to the next one 120 s after its last refresh"
+  - text: "Do not remove the lock manually, because it expires 120 s after its last refresh"
 press:
   - text: "Stop the task that holds the lock, or restore the storage that it is waiting for"
     follows_check: true
 why: |
-  One action at a time may change a shared storage. While its holder hangs, no disk can be made or removed there from any node.
+  A cluster-wide lock allows only one operation at a time on a shared resource. For example, while the holder of a
+  storage lock hangs, no node can create or remove disks on that storage.
 not_to_confuse:
-  - "`no quorum!` in the same message: then the cluster is read-only and the lock is well."
+  - "The same message with `no quorum!`. In that case, /etc/pve is read-only, and the lock is not the cause."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -1,7 +1,7 @@
 id: guest-locked
 class: stuck_lock
 title: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]]"
-summary: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]] when an action was requested[[ at {lock.start}]]. The refusal was logged {lock.fields.count} times."
+summary: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]] when an action was requested[[ at {lock.start}]]."
 course: event
 headline:
   subject: "{guests}"
@@ -16,32 +16,33 @@ check: "Actions refused by guest locks"
 criticality: low
 severity_reason: "a lock blocks management actions, but does not stop a running guest"
 criticality_when:
-  - {to: high, because: "HA failed to start a service or put one into the error state at that time", when: {event: [ha_service_start_failed, ha_service_in_error, ha_service_error_state], on: any, between: [lock.start - 5m, lock.start + 10m]}}
+  - {to: high, because: "HA failed to start a service or put one into the error state around that time", when: {event: [ha_service_start_failed, ha_service_in_error, ha_service_error_state], on: any, between: [lock.start - 5m, lock.start + 10m]}}
 confidence: 0.75
 confidence_when:
-  - {add: -0.25, because: "the logs do not show whether a task held the lock at that time", when: {state: lock.met, where: {held: untold, guest: "{lock.fields.guest}"}, on: same}}
+  - {add: -0.25, because: "it is unknown whether a task held the lock at that time", when: {state: lock.met, where: {held: untold, guest: "{lock.fields.guest}"}, on: same}}
 per: node
 merge: 30m
 find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
 guests: "{lock.fields.guest}"
 look:
-  - text: "See whether {guests} is still locked, and which tasks may hold the lock"
+  - text: "Check whether the guest is still locked and which tasks could hold the lock"
     on: "{node}"
     command: "{tool} config {vmid} | grep ^lock; pvesh get /cluster/tasks"
-    expect: "No line `lock:`: it is free again. A running backup, migration or snapshot of it: wait for its end."
+    expect: "the output has no `lock:` line. If a backup, migration or snapshot of the guest is running, wait for it to finish."
 hold:
-  - text: "Do not unlock before it is certain on all nodes that the action which set the lock is over"
+  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
-  - text: "Remove the lock"
+  - text: "Remove the lock from the guest"
     on: "{node}"
-    caution: "Only if no backup, migration or snapshot of the guest runs on any node: two actions would work on the same disks."
+    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
 why: |
-  A lock that outlives its task keeps the guest from being started, moved, changed or backed up. A node's boot removes only backup locks.
+  A lock that remains after its task has ended prevents the guest from being started, migrated, changed or backed up. A
+  reboot of the node removes only backup locks.
 not_to_confuse:
-  - "The lock of a backup or migration that runs: it goes with it."
-  - "`suspended`: the guest is hibernated, as it should be."
+  - "The lock of a running backup or migration, which is released when the task ends."
+  - "The `suspended` lock of a hibernated guest, which is expected."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#_locks
 examples:

@@ -21,21 +21,22 @@ per: node
 find:
   - {as: place, state: guest.placement, where: {about: lock}, on: same}
 look:
-  - text: "See which tasks run on all nodes"
+  - text: "List the tasks on all nodes"
     on: "any node"
     command: "pvesh get /cluster/tasks"
-    expect: "A running backup, migration or snapshot of {guests}: wait for its end."
+    expect: "no backup, migration or snapshot of {guests} is running. Otherwise, wait for it to finish."
 hold:
-  - text: "Do not unlock before it is certain on all nodes that the action which set the lock is over"
+  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
-  - text: "Remove the lock; HA then starts {guests}"
+  - text: "Remove the lock so that HA can start {guests}"
     on: "{place.fields.home}"
-    caution: "Only when no task on any node works on the guest: two actions would work on the same disks."
+    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
 why: |
-  Recovery removes the locks of backups, migrations, snapshots and clones. This one stays, and a locked guest does not start: the service ends in error.
+  HA recovery removes the locks of backups, migrations, snapshots and clones. Other locks remain and prevent the guest
+  from starting, so the HA service enters the error state.
 not_to_confuse:
-  - "A guest that is being created or restored right now."
+  - "A guest that is currently being created or restored."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#_locks
 examples:

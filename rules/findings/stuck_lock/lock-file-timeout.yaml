@@ -1,7 +1,7 @@
 id: lock-file-timeout
 class: stuck_lock
 title: "Actions[[ on {node}]] timed out waiting for a lock file"
-summary: "{lock.count} actions[[ on {node}]] timed out waiting for a lock file[[ from {lock.start}]][[ to {lock.end}]].[[ The first waited for {lock.fields.file}.]]"
+summary: "Several actions[[ on {node}]] timed out waiting for a lock file[[, including {lock.fields.file}]]."
 course: event
 intermittent: true
 headline:
@@ -10,7 +10,7 @@ headline:
   detail: "[[{lock.fields.file}]]"
 check: "Lock file timeouts"
 criticality: low
-severity_reason: "only the actions that needed the lock failed"
+severity_reason: "a lock timeout affects only the actions that need the lock"
 confidence: 0.8
 per: node
 merge: 30m
@@ -21,18 +21,19 @@ find:
     within: 30m
   - {as: memory, absence: {state: memory.short, on: same, between: [lock.start - 10m, lock.end + 10m]}, coverage: best_effort}
 look:
-  - text: "See who holds the lock file"
+  - text: "Check which process holds the lock file"
     on: "{node}"
     command: "lslocks -u -o COMMAND,PID,PATH | grep -i pve"
 hold:
-  - text: "Do not delete the lock file: the lock is with the process, not with the file"
+  - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 press:
   - text: "Check whether the process that holds the lock is waiting for a storage or an unresponsive guest, and stop it if it hangs"
     follows_check: true
 why: |
-  Such a lock goes with its process; a process that hangs in storage keeps it for as long as the storage hangs.
+  A file lock is released when its process exits. A process that is blocked on storage I/O holds the lock until the
+  storage responds.
 not_to_confuse:
-  - "The lock line in a guest's configuration."
+  - "The `lock:` line in a guest configuration."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#_locks
 examples:

@@ -38,23 +38,23 @@ find:
   - {as: lock, state: lock.set, where: {held: "no"}, on: same}
 guests: "{lock.fields.guest}"
 look:
-  - text: "See whether a task on any node still works on {lock.fields.guest}"
+  - text: "Check whether a task for {lock.fields.guest} is still running on any node"
     on: "any node"
     command: "pvesh get /cluster/tasks"
-    expect: "Nothing about {lock.fields.guest}: the lock was left behind."
+    expect: "no running task is listed for {lock.fields.guest}, which confirms that the lock is stale."
 hold:
-  - text: "Do not unlock before it is certain on all nodes that the action which set the lock is over"
+  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
-  - text: "Remove the lock of {lock.fields.guest}"
+  - text: "Remove the lock from {lock.fields.guest}"
     on: "{node}"
-    caution: "Only when no task on any node works on the guest: two actions would work on the same disks."
+    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{lock.fields.tool} unlock {lock.fields.vmid}"
 why: |
-  A locked guest does not start, move or get backed up. A boot of the node removes backup locks only; a recovery by HA removes most, but not
-  those of create, disk and restore.
+  A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery
+  removes most locks, but not those of create, disk and restore operations.
 not_to_confuse:
-  - "`suspended`: a hibernated guest, as it should be."
-  - "A backup of many guests, whose task names none of them."
+  - "The `suspended` lock of a hibernated guest, which is expected."
+  - "A running backup job for several guests, whose task does not name them."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#_locks
 examples:
