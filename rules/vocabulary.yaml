@@ -220,7 +220,7 @@ states:
     met: {fields: guest vmid lock held count closed_by}
 
   volume:
-    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written, shown_by: zfs_list}
+    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run, shown_by: zfs_list}
     orphan: {fields: guest disk volume source target rule ha, shown_by: zfs_list lvs}
 
   job:

@@ -185,6 +185,7 @@ class ReplicationState(Struct, frozen=True):
     cut_at: Instant | None = None
     jobid: str = ""
     evidence: Evidence | None = None
+    next_run: Instant | None = None
 
 
 class Estate(Struct, frozen=True):

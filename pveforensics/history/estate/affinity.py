@@ -51,36 +51,39 @@ def _conflicts(rules: Sequence[AffinityRule], nodes: int) -> Iterator[tuple[Sequ
     uses = Counter(sid for rule in affine for sid in rule.resources)
     for rule in affine:
         if twice := [sid for sid in rule.resources if uses[sid] > 1]:
-            yield [rule], f"{min(twice)} stands in more than one node-affinity rule"
+            yield [rule], f"{min(twice)} is in more than one node affinity rule"
     for rule in others:
         members = rule.resources
         if len(members) < 2:
             yield [rule], "it names fewer than two resources"
         elif rule.kind == "apart" and len(members) > nodes > 0:
-            yield [rule], f"it keeps {len(members)} resources apart on {nodes} nodes"
+            yield [rule], f"it separates {len(members)} resources, but the cluster has only {nodes} nodes"
         for other in others:
             if rule.kind != other.kind and len(members & other.resources) > 1:
-                yield [rule], f"rule {other.id} keeps {other.kind} two of its resources"
+                yield [rule], f"rule {other.id} keeps two of its resources {other.kind}"
     for group, joined in groups:
         for rule in others:
             if rule.kind == "apart" and len(group & rule.resources) > 1:
                 names = join_names([each.id for each in joined])
-                yield [rule, *joined], f"{names} together keep in one place what {rule.id} keeps apart"
+                yield [rule, *joined], f"resources that {rule.id} keeps apart are kept together by {names}"
     for rule in others:
         paired = [each for each in affine if rule.resources & each.resources]
         if any(len(set(each.nodes.values())) > 1 for each in paired):
             yield (
                 [rule, *paired],
-                "a guest that is kept together with or apart from others is bound to nodes of several priorities",
+                "a guest in a resource affinity rule also has a node affinity rule with several priorities",
             )
         bound = rule.resources & {sid for each in paired for sid in each.resources}
         allowed = {node for each in paired for node in each.nodes}
         if rule.kind == "apart" and len(allowed) < len(bound):
-            yield [rule, *paired], f"{len(bound)} resources are to be kept apart on {len(allowed)} nodes"
+            yield (
+                [rule, *paired],
+                f"{len(bound)} resources must be kept apart, but the number of allowed nodes is {len(allowed)}",
+            )
     for group, joined in groups:
         paired = [each for each in affine if group & each.resources]
         if len(paired) > 1:
-            yield [*joined, *paired], "resources that are kept together stand in several node-affinity rules"
+            yield [*joined, *paired], "resources that are kept together are in several node affinity rules"
 
 
 def _kept_together(rules: Iterable[AffinityRule]) -> list[frozenset[str]]:

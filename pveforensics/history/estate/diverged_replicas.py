@@ -265,6 +265,7 @@ def _diverged(pair: VolumePair, fault: CopyFault, ha: str) -> Interval:
         "last": Instant(newest * SECOND).utc_words() if newest else "",
         "age": duration_words(listed_at - newest) if newest and listed_at > newest else "",
         "ha": ha,
+        "next_run": pair.sync.next_run.utc_words() if pair.sync.next_run is not None else "",
         **fault.facts,
     }
     return Interval(f"volume:{pair.dataset}@{pair.job.target}", "diverged", None, None, fields, fault.lines)

@@ -8,6 +8,7 @@ from pveforensics.history.estate import Disk, Estate, ReplicationJob, copied_run
 from pveforensics.history.estate.replication_runs import GRACE_S, INTERVALS, longest_interval
 from pveforensics.history.evidence import distinct_lines, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.model import Interval
 from pveforensics.timebase import DAY, SECOND, Instant, duration_words
 
@@ -37,8 +38,8 @@ def find_data_ages(
     """Of guests that were down the name and, where replicas were used, the age of the data in seconds; each with the place of its interval."""
     for index, each in enumerate(intervals):
         if _is_down(each):
-            guest, recovered = estate.guests.get(_sid(each)), _recovered(view, estate, each)
-            yield index, {"name": guest.name if guest is not None else ""}
+            recovered = _recovered(view, estate, each)
+            yield index, {"name": _name_of(view, estate, _sid(each))}
             if recovered is not None and recovered.age is not None:
                 yield index, {"data_age_s": f"{recovered.age:.0f}"}
 
@@ -67,7 +68,7 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         fields = {
             "guest": sid,
             "vmid": job.vmid,
-            "name": estate.guests[sid].name if sid in estate.guests else "",
+            "name": _name_of(view, estate, sid),
             "node_before": found.before,
             "node_after": found.after,
             "jobid": job.id,
@@ -98,6 +99,12 @@ def _restored_from_backup(view: TimelineIndex, vmid: str, since: Instant | None)
     )
     good = ((at, task) for at, task in tasks if task.get("tid") == vmid and task.get("status", "").startswith("OK"))
     return min((at for at, task in good if task.get("type") in ("qmrestore", "vzrestore")), default=None)
+
+
+def _name_of(view: TimelineIndex, estate: Estate, sid: str) -> str:
+    """Return the name of a guest from its configuration, or else from a guest list."""
+    configured = estate.guests[sid].name if sid in estate.guests else ""
+    return configured or listed_names(view).get(sid, "")
 
 
 def _is_down(each: Interval) -> bool:
@@ -202,8 +209,9 @@ def _job(estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob |
     """The job that copied the guest between the two nodes, in whichever direction it stands now: a recovery turns it round."""
     if not before or not after or before == after or not vmid:
         return None
-    if estate.jobs is None and any(sync.vmid == vmid and sync.target == after for sync in estate.syncs):
-        return ReplicationJob("", vmid, after, before)
+    recorded = [sync.jobid for sync in estate.syncs if (sync.vmid, sync.target) == (vmid, after)]
+    if estate.jobs is None and recorded:
+        return ReplicationJob(recorded[0], vmid, after, before)
     return next(
         (job for job in estate.jobs_of(vmid) if {job.target, job.source or job.target} <= {before, after}), None
     )

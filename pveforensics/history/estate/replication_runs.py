@@ -78,11 +78,18 @@ def replication_states(view: TimelineIndex, copies: CopiesOfEtcPve) -> tuple[Rep
         seen = dump.at or max(filter(None, shown), default=None)
         for row in dump.rows:
             sync = _state(view, dump, row, seen)
-            found.setdefault((sync.vmid, sync.source, sync.target), sync)
+            _record_state(found, sync)
     pairs = {(vmid, target) for vmid, source, target in found if source not in NAMELESS}
     return tuple(
         sync for (vmid, source, target), sync in found.items() if source not in NAMELESS or (vmid, target) not in pairs
     )
+
+
+def _record_state(found: dict[tuple[str, str, str], ReplicationState], sync: ReplicationState) -> None:
+    """Keep the first state of a job, and add its next run, which only `pvesr status` shows."""
+    key = sync.vmid, sync.source, sync.target
+    first = found.get(key, sync)
+    found[key] = replace(first, next_run=first.next_run or sync.next_run)
 
 
 def _epoch(row: Mapping[str, str], key: str) -> Instant | None:
@@ -112,7 +119,16 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         cut_at=cut_at,
         jobid=row.get("job", ""),
         evidence=evidence_of_row(dump, row),
+        next_run=_next_run(view, dump, row),
     )
+
+
+def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Instant | None:
+    """Return the next run that `pvesr status` shows, unless the logs of the node already extend past it."""
+    due = row_time(view, dump.node, row.get("next_sync", "").replace("_", " "))
+    last_sign = view.last_sign(dump.node)
+    is_past = due is not None and last_sign is not None and due.us < last_sign.us
+    return None if is_past else due
 
 
 INTERVALS = 2  # a job may be late by one run, not by more

@@ -59,8 +59,8 @@ _KINDS = (
     "task.start",
     "task.end",
 )
-_NUMBER = re.compile(r"[1-9]\d{2,8}", re.ASCII)
-_UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{2,8})\.scope|pve-container@(?P<ct>[1-9]\d{2,8})\.service)", re.ASCII)
+_NUMBER = re.compile(r"[1-9]\d{0,8}", re.ASCII)
+_UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d{0,8})\.service)", re.ASCII)
 
 
 class GuestWord(Struct, frozen=True):

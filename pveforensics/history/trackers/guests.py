@@ -12,6 +12,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
+from pveforensics.history.trackers.guest_listings import confirm_by_listing
 from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
@@ -32,11 +33,13 @@ class _TrackedGuest(Struct):
 
     `since` is when it went down (None if before the log), and `start_basis` what shows that. `handed` is the CRM's
     order to start it, `bookkeeping` the HA state that followed the failure without showing a start, and `last_start`
-    what ended its latest downtime. `source` is the node that it is being migrated from.
+    what ended its latest downtime. `source` is the node that it is being migrated from. `missed` are the times at
+    which the CRM lost contact with a node.
     """
 
     name: str
     deaths: Sequence[NodeDeath]
+    missed: Sequence[NodeDeath]
     home: str = ""
     source: str = ""
     migrating_since_us: int = 0
@@ -123,7 +126,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     deaths, configured = find_node_deaths(view), configured_guests(view)
     ends = [death for death in deaths if death.sure]
     changes = sorted((*guest_kills(view), *guest_changes(view)), key=lambda word: word.at.us)
-    guests = {name: _TrackedGuest(name, deaths) for name in (*(word.guest for word in changes), *configured)}
+    missed = _nodes_missed_by_crm(view)
+    guests = {name: _TrackedGuest(name, deaths, missed) for name in (*(word.guest for word in changes), *configured)}
     _read_in_order(guests, changes, ends)
     for name, guest in guests.items():
         guest.starts_unseen()
@@ -134,7 +138,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     return (
         *found,
-        *running_at_end(view, starts, changes),
+        *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
         *_waiting_guests(guests, configured, ends),
         *_fallen_in_turn(view, found, ends),
     )
@@ -282,9 +286,11 @@ def _start_at_node_end(guest: _TrackedGuest) -> None:
     since = guest.since
     if since is None or guest.start_basis != "ha_state":
         return
-    gone = next((death for death in reversed(guest.deaths) if death.node == guest.before and death.holds(since)), None)
+    # The CRM notices a loss last, so its report counts only if nothing else shows the end of the node.
+    signs = (*reversed(guest.deaths), *reversed(guest.missed))
+    gone = next((death for death in signs if death.node == guest.before and death.holds(since)), None)
     if gone is not None:
-        guest.since, guest.start_basis = gone.at, "node_end"
+        guest.since, guest.start_basis = gone.at, "ha_state" if gone in guest.missed else "node_end"
         guest.evidence[:0] = gone.evidence[:1]
 
 
@@ -441,6 +447,15 @@ def find_node_deaths(view: TimelineIndex) -> list[NodeDeath]:
     ]
     deaths = filter(None, (_as_peers_tell(view, gone, own) for gone in unreachable_nodes(view)))
     return sorted((*own, *deaths), key=lambda death: (death.at.us, death.node))
+
+
+def _nodes_missed_by_crm(view: TimelineIndex) -> list[NodeDeath]:
+    """Return each change of a node from `online` to `unknown`, which explains a fence state in the next minutes only."""
+    return [
+        NodeDeath(at, view.resolve(event.fields.get("node", "")), at, event.evidence[:1], sure=False)
+        for at, event in sorted(view.events_of_all("crm_node_state_changed"), key=lambda each: each[0].us)
+        if (event.fields.get("from"), event.fields.get("to")) == ("online", "unknown")
+    ]
 
 
 def _line_of_end(view: TimelineIndex, boot: Boot, end: Instant) -> tuple[Evidence, ...]:

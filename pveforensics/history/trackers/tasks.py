@@ -16,12 +16,12 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest_changes import name_guest
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import Event, Evidence, Interval, NodeClock
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import is_vague, shorten_command, unwrap_reason
 from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import DAY, SECOND, Instant
+from pveforensics.timebase import DAY, SECOND, Instant, TimeBasis
 
 NO_FAILURE = (
     "OK",
@@ -83,14 +83,10 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
     tasks: dict[str, NodeTask] = {}
     for fields, status, start, end, lines in _mentions_of_tasks(view, node):
         number, kind, guest = fields.get("tid", ""), fields.get("type", ""), fields.get("guests", "")
-        if not guest and number.isdigit() and 3 <= len(number) <= 9:
+        if not guest and _is_vmid(number, kind):
             guest = name_guest(view, number, kind)
         begun, ticks = int(fields.get("starttime") or "0", 16), int(fields.get("pstart") or "0", 16)
-        upid = (
-            ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid"))
-            if begun
-            else ""
-        )
+        upid = _upid_of(fields) if begun else ""
         task = NodeTask(
             node,
             kind,
@@ -160,48 +156,89 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
 
 def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """`reason` is the line that says why, without those that passed it on."""
+    """Yield each failed task from its start to its failure. The interval has no end if that time is unknown."""
     for task in tasks_of_node(view, node):
         if not task.status or task.type in CONSOLE_TASKS or task.status.startswith(NO_FAILURE):
             continue
-        guest, reason, lines, target = task.guest, task.reason, task.evidence, task.target
-        start, end = (
-            task.start,
-            task.end if task.end is None or task.start is None or task.end.us >= task.start.us else task.start,
-        )
-        if task.type == "vzdump" and start is not None:
-            span = start.us - SECOND, (end.us if end is not None else when_overtaken(view, node, start.us)) + SECOND
-            jobs = (
-                _STORAGE.search(event.fields["cmd"])
-                for _, event in view.events_between(node, *span, "backup.job_start")
-            )
-            target = target or next((job[1] for job in jobs if job), "")
-            # a backup of several guests ends with "job errors": which ones failed, when and why, stands in the lines before
-            failed = view.events_between(node, *span, "backup.guest_failed")
-            # the lines of a task's own log are dated by its begin
-            if failed := [each for each in failed if each[0].error_us < 60 * SECOND] or failed:
-                events, start, end = [event for _, event in failed], failed[0][0], failed[-1][0]
-                lines = tuple(dict.fromkeys((*lines, *first_lines(events, 4))))[:4]
-                if not guest:
-                    guest = " ".join(dict.fromkeys(name_guest(view, event.fields["vmid"]) for event in events))
-                    reason = unwrap_reason(events[0].fields.get("reason", ""))
-        if task.type == "vzstart" and is_vague(reason):
-            reason = _said_by_hook(view, node, task) or reason
-        error, reason = shorten_command(task.status)[:300], "" if is_vague(reason) else reason.rstrip(".! ")[:300]
-        fields = {
-            "type": task.type,
-            "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
-            "guest": guest,
-            "error": error,
-            "told": error if reason in error else f"{error} ({reason})",
-            "user": task.user,
-            "target": target,
-            "reason": reason,
-            "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
-        }
-        yield Interval(
-            f"task:{task.type or 'task'}:{guest.partition(':')[2]}@{node}", "failed", start, end, fields, lines
-        )
+        failure = replace(task, start=_start_on_clock_of_end(view, task))
+        if task.type == "vzdump":
+            failure = _with_lines_of_backup(view, failure)
+        if task.type == "vzstart" and is_vague(task.reason):
+            failure = replace(failure, reason=_said_by_hook(view, node, failure) or task.reason)
+        yield _failure_interval(failure)
+
+
+def _start_on_clock_of_end(view: TimelineIndex, task: NodeTask) -> Instant | None:
+    """Return the start of a task on the clock of its end.
+
+    A UPID holds UTC, which is not comparable with a log timestamp whose time zone is only assumed.
+    """
+    if task.start is None or task.end is None:
+        return task.start
+    clock = view.timeline.clocks.get(task.node, NodeClock())
+    if task.end.basis is TimeBasis.STATED or clock.timezone is not None:
+        return min(task.start, task.end)
+    return min(_logged_starts(view, task.node).get(task.upid, task.end), task.end)
+
+
+@remembered
+def _logged_starts(view: TimelineIndex, node: str) -> Mapping[str, Instant]:
+    """Return the timestamps of the `starting task` lines of a node by UPID."""
+    return {_upid_of(event.fields): at for at, event in view.dated_events(node, "task.start")}
+
+
+def _upid_of(fields: Mapping[str, str]) -> str:
+    return ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid"))
+
+
+def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
+    """Add the storage, guests, reason and times from the lines of a backup job, which itself ends with "job errors"."""
+    if task.start is None:
+        return task
+    until_us = task.end.us if task.end is not None else when_overtaken(view, task.node, task.start.us)
+    span = task.start.us - SECOND, until_us + SECOND
+    jobs = view.events_between(task.node, *span, "backup.job_start")
+    storages = (_STORAGE.search(event.fields["cmd"]) for _, event in jobs)
+    task = replace(task, target=task.target or next((found[1] for found in storages if found), ""))
+    failed = view.events_between(task.node, *span, "backup.guest_failed")
+    # Lines of a task log that have no timestamp are dated by the start of the task, which is not when they failed.
+    if dated := [each for each in failed if each[0].error_us < 60 * SECOND]:
+        failed, task = dated, replace(task, start=dated[0][0], end=dated[-1][0])
+    return _with_failed_guests(view, task, [event for _, event in failed])
+
+
+def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]) -> NodeTask:
+    if not failed:
+        return task
+    task = replace(task, evidence=tuple(dict.fromkeys((*task.evidence, *first_lines(failed, 4))))[:4])
+    if task.guest:
+        return task
+    guests = " ".join(dict.fromkeys(name_guest(view, event.fields["vmid"]) for event in failed))
+    return replace(task, guest=guests, reason=unwrap_reason(failed[0].fields.get("reason", "")))
+
+
+def _failure_interval(task: NodeTask) -> Interval:
+    """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
+    error = shorten_command(task.status)[:300]
+    reason = "" if is_vague(task.reason) else task.reason.rstrip(".! ")[:300]
+    fields = {
+        "type": task.type,
+        "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
+        "guest": task.guest,
+        "error": error,
+        "told": error if reason in error else f"{error} ({reason})",
+        "user": task.user,
+        "target": task.target,
+        "reason": reason,
+        "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
+    }
+    subject = f"task:{task.type or 'task'}:{task.guest.partition(':')[2]}@{task.node}"
+    return Interval(subject, "failed", task.start, task.end, fields, task.evidence)
+
+
+def _is_vmid(number: str, task_type: str) -> bool:
+    """Return whether the ID of a task is a VMID. A short number can also be that of a Ceph OSD."""
+    return number.isdigit() and len(number) <= 9 and (len(number) >= 3 or task_type.startswith(("qm", "vz", "ha")))
 
 
 _STORAGE = re.compile(r" --storage (\S+)")

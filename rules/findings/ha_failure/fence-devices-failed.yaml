@@ -1,7 +1,7 @@
 id: fence-devices-failed
 class: ha_failure
 title: "No fence device could power off {failed.fields.node}"
-summary: "HA[[ on {node}]] tried all fence devices for {failed.fields.node}[[ at {failed.start}]] without success. HA does not recover the guests of a node until it is fenced."
+summary: "HA[[ on {node}]] reported[[ at {failed.start}]] that all fence devices for {failed.fields.node} had failed. HA does not recover the guests of a node until it is fenced."
 headline:
   subject: "HA"
   says: "could not fence {failed.fields.node} with any fence device"
@@ -17,18 +17,19 @@ merge: 1h
 find:
   - {as: failed, event: ha_fencing_failed, on: same}
 look:
-  - text: "See what HA knows of the node, and which devices are set"
+  - text: "Check the HA state of {failed.fields.node} and the configured fence devices"
     on: "any node"
     command: "ha-manager status --verbose && cat /etc/pve/ha/fence.cfg"
 hold:
-  - text: "Start none of its guests elsewhere before {failed.fields.node} is certainly off"
+  - text: "Do not start the guests of {failed.fields.node} on another node until you have confirmed that it is powered off"
 press:
-  - text: "Switch {failed.fields.node} off by hand, at its management controller or its power"
+  - text: "Power off {failed.fields.node} manually through its BMC or on site"
     while: lasting
 why: |
-  With hardware fencing HA waits until a device confirms that the node is off; otherwise two nodes might write to the same disks.
+  With hardware fencing, HA waits until a fence device confirms that the node is powered off. Otherwise, two nodes could
+  write to the same disks.
 not_to_confuse:
-  - "Fencing by the watchdog, which needs no device."
+  - "Watchdog-based fencing, which needs no fence device."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

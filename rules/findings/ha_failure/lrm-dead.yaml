@@ -1,7 +1,7 @@
 id: lrm-dead
 class: ha_failure
 title: "The HA agent (LRM)[[ on {node}]] is dead[[ (pve-ha-lrm is {dead.fields.startup})]]"
-summary: "The local resource manager (LRM)[[ on {node}]] has not updated its status[[ since {dead.start}]].[[ The pve-ha-lrm service is {dead.fields.startup}.]] Without it, HA does not start, stop or monitor guests on that node. If its watchdog is armed, the node resets."
+summary: "The status of the local resource manager (LRM)[[ on {node}]] is outdated.[[ The pve-ha-lrm service is {dead.fields.startup}.]] Without the LRM, HA does not start, stop or monitor guests on that node. If its watchdog is armed, the node resets."
 headline:
   subject: "The HA agent (LRM)[[ on {node}]]"
   says: "went down"
@@ -39,36 +39,37 @@ causes:
     prior: -1.0
     for:
       - {weight: 5.0, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
-    decided_by: "`systemctl is-enabled pve-ha-lrm` on the node"
+    decided_by: "the output of `systemctl is-enabled pve-ha-lrm` on the node"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-ha-lrm on the node"}
 look:
-  - text: "See whether the HA agent (pve-ha-lrm) is disabled, stopped or hanging"
+  - text: "Check whether the HA agent (pve-ha-lrm) is disabled, stopped or hung"
     on: "{node}"
     command: "systemctl status pve-ha-lrm --no-pager; journalctl -u pve-ha-lrm --since {dead.start} --no-pager | head -n 100"
-    expect: "`disabled` or `inactive`: it does not start by itself. `active` with an old last line: it hangs, mostly on storage or on the cluster file system."
+    expect: "the service is `enabled` and `active`. If it is `active` but its status is outdated, it is hung, usually on storage or pmxcfs (/etc/pve)."
 hold:
-  - text: "Do not kill or restart a hanging pve-ha-lrm: if its watchdog is armed, {node} is reset within 10 s"
+  - text: "Do not kill or restart a hung pve-ha-lrm, because an armed watchdog then resets {node}"
     forbids: ["systemctl restart pve-ha-lrm", "systemctl kill pve-ha-lrm"]
     where: {startup: ""}
 press:
-  - text: "If pve-ha-lrm hangs, restore the storage or the /etc/pve access that it is waiting for; it then resumes automatically"
+  - text: "If pve-ha-lrm is hung, restore the storage or the /etc/pve access that it is waiting for"
     follows_check: true
     while: lasting
     where: {startup: ""}
-  - text: "See in `ha-manager status` where the guests run, then switch HA on again"
+  - text: "Check where the guests are running with `ha-manager status`, then enable the HA services again"
     on: "{node}"
     command: "systemctl enable --now pve-ha-lrm pve-ha-crm"
     while: lasting
     where: {startup: disabled}
-  - text: "See in `ha-manager status` where the guests run, then switch HA on again"
+  - text: "Check where the guests are running with `ha-manager status`, then enable the HA services again"
     on: "{node}"
     command: "systemctl unmask pve-ha-lrm pve-ha-crm && systemctl enable --now pve-ha-lrm pve-ha-crm"
     while: lasting
     where: {startup: masked}
 why: |
-  `old timestamp - dead?` means that the LRM's status is older than 30 seconds. The manager cannot do anything with the node's services.
+  `old timestamp - dead?` means that the status of the LRM is more than 30 seconds old. The HA manager depends on the
+  LRM to start, stop and migrate the guests of a node.
 not_to_confuse:
-  - "A status read on a node without quorum: its copy of /etc/pve is frozen, and every LRM but its own looks dead."
+  - "A status that was read on a node without quorum. Its /etc/pve is not updated, so the other LRMs appear dead."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

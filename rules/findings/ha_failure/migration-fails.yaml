@@ -1,7 +1,7 @@
 id: migration-fails
 class: ha_failure
 title: "HA could not migrate {guests}"
-summary: "HA tried to migrate {guests}[[ at {fail.at}]], and the migration failed.[[ A migration to {place.fields.nodes} may fail because {place.fields.why}.]]"
+summary: "HA reported a failed migration of {guests}[[ at {fail.at}]].[[ A migration to {place.fields.nodes} may fail because {place.fields.why}.]]"
 headline:
   subject: "{guests}"
   says: "could not be migrated by HA"
@@ -22,21 +22,21 @@ find:
   - {as: place, state: guest.placement, where: {guest: "{fail.fields.sid}", about: disk, verdict: start_fails}, on: any, optional: true}
 guests: "{fail.fields.sid}"
 look:
-  - text: "See why the last move failed"
+  - text: "Check why the last migration failed"
     on: "the node of {guests}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
-    expect: "The newest `qmigrate` or `vzmigrate`: `pvenode task log` with its UPID shows what was missing."
+    expect: "the list includes the failed `qmigrate` or `vzmigrate` task. Run `pvenode task log` with its UPID to see the error."
 hold: []
 press:
-  - text: "If HA still tries, take the node that {guests} cannot move to out of its rules of HA (Datacenter, HA, Affinity Rules or Groups)"
+  - text: "If HA keeps retrying, remove the target node from the HA rule or group of {guests} (Datacenter > HA)"
     follows_check: true
   - text: "If the migration was requested manually, fix the error in its task log and migrate the guest again"
     follows_check: true
 why: |
-  A failed move does not harm the guest: it goes on where it is. But what keeps it from the other node will also keep HA from starting it
-  there after a failure.
+  A failed migration normally leaves the guest running on its current node. The same fault can also prevent HA from
+  recovering the guest on the target node after a failure.
 not_to_confuse:
-  - "The error state, in which HA does not look after the guest any more."
+  - "The error state, in which HA no longer manages the guest."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -1,7 +1,7 @@
 id: moved-back-and-forth
 class: ha_failure
 title: "HA moved {guests} back and forth"
-summary: "HA began {move.count} migrations of {guests} in quick succession[[, starting at {move.start}]]."
+summary: "HA began at least four migrations of {guests} within ten minutes.[[ The first was logged at {move.start}.]]"
 headline:
   subject: "{guests}"
   says: "was moved back and forth by HA"
@@ -25,19 +25,19 @@ find:
     coverage: best_effort
 guests: "{first.fields.sid}"
 look:
-  - text: "See where HA has its guests now, and whether it still moves one"
+  - text: "Check where the HA guests are running and whether a migration is in progress"
     on: "any node"
     command: "ha-manager status"
-    expect: "No service in the state `migrate`: the moves are over."
+    expect: "no service is in the `migrate` state."
 hold:
-  - text: "Do not move {guests} by hand while HA still does"
+  - text: "Do not migrate {guests} manually while HA is migrating it"
 press: []
 later:
-  - text: "Look whether rules or priorities of HA contradict each other"
+  - text: "Check the HA rules and node priorities for conflicts"
 why: |
-  Each move costs network and memory of both nodes, and the guest stands still for a moment each time.
+  Each migration uses network bandwidth and memory on both nodes. It also pauses a VM briefly and restarts a container.
 not_to_confuse:
-  - "Nodes that are emptied one after the other for an upgrade: there each guest moves once or twice."
+  - "A rolling upgrade, in which each guest is migrated once or twice."
 references:
   - https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog
 examples:

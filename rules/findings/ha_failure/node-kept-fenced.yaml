@@ -1,7 +1,7 @@
 id: node-kept-fenced
 class: ha_failure
 title: "HA keeps {node} in the fence state although the node is back online"
-summary: "HA has kept {node} in the fence state since {kept.start}. The node was running at least ten minutes later, but HA does not migrate or recover guests to a node in that state."
+summary: "HA set {node} to the fence state at {kept.start}, and no later change of that state was detected. The node was running at least ten minutes later, but HA does not migrate or recover guests to a node in that state."
 headline:
   says: "entered the HA fence state"
   since: "has been stuck in the HA fence state"
@@ -20,20 +20,21 @@ per: node
 find:
   - {as: kept, state: node.kept_fenced, on: same}
 look:
-  - text: "See what HA thinks of each node"
+  - text: "Check the HA state of each node"
     on: "any node"
     command: "ha-manager status --verbose | grep -A8 node_status"
-    expect: "`online` for each node: HA counts on it again."
+    expect: "every node is `online`."
 hold: []
 press:
-  - text: "Restart the local HA daemon of {node}, which then lets go of its lock, so that HA can end the fence"
+  - text: "Restart pve-ha-lrm on {node} to release its lock, so that HA can complete the fencing"
     on: "{node}"
     command: "systemctl restart pve-ha-lrm"
-    caution: "Only while no guest under HA runs on {node}."
+    caution: "Do this only while no HA guest is running on {node}."
 why: |
-  A cluster with such a node has one place less to go than everybody believes, which shows only at the next failure.
+  A node in the fence state is not available as a recovery target. The reduced capacity often goes unnoticed until the
+  next failure.
 not_to_confuse:
-  - "A fence that takes its usual two minutes."
+  - "Normal fencing, which takes about two minutes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

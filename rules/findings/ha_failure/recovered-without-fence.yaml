@@ -1,7 +1,7 @@
 id: recovered-without-fence
 class: ha_failure
 title: "HA started {guests} on {node} although {twice.fields.other} had not been reset"
-summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The watchdog had not reset {twice.fields.other}: its log continues in the same boot and shows no earlier stop of the guest.[[ Both instances ran for {twice.duration}.]] Disks on shared storage may be corrupted."
+summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The log of {twice.fields.other} continues in the same boot, and no earlier stop of the guest was detected there.[[ Both instances ran for up to {twice.duration}.]] Disks on shared storage may be corrupted."
 headline:
   subject: "{guests}"
   says: "ran on {twice.fields.other} and {node} at once"
@@ -25,25 +25,25 @@ find:
   - {as: twice, state: guest.doubled, where: {by: recovery}, on: same}
 guests: "{twice.fields.guest}"
 look:
-  - text: "See whether {guests} still runs twice, on {node} and on {twice.fields.other}"
+  - text: "Check whether {guests} is still running on both {node} and {twice.fields.other}"
     on: "both nodes"
     command: "{tool} status {vmid}"
-    expect: "`running` on both: stop the one that nobody uses, at once."
-  - text: "See which watchdog {twice.fields.other} uses, and whether it is set to reset the node"
+    expect: "only one node shows `running`. If both do, stop the instance that is not in use immediately."
+  - text: "Check which watchdog {twice.fields.other} uses and whether it is configured to reset the node"
     on: "{twice.fields.other}"
     command: "cat /etc/default/pve-ha-manager; grep -r . /etc/modprobe.d/ | grep -i -e watchdog -e wdt"
 hold:
-  - text: "Do not trust the disks of {guests}, and delete no older backup of it, until its file systems and databases are checked"
+  - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
 press:
   - text: "Check the file systems and databases of {guests}, and restore the last backup from before {twice.start} if they are damaged"
     haste: doubtful
 later:
-  - text: "Let the watchdog of {twice.fields.other} reset the node (an IPMI watchdog needs `action=power_cycle` or `action=reset`), and test it"
+  - text: "Configure the watchdog of {twice.fields.other} to reset the node (`action=power_cycle` or `action=reset` for an IPMI watchdog), and test it"
 why: |
-  HA waits for the lock of a lost node to run out and trusts that its watchdog has reset it by then. A watchdog that counts down without
-  an action leaves the node and its guests running.
+  HA waits for the lock of a lost node to expire and assumes that the watchdog has reset the node by then. A watchdog
+  that expires without an action leaves the node and its guests running.
 not_to_confuse:
-  - "A node that was reset: its log shows a new boot, and its copy of the guest is gone."
+  - "A node that was reset. Its log shows a new boot, and its instance of the guest has ended."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

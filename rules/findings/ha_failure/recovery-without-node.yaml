@@ -25,25 +25,26 @@ causes:
     prior: 1.0
     for:
       - {weight: 1.0, because: "another node's HA manager was on standby", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
-    decided_by: "/etc/pve/ha/groups.cfg or rules.cfg: which nodes the service may run on"
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/etc/pve/ha/ and the node list at that time"}
+    decided_by: "the nodes that /etc/pve/ha/groups.cfg or rules.cfg allows for the guest"
+  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the files in /etc/pve/ha/ and the nodes that were online at that time"}
 look:
-  - text: "See on which nodes HA may run {guests}: a group that is restricted"
+  - text: "Check whether a restricted HA group limits the nodes for {guests}"
     on: "any node"
     command: "ha-manager groupconfig"
     pve: "7 8"
-  - text: "See on which nodes HA may run {guests}: a strict rule of node affinity"
+  - text: "Check whether a strict node affinity rule limits the nodes for {guests}"
     on: "any node"
     command: "ha-manager rules config"
     pve: "9"
 hold: []
 press:
-  - text: "Bring one of these nodes back, or allow a further node that has the disks of {guests}"
+  - text: "Bring an allowed node back online, or allow another node that has the disks of {guests}"
     haste: off
 why: |
-  The service stays in recovery and is tried again each round; until a permitted node is online its guest is down.
+  HA keeps the service in the recovery state and retries in every cycle. The guest stays down until an allowed node is
+  online.
 not_to_confuse:
-  - "A recovery that simply takes its two minutes."
+  - "A normal recovery, which takes about two minutes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -1,7 +1,7 @@
 id: rounds-fail
 class: ha_failure
 title: "The HA services[[ on {node}]] failed repeatedly"
-summary: "The HA services[[ on {node}]] logged {fails.count} errors[[ from {fails.start}]][[ to {fails.end}]]: \"{fails.quote}\". No loss of quorum was logged at that time. HA cannot start, migrate or recover guests there while these errors persist."
+summary: "The HA services[[ on {node}]] logged repeated errors[[ from {fails.start}]][[ to {fails.end}]]: \"{fails.quote}\". HA may be unable to start, migrate or recover guests there while these errors persist."
 headline:
   subject: "The HA services[[ on {node}]]"
   says: "failed repeatedly"
@@ -22,19 +22,20 @@ find:
   - {as: fails, threshold: {event: [ha_unexpected_error, crm_state_read_failed, lrm_state_read_failed], on: same}, count: 3, within: 5m}
   - {as: quorate, absence: {state: node.inquorate, on: same, between: [fails.start - 1m, fails.end]}, coverage: best_effort}
 look:
-  - text: "Read what the daemons say"
+  - text: "Review the journal of the HA services"
     on: "{node}"
     command: "journalctl -u pve-ha-crm -u pve-ha-lrm --since {fails.start} --no-pager | head -n 60"
-  - text: "See whether HA's own files can be read"
+  - text: "Check that the HA configuration and status files are readable"
     on: "{node}"
     command: "ha-manager status; ls -l /etc/pve/ha"
 hold:
-  - text: "Do not delete anything in /etc/pve/ha before it was copied elsewhere"
+  - text: "Do not delete anything in /etc/pve/ha until you have backed it up"
 press: []
 why: |
-  An HA daemon works in rounds of some seconds. One that fails is made good by the next; if all do, nobody cares for the guests.
+  The HA services work in cycles of a few seconds. A single failed cycle is harmless, but guests are not managed while
+  every cycle fails.
 not_to_confuse:
-  - "A node without quorum, whose rounds fail because /etc/pve is read-only."
+  - "A node without quorum, whose HA cycles fail because /etc/pve is read-only."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

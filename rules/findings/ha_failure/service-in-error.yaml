@@ -31,28 +31,29 @@ causes:
       - {weight: 2.5, because: "HA had failed to start a guest shortly before", event: [ha_service_start_failed, ha_service_relocating], on: any, between: [error.at - 30m, error.at + 5s]}
       - {weight: 1.5, because: "a volume, storage, device or bridge was reported missing shortly before", event: [guest.volume_missing, guest.storage_not_on_node, guest.device_missing, guest.bridge_missing, storage.offline], on: any, between: [error.at - 30m, error.at + 5s]}
     decided_by: "the task log of the last start (`qmstart` or `hastart`)"
-  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the guest's last start, stop or migration, and the CRM's log on the master"}
+  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the last start, stop or migration of the guest, and the CRM log on the HA master"}
 look:
-  - text: "Find what failed, and whether {guests} still runs"
+  - text: "Check whether {guests} is running and which task failed"
     on: "the node of {guests}"
     command: "{tool} status {vmid}; pvenode task list --errors 1 --vmid {vmid} --limit 10"
-    expect: "`running`: the guest is well, and only HA has given up on it. `stopped`: the newest failed task tells why; `pvenode task log` with its UPID shows it."
+    expect: "the status is `running`, in which case only the HA state needs to be cleared. If it is `stopped`, run `pvenode task log` with the UPID of the newest failed task."
 hold:
-  - text: "Do not start {guests} on another node before it is certain that it runs nowhere and that its disks are there"
+  - text: "Do not start {guests} on another node until you have confirmed that it is not running anywhere and that its disks are available there"
 press:
-  - text: "If {guests} runs, let HA forget the error without stopping it; once `ha-manager status` no longer lists it, ask for `--state started` again"
+  - text: "If {guests} is running, set its HA state to `ignored` to clear the error without stopping it, then set `--state started` once `ha-manager status` no longer lists it"
     follows_check: true
     on: "any node"
     command: "ha-manager set {error.fields.sid} --state ignored"
-  - text: "If {guests} is stopped, fix the error in its task log, disable the service to clear the error state, then ask for `--state started` again"
+  - text: "If {guests} is stopped, fix the error in its task log, disable the HA service to clear the error state, then set `--state started`"
     follows_check: true
     on: "any node"
-    caution: "Only for a guest that is stopped: HA shuts a running one down."
+    caution: "Do this only if the guest is stopped, because HA shuts down a running guest."
     command: "ha-manager set {error.fields.sid} --state disabled"
 why: |
-  In the error state HA does not touch a service any more: it is not recovered if its node dies, and commands for it are refused.
+  HA does not act on a service in the error state. It refuses commands for the guest and does not recover it if its node
+  fails.
 not_to_confuse:
-  - "A guest that is locked or stuck: there the task log names a lock, and HA still manages it."
+  - "A locked or hung guest. Its task log names a lock, and HA still manages it."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_error_recovery
 examples:

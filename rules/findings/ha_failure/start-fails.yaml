@@ -1,7 +1,7 @@
 id: start-fails
 class: ha_failure
 title: "HA could not start {guests}"
-summary: "HA failed to start {guests}[[ at {fail.at}]] (logged {times} times). When its retries on one node are used up, HA tries another node if its settings allow that."
+summary: "HA reported a failed start of {guests}[[ at {fail.at}]]. When its retries on one node are used up, HA tries another node if its settings allow that."
 headline:
   subject: "{guests}"
   says: "could not be started by HA"
@@ -32,34 +32,35 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.5, because: "a storage was offline or unresponsive at that time", event: [storage.offline, storage.unreachable, storage.nfs_down, zfs_pool_suspended], on: any, between: [fail.at - 10m, fail.at + 10s]}
-    decided_by: "`pvesm status` on that node"
+    decided_by: "the output of `pvesm status` on that node"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the start (`qmstart`, `vzstart`) on that node"}
 look:
-  - text: "Find why the start failed"
+  - text: "Check why the start failed"
     on: "{fail.node}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
-    expect: "The newest failed start; `pvenode task log` with its UPID shows the error."
+    expect: "the list includes the failed start. Run `pvenode task log` with its UPID to see the error."
 hold:
   - while: down
-    text: "Do not copy or move the disks of {guests} while HA still tries to start it on one node after the other"
+    text: "Do not copy or move the disks of {guests} while HA is still trying to start it"
 press:
   - while: down
-    text: "[[Let {guests} start where its disk is ({place.fields.why})]]"
+    text: "[[Start {guests} on the node that has its disk ({place.fields.why})]]"
     haste: off
   - while: down
-    text: "[[Take the drive {image.fields.disk} with its image off {guests}: the image is missing on other nodes, and without it the guest starts]]"
+    text: "[[Remove drive {image.fields.disk} from {guests}, because its image is on local storage and may be missing on other nodes]]"
     on: "the node of {guests}"
     command: "qm set {vmid} --delete {image.fields.disk}"
     haste: off
   - while: down
     text: "Disable the HA service to end the start attempts, fix the error in the task log, then set `--state started` again"
     on: "any node"
-    caution: "HA stops a guest that did start in the meantime."
+    caution: "HA stops the guest if it has started in the meantime."
     command: "ha-manager set {fail.fields.sid} --state disabled"
 why: |
-  A guest that starts on no node is moved from node to node until the relocation limit is reached, and then ends in the error state.
+  HA relocates a guest that fails to start until the relocation limit is reached. It then puts the guest into the error
+  state.
 not_to_confuse:
-  - "One failed start that the retry mended: then `service status ... started` follows."
+  - "A single failed start followed by a successful retry, which is logged as `service status ... started`."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_start_failure_policy
 examples:

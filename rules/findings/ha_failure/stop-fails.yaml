@@ -1,7 +1,7 @@
 id: stop-fails
 class: ha_failure
 title: "HA could not stop {guests}"
-summary: "HA[[ on {node}]] tried to stop {guests}[[ at {stop.at}]], but the guest kept running."
+summary: "HA[[ on {node}]] reported[[ at {stop.at}]] that it could not stop {guests}."
 headline:
   subject: "{guests}"
   says: "could not be stopped by HA"
@@ -19,16 +19,16 @@ guests: "{stop.fields.sid}"
 find:
   - {as: stop, event: ha_service_stop_failed, on: same}
 look:
-  - text: "Find why the stop failed"
+  - text: "Check why the stop failed"
     on: "{node}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
-    expect: "The newest failed stop; `pvenode task log` with its UPID shows the error."
+    expect: "the list includes the failed stop. Run `pvenode task log` with its UPID to see the error."
 hold:
-  - text: "Do not start {guests} on another node while it still runs here: two copies would write to one disk"
+  - text: "Do not start {guests} on another node while it is still running, because two instances would write to the same disk"
 press: []
 why: |
-  A guest whose system does not answer the request to shut down, or whose disks hang, stays. What waits for it, such as a reboot of its
-  node, waits too.
+  A guest keeps running if it ignores the shutdown request or its disk I/O is blocked. Operations that wait for the
+  guest, such as a reboot of its node, are delayed too.
 not_to_confuse:
   - "A guest that could not be started."
 references:

@@ -1,7 +1,7 @@
 id: stuck-in-fence
 class: ha_failure
-title: "HA never recovered {guests} from {node}"
-summary: "HA set {guests} to the fence state at {stuck.start}. At the end of the logs, {node} is still unreachable and no recovery has been logged. A recovery needs quorum and an active HA master for about two more minutes."
+title: "HA has not recovered {guests} from {node}"
+summary: "HA set {guests} to the fence state at {stuck.start}. No recovery and no return of {node} were detected by the end of the logs. A recovery needs quorum and an active HA master for about two minutes."
 headline:
   subject: "{guests}"
   says: "got stuck in the HA fence state"
@@ -9,7 +9,7 @@ headline:
   since_many: "have been down and stuck in the HA fence state"
   now: "is down and stuck in the HA fence state"
   now_many: "are down and stuck in the HA fence state"
-  because: "HA never completed the recovery from {node}"
+  because: "HA has not completed the recovery from {node}"
   weight: 30
 check: "HA services stuck in the fence state"
 component: ha
@@ -24,19 +24,20 @@ find:
   - {as: stuck, state: guest.stuck, where: {ha: fence}, on: same}
 guests: "{stuck.fields.guest}"
 look:
-  - text: "See whether the cluster has quorum and HA a master"
+  - text: "Check that the cluster has quorum and an active HA master"
     on: "any node"
     command: "ha-manager status"
-    expect: "`quorum OK` and a master that is active: HA goes on by itself. If not, that comes first."
+    expect: "the output shows `quorum OK` and an active master. HA then resumes the recovery automatically."
 hold:
-  - text: "Do not start {guests} by hand elsewhere before it is certain that {node} is off"
+  - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 press:
-  - text: "Bring back enough nodes for quorum; HA then takes {guests} over by itself"
+  - text: "Bring enough nodes online to restore quorum, so that HA can recover {guests}"
     haste: off
 why: |
-  In the state fence a service waits until its node's lock has run out. Only a master in a quorate part of the cluster can take that lock.
+  A service stays in the fence state until the HA master acquires the lock of the lost node. Only a master in a quorate
+  partition can acquire that lock.
 not_to_confuse:
-  - "A takeover that takes its usual two minutes."
+  - "A normal failover, which takes about two minutes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

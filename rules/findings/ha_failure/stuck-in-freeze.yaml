@@ -1,7 +1,7 @@
 id: stuck-in-freeze
 class: ha_failure
-title: "HA keeps {guests} frozen because {node} has not come back"
-summary: "HA froze {guests} at {stuck.start}, as it does when a node or its HA agent restarts. At the end of the logs, {node} is still unreachable. HA does not start a frozen guest on another node."
+title: "HA keeps {guests} frozen because {node} has not rejoined the cluster"
+summary: "HA froze {guests} at {stuck.start}, as it does when a node or its HA agent restarts. No return of {node} was detected by the end of the logs. HA does not start a frozen guest on another node."
 headline:
   subject: "{guests}"
   says: "was frozen by HA"
@@ -10,7 +10,7 @@ headline:
   since_many: "have been frozen by HA"
   now: "is frozen by HA"
   now_many: "are frozen by HA"
-  because: "{node} has not come back"
+  because: "{node} has not rejoined the cluster"
   consequence: "HA does not start a frozen guest on another node."
   weight: 30
 check: "HA services stuck in the freeze state"
@@ -26,16 +26,16 @@ find:
   - {as: stuck, state: guest.stuck, where: {ha: freeze}, on: same}
 guests: "{stuck.fields.guest}"
 look:
-  - text: "Look at the console of {node}, at the machine or through its management controller: it hangs while it stops or starts, or is off"
+  - text: "Check on the console or the BMC of {node} whether it is powered off or hung during shutdown or boot"
 hold:
-  - text: "Do not start {guests} by hand elsewhere before it is certain that {node} is off"
+  - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 press:
-  - text: "Start {node}; HA then starts {guests} there by itself"
+  - text: "Start {node}, so that HA can resume managing {guests} there"
     haste: off
 why: |
-  HA takes a restart for short: it freezes the services of the node and waits for it, however long that takes.
+  HA expects a reboot to be brief. It freezes the services of the node and waits for the node without a time limit.
 not_to_confuse:
-  - "A restart that takes its usual minutes."
+  - "A normal reboot, which takes a few minutes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_shutdown_policy
 examples:

@@ -24,18 +24,19 @@ find:
   - {as: stuck, state: guest.stuck, where: {ha: queued}, on: same}
 guests: "{stuck.fields.guest}"
 look:
-  - text: "See on each node why pve-ha-crm does not run"
+  - text: "Check the status and the journal of pve-ha-crm on every node"
     on: "every node"
     command: "systemctl status pve-ha-crm --no-pager; journalctl -u pve-ha-crm -n 50 --no-pager"
 hold: []
 press:
-  - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node; one of them becomes master within two minutes"
+  - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node, so that a master is elected within about two minutes"
     on: "every node"
     command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"
 why: |
-  Only the master, one of the pve-ha-crm daemons, takes up services and recovers those of a dead node.
+  One pve-ha-crm instance acts as the HA master. Only the master starts managing new services and recovers those of a
+  failed node.
 not_to_confuse:
-  - "A service that was added a moment ago: the master takes it up in its next round."
+  - "A service that was just added. The master processes it in its next cycle."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -1,11 +1,11 @@
 id: watchdog-not-fed
 class: ha_failure
 title: "The watchdog[[ on {node}]] was no longer being updated"
-summary: "Watchdog updates[[ on {node}]] stopped or failed[[ at {unfed.start}]]: \"{unfed.quote}\". An armed watchdog resets its node about a minute later. The logs do not show whether that happened."
+summary: "A watchdog problem[[ on {node}]] was logged[[ at {unfed.start}]]: \"{unfed.quote}\". An armed watchdog that is not updated resets its node within about a minute. It is unknown whether that happened."
 headline:
   says: "stopped updating its watchdog"
   many: "stopped updating their watchdogs"
-  consequence: "The logs do not show whether a reset followed."
+  consequence: "It is unknown whether a reset followed."
   reason: "watchdog updates[[ on {elsewhere}]] stopped"
 check: "Watchdog updates"
 course: event
@@ -24,20 +24,20 @@ find:
         - {event: [watchdog_expired, watchdog_client_died], on: same, between: [unfed.start - 3m, unfed.end + 3m]}
     coverage: best_effort
 look:
-  - text: "See whether the process that feeds the watchdog runs"
+  - text: "Check that watchdog-mux and the HA services are running"
     on: "{node}"
     command: "systemctl status watchdog-mux pve-ha-lrm pve-ha-crm --no-pager"
-    expect: "`active (running)` for all three: it is over."
+    expect: "all three services are `active (running)`."
 hold:
-  - text: "Do not restart watchdog-mux while guests are under HA on {node}: that resets it"
+  - text: "Do not restart watchdog-mux while {node} has HA guests, because that resets the node"
 press:
-  - text: "Move the guests of {node} away while it still runs"
+  - text: "Migrate the guests off {node} while it is still running"
     while: lasting
 why: |
-  The HA daemons tell watchdog-mux every few seconds that they are well. If nobody feeds the watchdog, the node resets itself, so that others may
-  take its guests.
+  The HA services send an update to watchdog-mux every few seconds. If the updates stop, the watchdog resets the node so
+  that other nodes can recover its guests.
 not_to_confuse:
-  - "A daemon that gives its watchdog back in good order (`watchdog closed (disabled)`)."
+  - "A service that closes its watchdog cleanly (`watchdog closed (disabled)`)."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -1,7 +1,7 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "Keep {back.fields.node_before} off, or the replication job[[ {back.fields.jobid}]] disabled, until the newest data is saved. HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last sync began {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Data written after the last sync exists only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job was already behind its schedule, which allows {back.fields.allowed} between runs.]]"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last known sync began {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Data written after the last sync exists only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job was already behind its schedule, which allows {back.fields.allowed} between runs.]] Keep {back.fields.node_before} powered off, or the replication job[[ {back.fields.jobid}]] disabled, until that data is backed up."
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
@@ -20,26 +20,27 @@ find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}}, on: same}
 jobs: "{back.fields.jobid}"
 look:
-  - text: "See whether a run in the new direction has happened already"
+  - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"
     on: "{back.fields.node_after}"
     command: "pvesr status"
-    expect: "A `LastSync` after the guest came back, or `SYNCING`: what {back.fields.node_before} had alone is being overwritten or is lost."
+    expect: "`LastSync` is earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
 hold:
-  - text: "Switch the replication job off before {back.fields.node_before} joins again: its first run in the new direction destroys what the guest wrote there last"
+  - text: "Disable the replication job of {back.fields.guest} before {back.fields.node_before} rejoins the cluster, because its next run overwrites the newest data there"
     on: "any node"
-    caution: "The guest has no fresh copy until the job is enabled again."
+    caution: "The replica is not updated until you enable the job again."
     command: "pvesr disable {back.fields.jobid}"
     haste: overwritten
     forbids: ["pvesr enable {back.fields.jobid}", "pvesr schedule-now {back.fields.jobid}"]
-  - text: "Do not start {back.fields.guest} on {back.fields.node_before} before its disks there are saved"
+  - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up"
 press:
-  - text: "On {back.fields.node_before}, rename each disk of {back.fields.guest}, with `old-` in front of its name: that takes no space and keeps all data; enable the job only then"
+  - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
     haste: overwritten
 why: |
-  After a recovery the job turns round by itself. About a minute after the old node's return it runs, ignoring its schedule, and receives
-  there with a forced rollback: everything written between the last run and the failure is gone then.
+  After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
+  returns, regardless of its schedule. That run rolls back the disks there and discards everything written between the
+  last sync and the failure.
 not_to_confuse:
-  - "A guest on shared storage, which comes back with all its data."
+  - "A guest on shared storage, which is recovered with all its data."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -21,17 +21,17 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: start_fails}, on: same}
 look:
-  - text: "Compare devices, bridges and mappings of the nodes"
+  - text: "Compare the devices, bridges and resource mappings of the nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
     command: "lspci -nn; ip -br link; cat /etc/pve/mapping/*.cfg"
 hold: []
 press: []
 later:
-  - text: "Give the other nodes what {guests} needs, or keep it to {place.fields.home} by a strict rule of HA"
+  - text: "Add the device or bridge that {guests} needs to the other nodes, or restrict the guest to {place.fields.home} with a strict HA rule"
 why: |
-  HA does not look at devices or bridges when it chooses a node. Where one is missing the start fails, and a planned migration would have said so.
+  HA does not check devices or bridges when it selects a node. The start fails on a node that lacks one of them.
 not_to_confuse:
-  - "A bridge that SDN or a file in interfaces.d defines."
+  - "A bridge that is defined by SDN or by a file in interfaces.d."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#resource_mapping
 examples:

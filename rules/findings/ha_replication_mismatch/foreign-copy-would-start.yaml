@@ -23,19 +23,19 @@ find:
   - {as: place, state: guest.placement, where: {verdict: wrong_data, about: disk}, on: same}
 storages: "{place.fields.storage}"
 look:
-  - text: "Compare the disks of the guest on the nodes"
+  - text: "Compare the disks of {guests} on these nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
     command: "zfs list -Hp -o name,used,written,creation | grep -E -- '-{vmid}-disk-'"
 hold:
-  - text: "Do not shut {place.fields.home} down before this is settled: HA would start {guests} from the wrong copy and say nothing"
+  - text: "Do not shut down {place.fields.home} until this is fixed, because HA could start {guests} from the wrong disk without any error"
 press:
-  - text: "On {place.fields.nodes}, rename the foreign disks, with `old-` in front of the name"
-    caution: "Only where the guest does not run: on the wrong node this takes the disk from under it."
+  - text: "Rename the leftover disks of {guests} on {place.fields.nodes} with the prefix `old-`"
+    caution: "Do this only on nodes where the guest is not running. Otherwise, the guest loses its active disk."
 why: |
-  HA moves the configuration of a guest and starts it; nothing checks that the disk of that name is the guest's. A copy left by a migration,
-  a removed job or a restore is started without any error, and what the guest writes then makes two histories of it.
+  HA moves the configuration of a guest and starts it without verifying the contents of its disks. A volume left by a
+  migration, a removed replication job or a restore is used without any error. The data on the two nodes then diverges.
 not_to_confuse:
-  - "The copy of a replication job, which is meant to be there and is as old as the job's last run."
+  - "The replica of an active replication job, which is as old as the last sync."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

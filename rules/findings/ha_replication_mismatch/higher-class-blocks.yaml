@@ -21,18 +21,18 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {lower: {not: ""}}, on: same}
 look:
-  - text: "See where HA may run {guests}, and in which order"
+  - text: "Check the allowed nodes and their priorities for {guests}"
     on: "any node"
     command: "cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
-    expect: "One of the two files is missing, which one depends on the version."
+    expect: "one of the two files lists the nodes and priorities. The other file may be missing, depending on the version."
 hold: []
 press:
-  - text: "Give all nodes that can run {guests} one priority, and leave those that cannot out of a strict rule (or restricted group)"
+  - text: "Assign the same priority to all nodes that can run {guests}, and exclude the other nodes with a strict rule or a restricted group"
 why: |
-  HA steps down to a lower priority only when no node of a higher one is online, never because a start failed there: the service ends in
-  error while a node that could run it stands by.
+  HA selects a node with a lower priority only if no node with a higher priority is online. A failed start does not
+  change that, so the service can enter the error state although another node could run it.
 not_to_confuse:
-  - "Priorities among nodes that can all start the guest."
+  - "Different priorities among nodes that can all start the guest."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -26,24 +26,24 @@ find:
   - {as: place, state: guest.placement, where: {about: image, verdict: start_fails}, on: same}
 storages: "{place.fields.storage}"
 look:
-  - text: "See which of its drives holds the file"
+  - text: "Check which drive or option of {guests} uses the local file"
     on: "{place.fields.home}"
     command: "{tool} config {vmid}"
-    expect: "Often `ide2` with an installation image that nobody needs any more."
+    expect: "no drive or option refers to a file on local storage. A common leftover is an installation ISO in `ide2`."
 hold: []
 press:
-  - text: "Take the drive {place.fields.disk} with that image off {guests}, as it keeps the guest from starting; then ask for it again"
+  - text: "Remove drive {place.fields.disk} with the local image from {guests}, then start the guest again"
     on: "the node of {guests}"
     command: "qm set {place.fields.vmid} --delete {place.fields.disk}"
     where: {moved_there: "yes", row: "14"}
     haste: off
 later:
-  - text: "Take the image out of the drive of {guests}, or put it on a storage that all nodes have"
+  - text: "Detach the local file from {guests}, or move it to a storage that all nodes can access"
 why: |
-  QEMU does not start with an image or script that is missing. It is the commonest reason why a recovery fails although disks and
-  replication are in order.
+  A guest does not start if a configured image or script is missing. This is a common reason for a failed recovery when
+  disks and replication are healthy.
 not_to_confuse:
-  - "A file of the same name that was put on every node by hand."
+  - "A file that was copied manually to every node under the same name."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html
 examples:

@@ -21,16 +21,17 @@ find:
   - {as: place, state: guest.placement, where: {about: memory}, on: same}
 storages: "{place.fields.storage}"
 look:
-  - text: "See whether the guest is still suspended"
+  - text: "Check whether {guests} is still hibernated"
     on: "{place.fields.home}"
     command: "qm config {vmid} | grep -E '^(lock|vmstate)'"
-    expect: "Nothing: it was resumed since."
+    expect: "the output is empty, which means that the VM has been resumed."
 hold: []
 press: []
 later:
-  - text: "Resume {guests} on {place.fields.home} if it shall run; HA cannot start it elsewhere before"
+  - text: "Resume {guests} on {place.fields.home} if it should be running, because HA cannot resume it on another node"
 why: |
-  The memory of a hibernated guest is a volume of its own. It is part of replication only on ZFS with a job to that node.
+  The memory of a hibernated VM is saved in a separate volume. That volume is replicated only if it is on ZFS and a
+  replication job targets the other node.
 not_to_confuse: []
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_hibernate

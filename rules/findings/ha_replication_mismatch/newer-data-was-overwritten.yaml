@@ -18,18 +18,19 @@ find:
   - {as: back, state: guest.restored, where: {overwritten: "yes"}, on: same}
 jobs: "{back.fields.jobid}"
 look:
-  - text: "Look in the guest for what is missing: mails, orders, log lines of the time before {back.fields.node_before} was lost"
-  - text: "See whether a snapshot or a backup of that time is left"
+  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from shortly before {back.fields.node_before} was lost"
+  - text: "Check whether a snapshot or backup from that period still exists"
     on: "{back.fields.node_before}"
     command: "zfs list -t snapshot -o name,creation | grep -- -{vmid}-disk-"
 hold: []
 press: []
 later:
-  - text: "Let the job run more often: at the next failure that much less is lost"
+  - text: "Shorten the replication interval to reduce the data loss in the next failover"
 why: |
-  After a recovery the job turns round by itself, and its first run puts the disks of the old node back to what the new one has.
+  After a recovery, the replication job reverses its direction automatically. Its first run overwrites the disks on the
+  old node with the data of the new node.
 not_to_confuse:
-  - "A job that has not run since the recovery: then the old node still has the newer data."
+  - "A job that has not run since the recovery. In that case, the old node still has the newer data."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

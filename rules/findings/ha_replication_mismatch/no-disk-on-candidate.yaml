@@ -24,19 +24,19 @@ find:
   - {as: place, state: guest.placement, where: {verdict: start_fails, about: disk}, on: same}
 storages: "{place.fields.storage}"
 look:
-  - text: "See which copies there are, and how old they are"
+  - text: "Check which replication jobs exist and when they last synced"
     on: "{place.fields.home}"
     command: "pvesr list; pvesr status"
 hold: []
 press: []
 later:
-  - text: "Replicate {guests} to the other nodes, or keep it to nodes that have its disks by a strict rule of HA"
+  - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
 why: |
-  After fencing HA moves the guest's configuration to a node by priority and load, without a look at storage or replication. Where the disk is
-  missing the start fails, is tried on other nodes of the same class only, and the guest stays down in the error state. A planned migration
-  copies the disks first, so the gap shows at the first outage.
+  After fencing, HA selects a node by priority and load without checking storage or replication. If a disk is missing
+  there, the start fails, and HA retries only on nodes of the same priority before it sets the error state. A planned
+  migration copies the disks first, so the problem often goes unnoticed until a node fails.
 not_to_confuse:
-  - "A storage that is the same on all nodes although storage.cfg does not say so (LVM on a shared LUN without `shared 1`)."
+  - "A storage that all nodes share although storage.cfg does not say so, such as LVM on a shared LUN without `shared 1`."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

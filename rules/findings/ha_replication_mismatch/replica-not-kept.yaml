@@ -24,20 +24,20 @@ find:
   - {as: place, state: guest.placement, where: {verdict: stale, row: "5"}, on: same}
 storages: "{place.fields.storage}"
 look:
-  - text: "See how old the copy is, and whether its job is switched off"
+  - text: "Check the age of the replica and whether its job is disabled"
     on: "{place.fields.home}"
     command: "pvesr list; pvesr status"
-    expect: "`LastSync`: the copy is from then."
+    expect: "the job is enabled and `LastSync` is recent. `LastSync` is the time of the data in the replica."
 hold:
-  - text: "Do not reboot {place.fields.home} before the copy is fresh: HA would start {guests} from the old one"
+  - text: "Do not reboot {place.fields.home} until the replica is current, because HA could start {guests} from outdated data"
 press:
-  - text: "If the job is failing, fix the error in its log; if it is disabled, compare the source and the replica before you enable it"
+  - text: "If the job is failing, fix the error in its log, and if it is disabled, compare the source and the replica before you enable it"
     follows_check: true
 why: |
-  HA starts a guest from whatever copy the node has. A job that is disabled or failing leaves one that grows older every hour, and
-  everything written since is missing after a recovery.
+  HA starts a guest from the replica on the recovery node, regardless of its age. While a job is disabled or failing,
+  everything written since the last sync would be missing after a recovery.
 not_to_confuse:
-  - "One failed run that the next one makes good."
+  - "A single failed run that is followed by a successful one."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

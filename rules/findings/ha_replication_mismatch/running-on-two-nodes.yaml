@@ -21,23 +21,23 @@ find:
   - {as: twice, state: guest.doubled, where: {by: ""}, on: same}
 guests: "{twice.fields.guest}"
 look:
-  - text: "See whether the guest still runs twice, on {twice.node} and on {twice.fields.other}"
+  - text: "Check whether {twice.fields.guest} is still running on both {twice.node} and {twice.fields.other}"
     on: "both nodes"
     command: "{tool} status {vmid}"
-    expect: "`running` on both: stop the one that nobody uses, at once."
+    expect: "only one node shows `running`. If both do, stop the instance that is not in use immediately."
 hold:
-  - text: "Switch off every replication job of {twice.fields.guest} (`pvesr list` names them), and start no further copy of it, until it is known which history is right"
+  - text: "Disable all replication jobs of {twice.fields.guest} (see `pvesr list`), and do not start another instance until you know which data is correct"
     haste: overwritten
     forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1"]
 press:
-  - text: "On a shared disk, check its file systems and databases, and restore the last backup from before {twice.start} if they are damaged; of replicated disks save both copies, then decide"
+  - text: "Check the file systems and databases on shared disks and restore the last backup from before {twice.start} if they are damaged, and back up replicated disks on both nodes before you choose one"
     haste: doubtful
 why: |
-  HA and /etc/pve know one place for each guest, the folder that its configuration lies in. Whoever moves that file while the old node lives
-  (`mv` by hand, or a cluster that was made quorate by force) has two processes on one disk.
+  The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved
+  while the old node is still running, manually or after quorum was forced, two instances can write to the same disk.
 not_to_confuse:
-  - "A live migration, in which both nodes have a process for a while."
-  - "A guest that was fenced with its node: its process is gone without a line."
+  - "A live migration, during which both nodes briefly run a process for the guest."
+  - "A guest whose node was fenced. Its process ends without a log entry."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html#_recovery
 examples:

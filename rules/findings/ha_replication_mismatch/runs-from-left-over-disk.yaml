@@ -20,23 +20,23 @@ find:
   - {as: old, state: guest.left_over, on: same}
 guests: "{old.fields.guest}"
 look:
-  - text: "See how old the disk is that {old.fields.guest} runs from"
+  - text: "Check the age of the disk that {old.fields.guest} is using"
     on: "{old.fields.node_after}"
     command: "zfs list -Hp -t snapshot -o name,creation | grep -- -{old.fields.vmid}-disk-; lvs -o name,lv_time | grep -- -{old.fields.vmid}-disk-"
-    expect: "Its newest snapshot or its own date: so old is the guest's data."
+    expect: "the newest snapshot, or the creation time of the volume, indicates the age of the data."
 hold:
-  - text: "Delete neither disk of {old.fields.guest}: the one on {old.fields.node_before} has the newest data, the one on {old.fields.node_after} what was written since"
+  - text: "Do not delete either disk of {old.fields.guest}, because {old.fields.node_before} has the data up to the failure and {old.fields.node_after} has the data written since"
     haste: overwritten
 press:
-  - text: "Shut {old.fields.guest} down before it takes on more work, and start it on {old.fields.node_before} from its own disk"
+  - text: "Shut down {old.fields.guest} before it writes more data, then start it on {old.fields.node_before} from its current disk"
     haste: overwritten
 later:
-  - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or keep it to its node by a strict rule"
+  - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or restrict it to its node with a strict HA rule"
 why: |
-  HA starts a guest wherever its configuration fits. A disk of the same name that an old job or move has left behind is enough for a start
-  without any error, and users then work on data of that day.
+  HA does not verify the contents of a disk. A volume of the same name left by an old replication job or migration lets
+  the guest start without any error, but with outdated data.
 not_to_confuse:
-  - "A guest that came back on its replica: that is as old as the last run of its job."
+  - "A guest that was recovered from its replica, which is as old as the last sync."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

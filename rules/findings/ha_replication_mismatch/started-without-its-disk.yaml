@@ -28,39 +28,39 @@ guests: "{start.fields.guest}"
 look:
   - while: down
     haste: off
-    text: "See on {moved.fields.from} whether the disk is there"
+    text: "Check that the disk of {guests} is still on {moved.fields.from}"
     on: "{moved.fields.from}"
     command: "{tool} config {vmid}; lvs; zfs list"
 hold:
   - while: down
     haste: off
-    text: "Do not create a new disk for {guests} on {node}, and restore no backup: its data is on {moved.fields.from}"
+    text: "Do not create a new disk for {guests} on {node} or restore a backup until you have checked for its data on {moved.fields.from}"
 press:
-  - text: "Keep {guests} to the nodes that have the disk by a strict rule of HA, or replicate the disk: else the next shutdown of {moved.fields.from} does the same"
+  - text: "Restrict {guests} to the nodes that have its disk with a strict HA rule, or replicate the disk, so that the next outage of {moved.fields.from} does not have the same effect"
     haste: unprotected
   - while: down
     haste: off
-    text: "Take {guests} out of HA, which gives up the error state with it"
+    text: "Remove {guests} from HA, which also clears any error state"
     on: "any node"
-    caution: "Until it is under HA again, nobody starts it elsewhere."
+    caution: "The guest is not recovered automatically until you add it to HA again."
     command: "ha-manager remove {start.fields.guest}"
   - while: down
     haste: off
-    text: "Move the configuration back to where the disk is, and start the guest there"
+    text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
     on: "any node"
     command: "mv /etc/pve/nodes/*/lxc/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/lxc/"
     where: {guest: {contains: "ct:"}}
   - while: down
     haste: off
-    text: "Move the configuration back to where the disk is, and start the guest there"
+    text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
     on: "any node"
     command: "mv /etc/pve/nodes/*/qemu-server/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/qemu-server/"
     where: {guest: {contains: "vm:"}}
 why: |
-  HA looks at load and priority, not at storage. A node that is shut down with the default policy `conditional` counts as lost after a minute,
-  and its guests are recovered elsewhere as after a fence.
+  HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
+  also recovers the guests of a node that was powered off cleanly.
 not_to_confuse:
-  - "A shared storage that is away for the moment: then no node can start the guest."
+  - "A shared storage that is temporarily unavailable. In that case, no node can start the guest."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#_shutdown_policy
 examples:

@@ -22,15 +22,16 @@ per: node
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: wrong_data}, on: same}
 look:
-  - text: "Compare the devices of the nodes"
+  - text: "Compare the PCI devices of the nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
     command: "lspci -nn"
 hold: []
 press: []
 later:
-  - text: "Name the device by a resource mapping (Datacenter, Resource Mappings) instead of its address, or keep {guests} to {place.fields.home} by a strict rule of HA"
+  - text: "Use a resource mapping (Datacenter > Resource Mappings) instead of the PCI address, or restrict {guests} to {place.fields.home} with a strict HA rule"
 why: |
-  A passed-through address is taken from the host whatever it is: the network card or the disk controller of the node that the guest lands on.
+  PCI passthrough takes whichever device has the configured address. On another node, that can be a NIC or disk
+  controller that the host needs.
 not_to_confuse: []
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#resource_mapping

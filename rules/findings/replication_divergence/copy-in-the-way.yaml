@@ -26,20 +26,20 @@ find:
         - {event: command.failed, where: {command: {contains: "@__migration__"}}, on: same, between: [way.start - 2m, way.end + 2m]}
     coverage: best_effort
 look:
-  - text: "Compare both copies: their snapshots with GUIDs, and what was written since"
+  - text: "Compare the snapshot GUIDs and the `written` property on the source and the target"
     on: "both nodes"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{way.fields.vmid}-disk-; zfs get -H written | grep -- -{way.fields.vmid}-disk-"
-    expect: "A GUID that both sides have: it is the old copy. None, or `written` above 0 on the target: look at its data before anything else."
+    expect: "both sides share a GUID, which identifies the volume as an old replica. If they do not, or `written` is above 0 on the target, inspect its data first."
 hold:
-  - text: "Do not let the guest start on the target, and destroy nothing, before it is known what the copy there is"
+  - text: "Do not start the guest on the target or destroy any volume until you have identified the existing volume there"
 press:
-  - text: "Once the copy on {node} is known to be the good one, rename the one on the target, with `old-` in front of its name, and let the full run begin"
-    caution: "Only on the target: on {node} it takes the only good disk from the guest."
+  - text: "After you have confirmed that the disk on {node} is the correct one, rename the volume on the target with the prefix `old-`, then run a full sync"
+    caution: "Rename the volume only on the target. On {node}, the guest would lose its only current disk."
 why: |
-  A full sync is sent where source and target share no snapshot. It never overwrites what stands there, so the job fails at each run, and HA
-  would start the guest from the old copy without any error.
+  Replication sends a full sync if the source and the target have no common snapshot. A full sync does not overwrite an
+  existing volume, so every run fails. HA could start the guest from that volume without any error.
 not_to_confuse:
-  - "The first run of a new job over the copy that an old migration left."
+  - "The first run of a new job that finds a volume left by an earlier migration."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -21,19 +21,20 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "Compare the snapshots of each disk on both sides, with their GUIDs"
+  - text: "Compare the snapshot GUIDs of each disk on both nodes"
     on: "{lost.fields.source} and {lost.fields.target}"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-"
 hold:
-  - text: "Do not let {lost.fields.guest} start on {lost.fields.target}: its disks there do not fit together"
+  - text: "Do not start {lost.fields.guest} on {lost.fields.target}, because its disks there are inconsistent with each other"
     haste: doubtful
 press:
-  - text: "On {lost.fields.target}, rename each of its disks, with `old-` in front of the name, and let the job make a full copy"
-    caution: "Only on {lost.fields.target}, and only while the guest does not run there: on the wrong node this takes the only good disk."
+  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
+    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
-  A guest started from disks of different times may find a database whose log is younger or older than its data.
+  Disks from different replication runs do not match each other. For example, a database on one disk can be older or
+  newer than its transaction log on another.
 not_to_confuse:
-  - "A run that is under way while the list is made."
+  - "A replication run that was in progress when the snapshots were listed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

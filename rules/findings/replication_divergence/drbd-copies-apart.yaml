@@ -1,7 +1,7 @@
 id: drbd-copies-apart
 class: replication_divergence
 title: "DRBD volume {split.fields.disk} had a split-brain"
-summary: "DRBD[[ on {node}]] detected a split-brain on {split.fields.disk}[[ at {split.start}]]. Both sides were modified while they were disconnected. Replication does not resume until the changes of one side are discarded."
+summary: "DRBD[[ on {node}]] reported a split-brain on {split.fields.disk}[[ at {split.start}]]. This means that both sides were modified while they were disconnected. Replication does not resume until the changes of one side are discarded."
 headline:
   subject: "DRBD volume {split.fields.disk}"
   says: "reported a split-brain"
@@ -20,22 +20,22 @@ merge: 1h
 find:
   - {as: split, event: storage.copies_apart, on: same}
 look:
-  - text: "See which side has what, and where its guest runs"
+  - text: "Check the DRBD state on both nodes and where the guest is running"
     on: "{node}"
     command: "drbdadm status; qm list"
     allow: {program: "whoever uses DRBD has its tools"}
-    expect: "`StandAlone` on both sides: nothing is replicated."
+    expect: "the resource is connected and `UpToDate`. `StandAlone` means that nothing is being replicated."
 hold:
-  - text: "Do not start the guest of {split.fields.disk} on the other node, and destroy neither copy, before it is known which one is right"
+  - text: "Do not start the guest that uses {split.fields.disk} on the other node or destroy either replica until you know which one is correct"
 press:
-  - text: "Decide which copy is right and save the other one; then let the other one connect again with `--discard-my-data`"
-    caution: "Everything that was written to the discarded copy since they went apart is lost."
+  - text: "Decide which replica is correct, back up the other one, then reconnect the other one with `--discard-my-data`"
+    caution: "Everything written to the discarded replica since the split is lost."
     haste: doubtful
 why: |
-  Each copy has writes that the other lacks, so neither can be brought up to date without losing some. Mostly the link between the nodes failed
-  while the volume was in use on both, one after the other.
+  In a split-brain, each replica has writes that the other lacks, so a resync loses the changes of one side. It usually
+  follows a link failure during which both nodes used the volume.
 not_to_confuse:
-  - "A copy that is only behind: it catches up by itself as soon as the link is back."
+  - "A replica that is only outdated. It resyncs automatically when the link recovers."
 references:
   - https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/#s-resolve-split-brain
 examples:

@@ -1,7 +1,7 @@
 id: newer-data-on-old-node
 class: replication_divergence
 title: "{lost.fields.target} holds newer data of {lost.fields.guest} than the disk in use"
-summary: "The volume on {lost.fields.target} is from {lost.fields.last}[[, but the disk in use on {lost.fields.source} was last synced at {lost.fields.source_last}]]. The next replication from {lost.fields.source} to {lost.fields.target} rolls that volume back and destroys the newer data."
+summary: "The volume on {lost.fields.target} is from {lost.fields.last}[[, but the disk in use on {lost.fields.source} was last synced at {lost.fields.source_last}]]. The next replication from {lost.fields.source} to {lost.fields.target}[[, scheduled for {lost.fields.next_run},]] rolls that volume back and destroys the newer data."
 headline:
   subject: "{lost.fields.guest}"
   says: "was missing its newest data"
@@ -21,27 +21,27 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "See whether a run is under way, which would destroy the newer data"
+  - text: "Check whether a replication run of {lost.fields.guest} is in progress"
     on: "{lost.fields.source}"
     command: "pvesr status"
-    expect: "`SYNCING`: it runs now. End it at once."
+    expect: "the job is not `SYNCING`. If it is, stop the run immediately, because it destroys the newer data."
 hold:
-  - text: "Switch the replication job off: its next run destroys the newer data on {lost.fields.target}"
+  - text: "Disable the replication job of {lost.fields.guest}, because its next run destroys the newer data on {lost.fields.target}"
     on: "any node"
-    caution: "The guest has no fresh copy until the job is enabled again."
+    caution: "The replica is not updated until you enable the job again."
     command: "pvesr disable {lost.fields.jobid}"
     haste: overwritten
     forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}"]
-  - text: "Do not start {lost.fields.guest} on {lost.fields.target} before it is decided which data is right"
+  - text: "Do not start {lost.fields.guest} on {lost.fields.target} until you have decided which data is correct"
 press:
-  - text: "On {lost.fields.target}, rename each disk of {lost.fields.guest}, with `old-` in front of its name: that takes no space and keeps all data; enable the job only then"
-    caution: "Only on {lost.fields.target}: on {lost.fields.source} it takes the disk from under the running guest."
+  - text: "While replication of {lost.fields.guest} is disabled, rename its disks on {lost.fields.target} with the prefix `old-` to preserve their data, then enable the job again"
+    caution: "Do this only on {lost.fields.target}. On {lost.fields.source}, the guest would lose its active disk."
     haste: overwritten
 why: |
-  After a recovery the guest runs on what the last run had copied. What was written since stands on its old node alone, and the job, turned
-  round, receives with a forced rollback.
+  After a recovery, a guest runs on the data of the last sync. Later writes exist only on the old node, and replication
+  in the reverse direction rolls them back.
 not_to_confuse:
-  - "A run that is under way: then the source has the newer snapshot."
+  - "A replication run in progress, during which the source has the newer snapshot."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -27,20 +27,20 @@ find:
 jobs: "{lost.fields.jobid}"
 guests: ["{lost.fields.sid}", "vm:{lost.fields.vmid}", "ct:{lost.fields.ctid}"]
 look:
-  - text: "Compare the snapshots of the guest's disks on both nodes, with their GUIDs, and see which side was written to last"
+  - text: "Compare the snapshot GUIDs of the guest's disks on both nodes, and check which side was written to last"
     on: "both nodes"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-    expect: "A GUID that both sides have would be a common snapshot. `written` above 0 on the target: somebody used the copy."
+    expect: "both sides share a GUID, which is a common snapshot. `written` above 0 on the target means that the replica was modified."
 hold:
-  - text: "Do not let the guest start from the copy, and destroy neither side, before it is known which one is right"
+  - text: "Do not start the guest from the replica or destroy either side until you know which one is correct"
 press:
-  - text: "Keep the right side; on the other node rename the disk, with `old-` in front of its name, and let a full run begin"
-    caution: "On the wrong node this takes the only good disk from the guest."
+  - text: "Keep the correct disk, rename the one on the other node with the prefix `old-`, then run a full sync"
+    caution: "On the wrong node, the guest loses its only current disk."
 why: |
-  Replication sends the changes since the last common snapshot. Without one HA would start the guest with data of that age, and the next full sync overwrites
-  the copy.
+  Replication sends the changes since the last common snapshot. Without one, the replica is no longer updated, and HA
+  would start the guest with outdated data. A new full sync replaces the replica.
 not_to_confuse:
-  - "A first run, which has no common snapshot yet and sends everything."
+  - "The first run of a job, which has no common snapshot yet and sends a full sync."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

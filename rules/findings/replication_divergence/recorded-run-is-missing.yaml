@@ -20,16 +20,17 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "Compare the snapshots of the guest's disks on both sides, with their GUIDs"
+  - text: "Compare the snapshot GUIDs of each disk on both nodes"
     on: "{lost.fields.source} and {lost.fields.target}"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
 hold:
-  - text: "Do not let {lost.fields.guest} start on {lost.fields.target}, and destroy neither copy, before it is known which one is right"
+  - text: "Do not start {lost.fields.guest} on {lost.fields.target} or destroy either side until you know which one is correct"
 press:
-  - text: "On {lost.fields.target}, rename each of its disks, with `old-` in front of the name, and let the job make a full copy"
-    caution: "Only on {lost.fields.target}, and only while the guest does not run there: on the wrong node this takes the only good disk."
+  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
+    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
-  The source believes the copy to be fresh, so nobody is told. HA would start the guest with older data than `pvesr status` promises.
+  The job status is recorded on the source and does not reflect changes to the replica. HA would start the guest with
+  older data than `pvesr status` indicates.
 not_to_confuse: []
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

@@ -1,7 +1,7 @@
 id: replica-diverged
 class: replication_divergence
 title: "The replica of {lost.fields.guest} on {lost.fields.target} has diverged"
-summary: "{lost.fields.rule}.[[ The replica is from {lost.fields.last}.]][[ It was {lost.fields.age} old when the snapshots were listed.]]"
+summary: "{lost.fields.rule}.[[ The replica is from {lost.fields.last}.]][[ It was at least {lost.fields.age} old when the snapshots were listed.]]"
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
   says: "was unusable for replication"
@@ -28,20 +28,20 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "Compare the snapshots of the guest's disks on both nodes, with their GUIDs, and see which side was written to last"
+  - text: "Compare the snapshot GUIDs of the guest's disks on both nodes, and check which side was written to last"
     on: "both nodes"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-    expect: "No GUID that both sides have: no run can succeed. `written` above 0 on {lost.fields.target}: somebody used the copy."
+    expect: "both sides share a GUID. Without one, no incremental run can succeed. `written` above 0 on {lost.fields.target} means that the replica was modified."
 hold:
-  - text: "Do not let {lost.fields.guest} start on {lost.fields.target}, and destroy neither copy, before it is known which one is right"
+  - text: "Do not start {lost.fields.guest} on {lost.fields.target} or destroy either side until you know which one is correct"
 press:
-  - text: "On {lost.fields.target}, rename each of its disks, with `old-` in front of the name, and let the job make a full copy"
-    caution: "Only on {lost.fields.target}, and only while the guest does not run there: on the wrong node this takes the only good disk."
+  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
+    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
-  Replication sends what changed since the last common snapshot. Without one no run succeeds, and HA would start the guest from a copy that
-  grows older. A full sync overwrites the copy, whatever it holds.
+  Replication sends the changes since the last common snapshot. Without one, the replica is no longer updated, and HA
+  would start the guest with outdated data. A new full sync replaces the replica.
 not_to_confuse:
-  - "Lists that were made at different times: a job keeps its last snapshot only, so an older list has another one."
+  - "Snapshot lists that were collected at different times. A job keeps only its latest snapshot, so an older list shows a different one."
   - "A job whose first run has not succeeded yet."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

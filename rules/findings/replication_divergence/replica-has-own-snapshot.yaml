@@ -1,13 +1,13 @@
 id: replica-has-own-snapshot
 class: replication_divergence
 title: "The replica of {lost.fields.guest} on {lost.fields.target} has its own snapshot {lost.fields.snapshot}"
-summary: "Snapshot {lost.fields.snapshot} was created on {lost.fields.target} after the last common snapshot and does not exist on {lost.fields.source}. The next replication run destroys it, along with any data written to the replica."
+summary: "Snapshot {lost.fields.snapshot} was created on {lost.fields.target} after the last common snapshot and does not exist on {lost.fields.source}. The next replication run[[, scheduled for {lost.fields.next_run},]] destroys it, along with any data written to the replica."
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
   says: "had a snapshot of its own"
   since: "has had a snapshot of its own"
   now: "has a snapshot of its own"
-  consequence: "The next replication run destroys that snapshot."
+  consequence: "The next replication run[[, scheduled for {lost.fields.next_run},]] destroys that snapshot."
 check: "Snapshots created on replicas"
 component: replication
 course: fault
@@ -21,21 +21,22 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "See what was written to the copy since the last run"
+  - text: "Check whether data was written to the replica since the last sync"
     on: "{lost.fields.target}"
     command: "zfs list -t snapshot -o name,creation,written,used {lost.fields.volume}"
-    expect: "`WRITTEN` above 0 at {lost.fields.snapshot}: somebody used the copy before it was made."
+    expect: "`WRITTEN` is 0 for {lost.fields.snapshot}. A higher value means that the replica was modified before that snapshot was taken."
 hold:
-  - text: "If somebody may need the snapshot, switch the job off before its next run"
+  - text: "If snapshot {lost.fields.snapshot} is still needed, disable replication job {lost.fields.jobid} before its next run[[ at {lost.fields.next_run}]]"
     follows_check: true
     on: "any node"
-    caution: "The guest has no fresh copy until the job is enabled again."
+    caution: "The replica is not updated until you enable the job again."
     command: "pvesr disable {lost.fields.jobid}"
 press: []
 why: |
-  A run makes the copy the same as its source: what the source does not have is taken away, without a word in any log.
+  Each replication run makes the replica identical to its source. Snapshots that exist only on the replica are removed
+  without a log message.
 not_to_confuse:
-  - "A snapshot of the guest, which the next run brings to the copy."
+  - "A snapshot of the guest, which the next run copies to the replica."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -7,7 +7,7 @@ headline:
   says: "was modified"
   since: "has held changes of its own"
   now: "holds changes of its own"
-  consequence: "The next replication run discards those changes."
+  consequence: "The next replication run[[, scheduled for {lost.fields.next_run},]] discards those changes."
 check: "Writes to replicas"
 component: replication
 course: fault
@@ -21,20 +21,21 @@ find:
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
 look:
-  - text: "See what was written to the copy"
+  - text: "Check how much data was written to the replica"
     on: "{lost.fields.target}"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
 hold:
-  - text: "If somebody may need what was written to the copy, switch the job off before its next run, which takes it back"
+  - text: "If the data written to the replica is still needed, disable replication job {lost.fields.jobid} before its next run[[ at {lost.fields.next_run}]]"
     follows_check: true
     on: "any node"
-    caution: "The guest has no fresh copy until the job is enabled again."
+    caution: "The replica is not updated until you enable the job again."
     command: "pvesr disable {lost.fields.jobid}"
 press: []
 why: |
-  What was written to the copy is rolled back by the next run. If the guest was started there, it is the work of that time.
+  Each replication run rolls back any changes to the replica. If the guest was started from the replica, the data that
+  it wrote there is lost.
 not_to_confuse:
-  - "A container's copy, which is mounted on its node: looking at it writes a little."
+  - "The replica of a container, which is mounted on its node. Reading it causes small writes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

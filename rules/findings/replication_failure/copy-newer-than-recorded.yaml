@@ -15,17 +15,17 @@ find:
 guests: "{ahead.fields.guest}"
 jobs: "{ahead.fields.jobid}"
 look:
-  - text: "See whether the next run found the common snapshot by itself"
+  - text: "Check that the next replication run succeeded"
     on: "{ahead.fields.source}"
     command: "pvesr status"
-    expect: "`OK` and a new `LastSync`."
+    expect: "the state is `OK` and `LastSync` is recent."
 hold: []
 press: []
 why: |
-  A run that ends between its transfer and the writing of its state leaves the transfer done and the record old. The next run begins from the
-  newest snapshot that both sides have.
+  A run that is interrupted after its transfer updates the replica but not the job status. The next run continues from
+  the newest common snapshot.
 not_to_confuse:
-  - "A state file that was read before the list of snapshots was made."
+  - "A state file that was collected before the snapshots were listed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

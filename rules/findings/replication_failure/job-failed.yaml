@@ -1,7 +1,7 @@
 id: job-failed
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed[[ on {node}]]"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}).[[ Its target {job.fields.target} had been shut down as planned.]][[ Error: {job.fields.error}]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]].[[ The failure was first logged at {job.start}.]][[ Its target {job.fields.target} had been shut down as planned.]][[ Error: {job.fields.error}]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"
@@ -33,7 +33,7 @@ causes:
     for:
       - {weight: 3.0, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
       - {weight: 1.0, because: "a node was unreachable or without quorum at that time", state: [node.unreachable, node.inquorate], on: any, between: [job.start - 10m, job.start + 10m]}
-    decided_by: "`ssh` from the source to the target over the migration network"
+    decided_by: "the SSH connection from the source to the target over the migration network"
   - name: target-stopped
     cause: planned
     prior: -3.0
@@ -45,52 +45,53 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.0, because: "the error is a timeout or a busy dataset", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: busy}, on: same}
-    decided_by: "space and state of both pools"
+    decided_by: "the free space and the state of both pools"
   - name: configuration
     cause: configuration
     prior: -0.5
     for:
       - {weight: 3.0, because: "the error names a volume, storage or feature that is missing", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
-    decided_by: "the guest's disks beside the storages of both nodes, and the snapshots on both sides"
+    decided_by: "the guest's disks, the storages of both nodes and the snapshots on both sides"
   - name: clock
     cause: clock_step
     prior: -2.0
     for:
       - {weight: 6.0, because: "the error shows that the last sync time is ahead of this node's clock", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: clock}, on: same}
-    decided_by: "the clock of the node beside its peers': `timedatectl`, `chronyc tracking`"
+    decided_by: "`timedatectl` and `chronyc tracking` on the node and its peers"
   - name: location
     cause: operator
     prior: -2.0
     for:
       - {weight: 6.0, because: "the target reports the guest as local, so its configuration was moved or recovered there", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: location}, on: same}
-    decided_by: "on which node the guest's configuration lies, and who moved it: `ls /etc/pve/nodes/*/*/{job.fields.guest}.conf`"
+    decided_by: "the location of the guest's configuration (`ls /etc/pve/nodes/*/*/{job.fields.guest}.conf`)"
   - name: no-quorum
     cause: network
     prior: -2.0
     for:
       - {weight: 5.0, because: "the error shows that the node had no quorum", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}
-    decided_by: "the quorum of the node at that time"
+    decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
 look:
-  - text: "Save the log of the failed run, which the next one overwrites, and read it"
+  - text: "Save and review the log of the last replication run before the next run overwrites it"
     on: "{node}"
     command: "cp /var/log/pve/replicate/{job.fields.jobid} /root/ && tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-  - text: "See how old the copy is"
+  - text: "Check the age of the replica"
     on: "{node}"
     command: "pvesr status"
-    expect: "`LastSync` of {job.fields.jobid}: the copy is from then. `FailCount` above 0: it still fails."
+    expect: "job {job.fields.jobid} has a `FailCount` of 0. `LastSync` is the time of the data in the replica."
     while: lasting
 hold:
-  - text: "Do not start {job.fields.guest} from its copy before it is known how old that is"
+  - text: "Do not start guest {job.fields.guest} from its replica until you have checked the age of the replica"
     while: lasting
 press:
   - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |
-  The replica grows old with each failed run: what was written since is lost if the guest has to start from it.
+  A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
+  start from the replica.
 not_to_confuse:
-  - "A target that is down for maintenance: the job is not tried again until it is back."
+  - "A target that is down for maintenance. The job resumes when the target is online again."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -24,22 +24,22 @@ find:
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
 look:
-  - text: "Save the log of the last run, which the next one overwrites, and read it"
+  - text: "Save and review the log of the last replication run before the next run overwrites it"
     on: "{node}"
     command: "cp /var/log/pve/replicate/{job.fields.jobid} /root/ && tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-  - text: "See how old the copy is"
+  - text: "Check the age of the replica"
     on: "{node}"
     command: "pvesr status"
-    expect: "`LastSync`: the copy is from then. `FailCount` above 0: the job still fails."
+    expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
 hold: []
 press:
   - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |
-  Each failed run leaves the copy as old as it was. After three failures in a row the job is tried every half hour only.
+  A failed run does not update the replica. After three consecutive failures, the job is retried only every 30 minutes.
 not_to_confuse:
-  - "Runs to a node that was down: they fail as a consequence and recover by themselves."
+  - "Runs that fail because the target is down. They resume automatically when it is online again."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -1,32 +1,33 @@
 id: moved-off-its-target
 class: replication_failure
 title: "A guest was being migrated to {moved.fields.target}, which is not one of its replication targets"
-summary: "A migration[[ from {node}]] to {moved.fields.target} warned[[ at {moved.start}]] that this node is not a replication target of the guest. The existing replication jobs fail after such a migration."
+summary: "A migration[[ from {node}]] to {moved.fields.target} warned[[ at {moved.start}]] that this node is not a replication target of the guest. The existing replication jobs can fail after such a migration."
 headline:
   subject: "A migration"
   says: "targeted {moved.fields.target}"
-  consequence: "That node is not a replication target of the guest, so its replication jobs will fail."
+  consequence: "That node is not a replication target of the guest, so its replication jobs may fail."
 check: "Migrations of replicated guests"
 component: replication
 course: event
 criticality: low
-severity_reason: "the replication jobs of the guest fail after the migration"
+severity_reason: "the replication jobs of the guest can fail after the migration"
 confidence: 0.95
 per: node
 merge: 10m
 find:
   - {as: moved, event: replication.migration_off_target, on: same}
 look:
-  - text: "See which jobs fail"
+  - text: "List the replication jobs and their targets"
     on: "any node"
     command: "pvesr list"
 hold: []
 press:
-  - text: "Give the guest a replication job from its new node, or move it back"
+  - text: "Add a replication job for the guest on its new node, or migrate the guest back"
 why: |
-  A job copies from the node where the guest runs. On a node that the job does not know, the other copies only grow older.
+  Replication runs from the node that hosts the guest. After a migration to a node that is not a replication target, the
+  existing replicas may no longer be updated.
 not_to_confuse:
-  - "A move to a target of the job: there the direction of the job is turned around."
+  - "A migration to the target of a job, which reverses the direction of that job."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -1,7 +1,7 @@
 id: replica-is-stale
 class: replication_failure
 title: "Replication job {job.fields.jobid} of {job.fields.guest} is {job.fields.age} behind"
-summary: "The last successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} began {job.fields.age} before the end of the logs. Its schedule allows {job.fields.allowed} between runs.[[ Last error: {job.fields.error}.]]"
+summary: "The last known successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} was {job.fields.age} old at the end of the collected data. Its schedule allows {job.fields.allowed} between runs.[[ Last error: {job.fields.error}.]]"
 headline:
   subject: "The replica of {job.fields.guest} on {job.fields.target}"
   says: "was last updated"
@@ -24,20 +24,21 @@ find:
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
 look:
-  - text: "See how old the copy is now, and what the last run said"
+  - text: "Check the age of the replica and the log of the last run"
     on: "{node}"
     command: "pvesr status; tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-    expect: "`LastSync`: the copy is from then. `FailCount` above 0: the job still fails."
+    expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
 hold:
-  - text: "Do not reboot {node} before a run has succeeded, if HA may start {job.fields.guest} from the copy"
+  - text: "Do not reboot {node} until a replication run has succeeded, because HA could start {job.fields.guest} from the outdated replica"
 press:
   - text: "Fix the error shown in the replication log, then run the job again"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |
-  While the target is down a job is not tried again, so failures stay few and nobody is told: the age of the last success is the measure.
+  A job is not retried while its target is down, so its failure count can stay low. The time of the last successful sync
+  shows how current the replica is.
 not_to_confuse:
-  - "A target that was down for maintenance: the next run makes it good."
+  - "A target that was down for maintenance. The next run updates the replica."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -1,7 +1,7 @@
 id: replication-held-up
 class: replication_failure
 title: "Replication[[ on {node}]] was blocked by a run that held the lock"
-summary: "The replication scheduler[[ on {node}]] failed to get its lock {block.count} times[[ from {block.start}]][[ to {block.end}]]. No other replication job can start on a node while one run holds that lock."
+summary: "The replication scheduler[[ on {node}]] repeatedly failed to acquire its lock[[ from {block.start}]][[ to {block.end}]]. No other replication job can start on a node while one run holds that lock."
 headline:
   subject: "Replication[[ on {node}]]"
   says: "was blocked"
@@ -23,21 +23,21 @@ find:
     count: 30
     within: 2h
 look:
-  - text: "Find the run that does not end"
+  - text: "Check for a replication run that is stuck"
     on: "{node}"
     command: "ps -eo pid,stat,etime,args | grep -E 'pvesr|pvesm export|zfs send' | grep -v grep; pvesr status"
-    expect: "A process whose time is hours. `D` as its state: it waits for a disk or a share."
+    expect: "no replication process has been running for hours. State `D` means that the process is waiting for storage I/O."
     allow: {hang: "`pvesr status` reads files only"}
 hold:
-  - text: "Do not count on the copies of guests of {node}: each is as old as its last run"
+  - text: "Do not rely on the replicas of the guests on {node} until you have checked their last sync"
 press:
-  - text: "Restore the network path to the target or its ZFS pool, or terminate the stuck run; replication then resumes automatically"
+  - text: "Restore the network path to the target or its ZFS pool, or terminate the stuck run, so that replication can resume"
     while: lasting
 why: |
-  A node runs its jobs one after the other under one lock. A send that hangs on a dead connection or a stuck pool stops all of them, and none
-  counts as failed.
+  A node runs its replication jobs one at a time under a single lock. A transfer that hangs on a dead connection or a
+  suspended pool blocks all jobs without marking them as failed.
 not_to_confuse:
-  - "The first full sync of a large disk, which takes its time."
+  - "The first full sync of a large disk, which can take hours."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -1,7 +1,7 @@
 id: replication-state-damaged
 class: replication_failure
 title: "The replication state file[[ on {node}]] was corrupted"
-summary: "/var/lib/pve-manager/pve-replication-state.json[[ on {node}]] contained invalid JSON[[ at {bad.start}]]. Replication jobs either do not run or lose their sync history while the file is unreadable."
+summary: "Invalid JSON in /var/lib/pve-manager/pve-replication-state.json[[ on {node}]] was reported[[ at {bad.start}]]. Replication jobs either do not run or lose their sync history while the file is unreadable."
 headline:
   subject: "The replication state file[[ on {node}]]"
   says: "was unreadable"
@@ -18,17 +18,18 @@ merge: 1d
 find:
   - {as: bad, event: replication.state_corrupt, on: same}
 look:
-  - text: "See whether the file is empty or cut"
+  - text: "Check whether the replication state file is empty or truncated"
     on: "{node}"
     command: "ls -l /var/lib/pve-manager/pve-replication-state.json && head -c 300 /var/lib/pve-manager/pve-replication-state.json"
-    expect: "It begins with `{` and is some hundred bytes long: it is whole again, and nothing needs to be done."
+    expect: "the file begins with `{` and contains valid JSON. In that case, no further action is required."
 hold: []
 press:
-  - text: "Move the file aside; the next pass writes it anew, and each job finds the newest snapshot that both sides have"
+  - text: "Move the corrupted replication state file aside, so that it is recreated and each job continues from its newest common snapshot"
     on: "{node}"
     command: "mv /var/lib/pve-manager/pve-replication-state.json /root/"
 why: |
-  The file is written at each pass; a reset in that moment, or a full root file system, leaves it cut.
+  The state file is rewritten in every replication cycle. A reset during that write, or a full root file system, can
+  leave it truncated.
 not_to_confuse: []
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html

@@ -1,7 +1,7 @@
 id: target-full
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed because its target is full"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}). The storage on the target node ran out of space."
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because the storage on the target node ran out of space.[[ The failure was first logged at {job.start}.]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"
@@ -26,23 +26,24 @@ find:
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 look:
-  - text: "See which node the job copies to"
+  - text: "Check the target node of job {job.fields.jobid}"
     on: "{node}"
     command: "pvesr status"
-    expect: "`Target` of {job.fields.jobid}: the node whose pool is full. `LastSync`: the copy is from then."
+    expect: "job {job.fields.jobid} has the state `OK`. Otherwise, `Target` names the node with the full pool, and `LastSync` is the time of the data in the replica."
     while: lasting
 hold:
-  - text: "Do not start {job.fields.guest} from its copy before it is known how old that is"
+  - text: "Do not start guest {job.fields.guest} from its replica until you have checked the age of the replica"
     while: lasting
 press:
-  - text: "Make room on the target: see what takes it, snapshots among it, and delete what nobody needs; the job then goes on by itself"
+  - text: "Free up space on the replication target by deleting volumes and snapshots that are no longer needed"
     on: "the target"
     command: "zpool list && zfs list -o space -s used"
     while: lasting
 why: |
-  The replica grows old with each failed run: what was written since is lost if the guest has to start from it.
+  A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
+  start from the replica.
 not_to_confuse:
-  - "A full pool on the node where the job fails."
+  - "A full pool on the source node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -1,7 +1,7 @@
 id: target-key-unknown
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed because SSH does not trust the key of its target"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]][[ at {job.start}]] (failed runs: {job.fields.count}). The target was reachable, but SSH key verification failed.[[ Error: {job.fields.error}]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because SSH key verification failed.[[ The failure was first logged at {job.start}.]][[ Error: {job.fields.error}]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"
@@ -26,24 +26,25 @@ find:
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 look:
-  - text: "See which node the job copies to, and how old the copy is"
+  - text: "Check the target node of job {job.fields.jobid} and the age of the replica"
     on: "{node}"
     command: "pvesr status"
-    expect: "`Target` of {job.fields.jobid}: the node whose key is refused. `LastSync`: the copy is from then."
+    expect: "job {job.fields.jobid} has the state `OK`. Otherwise, `Target` names the node whose key is rejected, and `LastSync` is the time of the data in the replica."
     while: lasting
 hold:
-  - text: "Do not start {job.fields.guest} from its copy before it is known how old that is"
+  - text: "Do not start guest {job.fields.guest} from its replica until you have checked the age of the replica"
     while: lasting
 press:
-  - text: "If the target was installed anew or got new keys on purpose, let it publish them to the cluster; the job then goes on by itself"
+  - text: "If the replication target was reinstalled or its SSH keys were changed intentionally, publish its keys to the cluster"
     follows_check: true
     on: "the target"
     command: "pvecm updatecerts"
     while: lasting
 why: |
-  Migrations and consoles to that node fail alike. The replica grows old with each failed run.
+  Replication, migration and console access between nodes use SSH, so an untrusted key can affect all three. The replica
+  is not updated while the job fails.
 not_to_confuse:
-  - "A target that is down or cut off: SSH then says that it gets no connection."
+  - "A target that is down or unreachable. SSH then reports a connection error."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

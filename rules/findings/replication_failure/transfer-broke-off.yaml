@@ -1,7 +1,7 @@
 id: transfer-broke-off
 class: replication_failure
 title: "A disk transfer[[ from {node}]] failed: {broken.quote}"
-summary: "A disk transfer[[ from {node}]] to another node failed[[ at {broken.start}]]: \"{broken.quote}\"."
+summary: "A disk transfer[[ from {node}]] to another node failed: \"{broken.quote}\"."
 headline:
   subject: "A disk transfer[[ from {node}]]"
   says: "failed"
@@ -22,18 +22,19 @@ find:
     absence: {any: [{state: [job.failed, task.failed, volume.diverged], on: any, between: [broken.start - 1h, broken.end + 1h]}, {event: [migration.failed, migration.aborted, migration.transfer_failed], on: same, between: [broken.start - 10m, broken.end + 10m]}]}
     coverage: best_effort
 look:
-  - text: "See which jobs fail, and since when"
+  - text: "Check which replication jobs are failing and when they last synced"
     on: "{node}"
     command: "pvesr status"
-    expect: "`OK` and a new `LastSync` for each job: a later run went well."
+    expect: "every job has the state `OK` and a recent `LastSync`."
 hold: []
 press:
-  - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes; the job retries automatically"
+  - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes"
     while: lasting
 why: |
-  Until a run succeeds the copy on the other node grows older, and so does what a fail-over would start from.
+  A replica is not updated until a transfer succeeds, so a failover would use older data. Replication jobs retry
+  automatically.
 not_to_confuse:
-  - "A job that failed and says so with its number: it is told with its guest."
+  - "A failure that names its replication job, which is reported with its guest."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

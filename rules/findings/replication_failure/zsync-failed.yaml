@@ -16,11 +16,11 @@ merge: 1d
 find:
   - {as: job, event: pvezsync.job_failed, on: same}
 look:
-  - text: "See the state of all jobs"
+  - text: "Check the state of all pve-zsync jobs"
     on: "{node}"
     command: "pve-zsync status; pve-zsync list"
     allow: {program: "the node runs it"}
-    expect: "`ok` for each job. `error`: it is not tried again before somebody enables it."
+    expect: "every job shows `ok`. A job in the `error` state does not run until you enable it again."
 hold: []
 press:
   - text: "Fix the error that pve-zsync reported, then enable the job again"
@@ -28,9 +28,10 @@ press:
     command: "pve-zsync enable --source {job.fields.source} --name {job.fields.name}"
     allow: {program: "the node runs it"}
 why: |
-  pve-zsync switches a job that failed to `error`. Cron starts it again, but it copies nothing until it is enabled.
+  pve-zsync sets a failed job to the `error` state. Cron still starts the job, but it transfers nothing until it is
+  enabled again.
 not_to_confuse:
-  - "Replication of Proxmox VE itself (pvesr)."
+  - "The built-in storage replication of Proxmox VE (pvesr)."
 references:
   - https://pve.proxmox.com/wiki/PVE-zsync
 examples:

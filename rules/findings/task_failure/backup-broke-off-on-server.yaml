@@ -20,16 +20,16 @@ find:
   - {as: begun, event: pbs.backup_started, on: same, between: [broken.start - 1d, broken.start], pick: last, optional: true}
   - {as: refused, event: pbs.request_refused, on: same, between: [broken.start - 1m, broken.start], pick: last, optional: true}
 look:
-  - text: "Read the log of the backup on the server"
+  - text: "Review the backup log on the backup server"
     on: "{node}"
     command: "journalctl -u proxmox-backup-proxy --until {broken.end} -n 100 --no-pager"
 hold: []
 press:
   - text: "Check the free space, permissions and file system of the datastore, then run the backup again"
 why: |
-  The server removes what it has of such a backup: there is no newer one than the one before.
+  The backup server removes an incomplete backup, so a failed run creates no restore point.
 not_to_confuse:
-  - "`no valid previous backup`: the first backup of a guest, or the one after a failed one."
+  - "The message `no valid previous backup`, which is normal for the first backup of a guest or after a failed one."
 references:
   - https://pbs.proxmox.com/docs/
 examples:

@@ -1,7 +1,7 @@
 id: backup-broke-off
 class: task_failure
 title: "A backup[[ on {node}]] failed: {broken.quote}"
-summary: "A backup[[ on {node}]] failed[[ at {broken.start}]]: \"{broken.quote}\"."
+summary: "A backup[[ on {node}]] failed: \"{broken.quote}\"."
 headline:
   subject: "A backup[[ on {node}]]"
   says: "failed"
@@ -22,16 +22,16 @@ find:
   - {as: task, absence: {state: task.failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
   - {as: guest, absence: {event: backup.guest_failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
 look:
-  - text: "Find the task that it belongs to; `pvenode task log` with its UPID shows the whole log"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20 --typefilter vzdump"
 hold: []
 press:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
 why: |
-  There is no newer backup of the guest than the one before.
+  A failed backup creates no new restore point for the guest.
 not_to_confuse:
-  - "A message about the result that was not delivered: the backup itself is good."
+  - "A notification that could not be delivered after a successful backup."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

@@ -1,7 +1,7 @@
 id: backup-task-failed
 class: task_failure
 title: "A backup[[ of {guests}]][[ on {node}]] failed"
-summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]][[: {task.fields.told}]]"
+summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: {task.fields.told}]]"
 headline:
   subject: "A backup[[ of {guests}]][[ on {node}]]"
   says: "failed"
@@ -19,42 +19,42 @@ find:
 guests: "{task.fields.guest}"
 storages: "{task.fields.target}"
 look:
-  - text: "Read the whole log of the task"
+  - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
-  - text: "Find the task among those that failed; `pvenode task log` with its UPID shows all that it said"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Remove the lock of the guest if it is left over"
+  - text: "Remove the lock of the guest if it is stale"
     on: "{node}"
-    caution: "Only if no backup, migration or snapshot of the guest runs on any node: two actions would work on the same disks."
+    caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
     command: "{tool} unlock {vmid}"
     where: {reason: {contains: "is locked"}}
-  - text: "Make room where the line says that there is none: on the storage[[ {task.fields.target}]], or in the folder in which the backup is put together (`tmpdir` in /etc/vzdump.conf)"
+  - text: "Free up space on the backup storage[[ {task.fields.target}]] or in the temporary directory (`tmpdir` in /etc/vzdump.conf), whichever the error names"
     on: "{node}"
     command: "timeout -k 5 20 df -h"
     where: {reason: {contains: "No space left"}}
-  - text: "See whether that storage exists, and whether its server runs and answers {node}"
+  - text: "Check that the backup storage exists and that its server is reachable from {node}"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     where: {reason: {contains: "activate storage"}}
-  - text: "See which disk fails: that of the guest, or the storage that is written"
+  - text: "Check whether the I/O errors come from the guest's disk or from the backup storage"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
     where: {reason: {contains: "Input/output error"}}
-  - text: "Run it again: somebody stopped it, or a restart of the node did"
+  - text: "Run the interrupted backup again"
     where: {reason: {contains: "interrupted by signal"}}
-  - text: "Let the storage accept what the container's users write (on NFS: map all users to one that may), or set `tmpdir` in /etc/vzdump.conf to a folder of {node}"
+  - text: "Allow the container's mapped users to write to the backup storage (on NFS, map all users to one with write access), or set `tmpdir` in /etc/vzdump.conf to a local directory on {node}"
     where: {reason: {contains: "Permission denied"}, guest: {contains: "ct:"}}
   - text: "Fix the error shown in the task log, then run the backup again"
 why: |
-  There is no newer backup than the one before; a lock may be left.
+  A failed backup creates no new restore point, and it can leave the guest locked.
 not_to_confuse:
-  - "Consoles that somebody closed, and tasks that were stopped by hand."
+  - "Console sessions that were closed, and tasks that were stopped manually."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

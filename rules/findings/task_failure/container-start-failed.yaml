@@ -1,7 +1,7 @@
 id: container-start-failed
 class: task_failure
 title: "ct:{failed.fields.vmid} could not be started[[ on {node}]]"
-summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]][[ at {failed.start}]]: {failed.fields.reason}[[ ({said.fields.reason})]].[[ At that time, the kernel refused to mount the file system on {damage.fields.dev}: {damage.fields.what}.]]"
+summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]]: {failed.fields.reason}[[ ({said.fields.reason})]].[[ Around that time, the kernel refused to mount the file system on {damage.fields.dev}: {damage.fields.what}.]]"
 headline:
   subject: "ct:{failed.fields.vmid}"
   says: "could not be started[[ on {node}]]"
@@ -23,7 +23,7 @@ find:
   - {as: task, absence: {state: task.failed, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
 guests: "ct:{failed.fields.vmid}"
 look:
-  - text: "See what its start said, and where its disks and bridges are"
+  - text: "Review the start log of the container and the disks and bridges in its configuration"
     on: "{node}"
     command: "journalctl --since {failed.start} --no-pager | grep -E 'lxc|pct|EXT4' | head -n 40; pct config {failed.fields.vmid}"
 hold: []
@@ -31,9 +31,9 @@ press:
   - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
     haste: "off"
 why: |
-  The container stays off; nothing tries it again.
+  A failed container start is not retried automatically unless HA manages the container.
 not_to_confuse:
-  - "A container that was stopped while it started."
+  - "A container that was stopped while it was starting."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pct.html
 examples:

@@ -1,7 +1,7 @@
 id: disk-left-behind
 class: task_failure
 title: "Disk {left.fields.volume} could not be removed[[ on {node}]]"
-summary: "Disk {left.fields.volume} could not be removed along with its guest[[ at {left.start}]]: {left.fields.reason}."
+summary: "Disk {left.fields.volume} could not be removed: {left.fields.reason}."
 headline:
   subject: "Disk {left.fields.volume}"
   says: "could not be removed"
@@ -16,17 +16,18 @@ merge: 0s
 find:
   - {as: left, event: task.disk_left, on: same}
 look:
-  - text: "See whether the disk is still there, as a later try may have removed it, and whether any guest names it"
+  - text: "Check whether disk {left.fields.volume} still exists and whether a guest configuration refers to it"
     on: "{node}"
     command: "timeout -k 5 20 pvesm list {left.fields.storage}; grep -r -- {left.fields.volume} /etc/pve/nodes"
 hold:
-  - text: "Delete it only if no guest names it: a new guest may have taken the number"
+  - text: "Do not delete disk {left.fields.volume} if a guest refers to it, because a new guest may have reused the VMID"
 press:
-  - text: "Remove the disk under the storage's content in the web interface"
+  - text: "Remove disk {left.fields.volume} in the content view of its storage if no guest refers to it"
 why: |
-  The task ends with `OK` all the same. The disk takes room, and a new guest with that number may meet it.
+  A task can end with `OK` although it could not remove a disk. The leftover disk uses space and can conflict with a new
+  guest that has the same VMID.
 not_to_confuse:
-  - "A disk that a later try of the same task removed."
+  - "A disk that a later attempt removed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html
 examples:

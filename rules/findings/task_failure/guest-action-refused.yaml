@@ -1,7 +1,7 @@
 id: guest-action-refused
 class: task_failure
 title: "A guest operation[[ on {node}]] failed: {refused.quote}"
-summary: "A guest operation[[ on {node}]] failed[[ at {refused.start}]]: \"{refused.quote}\"."
+summary: "A guest operation[[ on {node}]] failed: \"{refused.quote}\"."
 headline:
   subject: "A guest operation[[ on {node}]]"
   says: "failed"
@@ -22,16 +22,16 @@ find:
       - {event: command.failed, where: {command: {contains: bridge vlan}}, on: same}
   - {as: task, absence: {any: [{state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {event: task.listed_error, on: same, between: [refused.start - 10m, refused.end + 10m]}]}, coverage: best_effort}
 look:
-  - text: "Find the task that it belongs to; `pvenode task log` with its UPID shows the whole log"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20"
 hold: []
 press:
   - text: "Fix the error shown in the task log, then retry the operation"
 why: |
-  The line names no task, so only the daemon's own words tell what was asked for.
+  Operations on a guest run as tasks. The task log shows which operation was requested and its complete error output.
 not_to_confuse:
-  - "The end of a task in error: it is told with its guest."
+  - "A task that ended with an error, which is reported with its guest."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

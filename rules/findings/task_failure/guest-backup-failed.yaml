@@ -1,7 +1,7 @@
 id: guest-backup-failed
 class: task_failure
 title: "The backup of guest {error.fields.vmid}[[ on {node}]] failed"
-summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[ at {error.start}]][[: {error.fields.reason}]]."
+summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[: {error.fields.reason}]]."
 headline:
   subject: "The backup of guest {error.fields.vmid}[[ on {node}]]"
   says: "failed"
@@ -17,16 +17,16 @@ find:
   - {as: error, event: backup.guest_failed, on: same}
   - {as: task, absence: {state: task.failed, where: {how: backup, guest: {contains: ":{error.fields.vmid}"}}, on: same, between: [error.start - 2s, error.end + 12h]}, coverage: best_effort}
 look:
-  - text: "Find the failed backup among the tasks; `pvenode task log` with its UPID shows the whole log"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --typefilter vzdump --errors 1 --limit 10"
 hold: []
 press:
   - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
 why: |
-  There is no newer backup of the guest than the one before.
+  A failed backup creates no new restore point for the guest.
 not_to_confuse:
-  - "A job that went on after one guest failed: the others have their backups."
+  - "The other guests of the same backup job, which continues after one guest fails."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

@@ -1,7 +1,7 @@
 id: guest-files-held
 class: task_failure
 title: "The file systems of {guests} may still be frozen"
-summary: "The file systems of {guests} were frozen for a backup or snapshot and may not have been thawed. The log shows[[ at {held.start}]]: \"{held.quote}\"."
+summary: "The file systems of {guests} may have been left frozen after a backup or snapshot. The log states: \"{held.quote}\"."
 headline:
   subject: "The file systems of {guests}"
   says: "may have been left frozen"
@@ -26,21 +26,21 @@ find:
   - {as: held, event: guest.files_held, on: same}
 guests: "vm:{held.fields.vmid}"
 look:
-  - text: "Ask the guest's agent whether its file systems are frozen"
+  - text: "Query the guest agent for the freeze status of the file systems"
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-status"
-    expect: "`thawed`: all is well. `frozen`, or no answer: programs in the guest hang as soon as they write."
+    expect: "the status is `thawed`. While it is `frozen`, processes in the guest hang when they write."
 hold: []
 press:
-  - text: "Let them go"
+  - text: "Thaw the file systems of {guests}"
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-thaw"
-  - text: "If the agent does not answer, reset the guest: nothing in it can write until then, and what was not written is lost"
+  - text: "If the guest agent does not respond and the guest cannot write, reset {guests}, which loses any unwritten data"
     follows_check: true
 why: |
-  While they are frozen nothing in the guest can write: it answers to ping, and its services hang.
+  A guest cannot write to frozen file systems. It usually still responds to ping while its services hang.
 not_to_confuse:
-  - "A freeze that got no answer: then the backup is as after a power cut, and nothing is held."
+  - "A freeze request that timed out without freezing anything. The backup is then only crash-consistent."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

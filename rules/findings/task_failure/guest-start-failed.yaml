@@ -1,7 +1,7 @@
 id: guest-start-failed
 class: task_failure
 title: "{guests} could not be started[[ on {node}]]"
-summary: "{guests} could not be started[[ on {node}]][[ at {task.start}]][[: {task.fields.told}]]"
+summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: {task.fields.told}]]"
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
@@ -20,59 +20,59 @@ find:
   - {as: task, state: task.failed, where: {how: start}, on: same}
 guests: "{task.fields.guest}"
 look:
-  - text: "Read the whole log of the task"
+  - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
-  - text: "Find the task among those that failed; `pvenode task log` with its UPID shows all that it said"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Remove the lock of the guest if it is left over"
+  - text: "Remove the lock of the guest if it is stale"
     on: "{node}"
-    caution: "Only if no backup, migration or snapshot of the guest runs on any node: two actions would work on the same disks."
+    caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
     command: "{tool} unlock {vmid}"
     haste: off
     where: {reason: {contains: "is locked"}}
-  - text: "Give the VM all devices of that IOMMU group, or put the card into another slot: a group cannot be shared between {node} and a VM"
+  - text: "Pass all devices of the IOMMU group through to the VM, or move the device to another slot, because {node} and a VM cannot share a group"
     on: "{node}"
     command: "pvesh get /nodes/{node}/hardware/pci --pci-class-blacklist ''"
     haste: off
     where: {reason: {contains: "is not viable"}}
-  - text: "See whether that bridge exists on {node} and has a network card (`bridge-ports`), whose name may have changed; correct that in the node's network settings, or give the guest another bridge"
+  - text: "Check that the bridge exists on {node} and that its `bridge-ports` match the current NIC names, then fix the network configuration or assign another bridge to the guest"
     on: "{node}"
     command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
     haste: off
     where: {reason: {contains: "bridge '"}}
-  - text: "Give the guest no more cores than {node} has"
+  - text: "Reduce the number of vCPUs of the guest to at most the number of CPUs on {node}"
     on: "{node}"
     command: "{tool} config {vmid}"
     haste: off
     where: {reason: {contains: "vcpus allowed"}}
-  - text: "Set the cache of that disk to `writeback`: this file system cannot do without a cache"
+  - text: "Set the cache mode of the affected disk to `writeback`, because its file system does not support direct I/O"
     on: "{node}"
     command: "{tool} config {vmid}"
     haste: off
     where: {reason: {contains: "O_DIRECT"}}
-  - text: "See by `lsattr` whether that file is write-protected (`i`), as disks of templates are; `chattr -i` takes that away"
+  - text: "Check with `lsattr` whether the file in the error is immutable (`i`), as template disks are, and clear the flag with `chattr -i` if it is unintended"
     haste: off
     where: {reason: {contains: "Operation not permitted"}}
-  - text: "Take the address that {node} does not have out of the guest's settings"
+  - text: "Remove the address that is not configured on {node} from the guest's configuration"
     on: "{node}"
     command: "{tool} config {vmid}"
     haste: off
     where: {reason: {contains: "Cannot assign requested address"}}
-  - text: "Start the DHCP service of the guest's SDN zone; if dnsmasq is not installed, install it and apply the SDN settings again"
+  - text: "Start the DHCP service of the guest's SDN zone, or install dnsmasq and apply the SDN configuration again if it is missing"
     haste: off
     where: {reason: {contains: "dnsmasq"}}
-  - text: "See whether the bridge and the VLAN that the guest asks for exist on {node}"
+  - text: "Check that the bridge and the VLAN of the guest exist on {node}"
     on: "{node}"
     command: "{tool} config {vmid} && ip -br link"
     haste: off
     where: {reason: {contains: "create network device"}}
-  - text: "Start {guests} again once there is quorum"
+  - text: "Start {guests} again once the node has quorum"
     haste: off
     where: {reason: {contains: "no quorum"}}
   - while: down
@@ -80,9 +80,10 @@ press:
     haste: off
     where: {reason: {not: ["cluster not ready - no quorum?"]}}
 why: |
-  The guest is down until the cause is mended; under HA it is tried on other nodes and then left in error.
+  A start fails if a resource that the guest needs is unavailable. For an HA guest, HA retries, possibly on other nodes,
+  and then sets the error state.
 not_to_confuse:
-  - "Consoles that somebody closed, and tasks that were stopped by hand."
+  - "Console sessions that were closed, and tasks that were stopped manually."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

@@ -1,7 +1,7 @@
 id: listed-task-failed
 class: task_failure
 title: "The {task.fields.action} task of {guests}[[ on {node}]] failed"
-summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed[[ at {task.start}]]: {task.fields.reason}."
+summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed: {task.fields.reason}."
 headline:
   subject: "The {task.fields.action} task of {guests}[[ on {node}]]"
   says: "failed"
@@ -19,16 +19,16 @@ find:
   - {as: known, absence: {state: task.failed, where: {guest: {contains: "{task.fields.vmid}"}}, on: same, between: [task.start - 2m, task.start + 10m]}, coverage: best_effort}
 guests: "{task.fields.gtype}:{task.fields.vmid}"
 look:
-  - text: "Find it in the list of tasks; `pvenode task log` with its UPID shows all that it said"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10 --vmid {task.fields.vmid}"
 hold: []
 press:
   - text: "Fix the error shown in the task log, then run the task again"
 why: |
-  What was asked for was not done, or half done.
+  A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:
-  - "Consoles that somebody closed, and tasks that were stopped by hand."
+  - "Console sessions that were closed, and tasks that were stopped manually."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

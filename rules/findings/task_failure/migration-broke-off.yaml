@@ -1,7 +1,7 @@
 id: migration-broke-off
 class: task_failure
 title: "A migration[[ from {node}]] failed: {broken.quote}"
-summary: "A migration[[ from {node}]] failed[[ at {broken.start}]]: \"{broken.quote}\"."
+summary: "A migration[[ from {node}]] failed: \"{broken.quote}\"."
 headline:
   subject: "A migration[[ from {node}]]"
   says: "failed"
@@ -28,16 +28,17 @@ find:
   - {as: copy, absence: {event: [replication.target_conflict, migration.volume_exists], on: same, between: [broken.start - 2m, broken.end + 2m]}, coverage: best_effort}
   - {as: lock, event: [lock.file_lock_timeout, replication.guest_busy], on: same, between: [broken.start - 30s, broken.end], optional: true}
 look:
-  - text: "Find the task that it belongs to; `pvenode task log` with its UPID shows the whole log"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20 --typefilter qmigrate"
 hold: []
 press:
-  - text: "Before the next try, see on which node the guest and each of its disks are"
+  - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
-  The guest mostly runs on where it was; disks that were copied may lie on the target.
+  After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on
+  the target.
 not_to_confuse:
-  - "A migration that ended well and only could not remove an old copy."
+  - "A successful migration that only failed to remove an old volume."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

@@ -1,7 +1,7 @@
 id: migration-failed
 class: task_failure
 title: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed"
-summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.start}]][[: {task.fields.told}]]"
+summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: {task.fields.told}]]"
 headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"
@@ -20,31 +20,39 @@ find:
   - {as: task, state: task.failed, where: {how: migration}, on: same}
 guests: "{task.fields.guest}"
 look:
-  - text: "Read the whole log of the task"
+  - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
-  - text: "Find the task among those that failed; `pvenode task log` with its UPID shows all that it said"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Choose a storage that the other node has (`--targetstorage`), or let that node use this one in the settings of the storage"
+  - text: "Select a storage that is available on the target node (`--targetstorage`), or add that node to the node list of the current storage"
     where: {reason: {contains: "is not available on node"}}
-  - text: "Take the passed-through devices out of the VM for the move: they are in this node"
+  - text: "Remove the passthrough devices from the VM before you migrate it"
     where: {reason: {contains: "local devices"}}
-  - text: "Ask for it with `--online` (VM) or `--restart` (a container is stopped and started for it): the guest runs"
+  - text: "Migrate the running guest with `--online` (VM) or `--restart` (container, which is stopped and started again)"
     where: {reason: {contains: "--online or --restart"}}
-  - text: "Take that mount point out for the move, or mark it `shared=1` if both nodes have the same folder"
+  - text: "Remove the bind mount before the migration, or mark it with `shared=1` if both nodes have the same directory"
     where: {reason: {contains: "bind mount point"}}
-  - text: "Choose a target storage of the same type as the present one (`--targetstorage`): this disk cannot be copied between these two types"
+  - text: "Select a target storage of the same type as the source (`--targetstorage`), because the disk cannot be transferred between these two types"
     where: {reason: {contains: "import/export format"}}
-  - text: "Before the next try, see on which node the guest and each of its disks are"
+  - text: "Convert the disk to raw format, or select a target storage that supports its current format"
+    where: {reason: {contains: "unsupported format"}}
+  - text: "Free up space on the target storage, or select another one (`--targetstorage`)"
+    where: {reason: {contains: ["No space left", "out of space"]}}
+  - text: "Detach the local ISO image from the VM, or move it to a shared storage"
+    where: {reason: {contains: "local cdrom image"}}
+  - text: "Fix the error that stopped the migration[[ ({task.fields.reason})]], then migrate the guest again"
+  - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
-  The guest mostly runs on where it was; disks that were copied may lie on the target.
+  After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on
+  the target.
 not_to_confuse:
-  - "Consoles that somebody closed, and tasks that were stopped by hand."
+  - "Console sessions that were closed, and tasks that were stopped manually."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

@@ -1,7 +1,7 @@
 id: migration-met-a-copy
 class: task_failure
 title: "The migration of {guests}[[ from {node}]] failed because the volume[[ {way.fields.dataset}]] already exists on the target"
-summary: "The migration of {guests}[[ from {node}]] failed[[ at {way.start}]]. The volume[[ {way.fields.dataset}]] already exists on the target, and a migration never overwrites a volume."
+summary: "The migration of {guests}[[ from {node}]] failed. The volume[[ {way.fields.dataset}]] already exists on the target, and a migration does not overwrite volumes."
 headline:
   subject: "The migration of {guests}"
   says: "failed"
@@ -26,17 +26,18 @@ find:
   - {as: task, absence: {state: task.failed, where: {how: migration}, on: same, between: [way.start - 10m, way.end + 10m]}, coverage: best_effort}
 guests: ["vm:{way.fields.vmid}", "ct:{way.fields.ctid}"]
 look:
-  - text: "See which disks the guest uses: they lie on {node}, and what its target has under the same number is left over or a replica"
+  - text: "Check which disks the guest uses on {node}, to tell them apart from leftover volumes or replicas on the target"
     on: "{node}"
     command: "{tool} config {vmid}"
 hold:
-  - text: "Remove nothing on {node}: the volume there is the one in use"
+  - text: "Do not remove the volume on {node}, because the guest uses it"
 press:
-  - text: "Rename the volume on the target, or remove it once it is known that nobody needs it, then migrate again"
+  - text: "Rename the volume on the target, or remove it after you have confirmed that it is not needed, then migrate the guest again"
 why: |
-  A migration that broke off, or a guest that once ran there, leaves volumes behind. Until they are gone the guest cannot move to that node, nor can HA move it.
+  An aborted migration, or a guest that previously ran on a node, can leave volumes there. They block manual and HA
+  migrations to that node until they are removed.
 not_to_confuse:
-  - "A replication job that meets a volume on its target: there the common snapshot may be lost."
+  - "A replication job that finds an existing volume on its target, which can mean that the common snapshot was lost."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

@@ -1,7 +1,7 @@
 id: notification-not-delivered
 class: task_failure
 title: "A notification[[ from {node}]] was not delivered"
-summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.fields.target}]][[ at {lost.start}]]: \"{lost.quote}\"."
+summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.fields.target}]]: \"{lost.quote}\"."
 headline:
   subject: "A notification[[ from {node}]]"
   says: "could not be delivered"
@@ -15,16 +15,17 @@ merge: 1d
 find:
   - {as: lost, event: [notification.failed, ha_notification_failed], on: same}
 look:
-  - text: "See the targets and which of them are on"
+  - text: "List the notification targets and check which are enabled"
     on: "any node"
     command: "pvesh get /cluster/notifications/targets"
 hold: []
 press:
-  - text: "Correct the settings of the notification target, and send a test from the web interface (Datacenter, Notifications)"
+  - text: "Fix the settings of the notification target, then send a test notification (Datacenter > Notifications)"
 why: |
-  The task itself may have gone well; but nobody hears of the next one that does not.
+  A delivery failure does not mean that the task itself failed. However, later failures can go unnoticed while
+  notifications are not delivered.
 not_to_confuse:
-  - "A backup that failed: its own log says so."
+  - "A failed backup, which its own task log reports."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-notifications.html
 examples:

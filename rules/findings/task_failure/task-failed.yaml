@@ -1,7 +1,7 @@
 id: task-failed
 class: task_failure
 title: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]]"
-summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.start}]][[: {task.fields.told}]]"
+summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.end}]][[: {task.fields.told}]]"
 headline:
   subject: "{task.fields.type}[[ of {guests}]]"
   says: "failed[[ on {node}]]"
@@ -76,47 +76,47 @@ find:
   - {as: task, state: task.failed, where: {how: [other, restore]}, on: same}
 guests: "{task.fields.guest}"
 look:
-  - text: "Read the whole log of the task"
+  - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
-  - text: "Find the task among those that failed; `pvenode task log` with its UPID shows all that it said"
+  - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Restore it as a privileged container (`--unprivileged 0`): it holds device files, which only those may have"
+  - text: "Restore the backup as a privileged container (`--unprivileged 0`), because unprivileged containers cannot create its device files"
     where: {reason: {contains: "Cannot mknod"}}
-  - text: "Have the links to the disks made anew by `udevadm trigger`, then ask for the task again"
+  - text: "Recreate the device links with `udevadm trigger`, then run the task again"
     where: {reason: {contains: "device link"}}
-  - text: "See on the guest's console why it does not shut down; a Stop ends it like a power cut"
+  - text: "Check on the guest's console why it does not shut down, and use Stop only as a last resort, because it is equivalent to a power loss"
     where: {reason: {contains: "powerdown failed"}}
-  - text: "Take the snapshot without the memory (`--vmstate 0`), or while the VM is off: a passed-through device cannot save its state"
+  - text: "Take the snapshot without RAM (`--vmstate 0`) or while the VM is stopped, because the state of a passthrough device cannot be saved"
     where: {reason: {contains: "VFIO migration"}}
-  - text: "Take the passed-through devices out of the VM for the move: they are in this node"
+  - text: "Remove the passthrough devices from the VM before you migrate it"
     where: {reason: {contains: "local devices"}}
-  - text: "Give the storage the encryption key with which the backup was made"
+  - text: "Add the encryption key of the backup to the storage configuration"
     where: {reason: {contains: "missing key"}}
-  - text: "Create the container with `--ostype unmanaged`: Proxmox VE then leaves the system inside as it is"
+  - text: "Create the container with `--ostype unmanaged`, so that Proxmox VE does not modify its operating system"
     where: {reason: {contains: "detect OS distribution"}}
-  - text: "Update pve-container on {node}, which does not know that release, or create the container with `--ostype unmanaged`"
+  - text: "Update pve-container on {node} to support that distribution release, or create the container with `--ostype unmanaged`"
     where: {reason: {contains: " release '"}}
-  - text: "Update pve-container on {node}, which does not know that version, or create the container with `--ostype unmanaged`"
+  - text: "Update pve-container on {node} to support that distribution version, or create the container with `--ostype unmanaged`"
     where: {reason: {contains: " version '"}}
-  - text: "Allow root the users of containers: the line `root:100000:65536` belongs into both files"
+  - text: "Add the line `root:100000:65536` to /etc/subuid and /etc/subgid if it is missing"
     on: "{node}"
     command: "cat /etc/subuid /etc/subgid"
     where: {reason: {contains: "newuidmap"}}
-  - text: "Fetch the key that {node} lacks"
+  - text: "Export the Ceph bootstrap-osd keyring on {node}"
     on: "{node}"
     command: "timeout -k 5 20 ceph auth get client.bootstrap-osd -o /var/lib/ceph/bootstrap-osd/ceph.keyring"
     where: {reason: {contains: "bootstrap-osd"}}
   - text: "Fix the error shown in the task log, then run the task again"
 why: |
-  What was asked for was not done, or half done.
+  A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:
-  - "Consoles that somebody closed, and tasks that were stopped by hand."
+  - "Console sessions that were closed, and tasks that were stopped manually."
 references:
   - https://pve.proxmox.com/pve-docs/pvenode.1.html
 examples:

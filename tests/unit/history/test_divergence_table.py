@@ -186,3 +186,14 @@ def test_a_forgotten_volume_of_lvm_is_told_too():
 def test_a_forgotten_copy_is_told_once_whether_or_not_ha_would_start_it(resources, rule):
     files = {**copied(DISK), "alpha/etc/pve/ha/resources.cfg": resources}
     assert fired(files) & {"foreign-copy-would-start", "orphan-volume"} == {rule}
+
+
+def test_the_next_run_is_named_as_the_deadline_for_a_snapshot_on_the_replica():
+    status = (
+        "JobID      Enabled    Target                LastSync             NextSync   Duration  FailCount State\n"
+        "100-0      Yes        local/beta  2026-01-01_06:30:05  2027-01-01_07:00:00   3.810000          0 OK\n"
+    )
+    files = {**LETTERS["d"].fires, STATE: SEEN, "alpha/pvesr-status.txt": status}
+    findings = case(files).findings
+    (summary,) = (each.summary for each in findings if each.rule == "replica-has-own-snapshot")
+    assert "The next replication run, scheduled for 2027-01-01 07:00:00 UTC, destroys it" in summary

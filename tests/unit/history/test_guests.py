@@ -331,3 +331,40 @@ def test_no_guest_comes_back_before_it_goes_down_and_none_is_down_twice_at_once(
     still_down = [each.subject for each in downs if not each.fields["closed_by"]]
     running = [each.subject for each in tracked("running", *events, deaths=deaths)]
     assert len({*still_down, *running}) == len(still_down) + len(running)
+
+
+def _recovery_after_loss_at(lost):
+    """Return the CRM's lines for VM 100, which it sets to `fence` at 1000 s and recovers from alpha to beta."""
+    state = "crm_service_state_changed"
+    return (
+        (lost, "beta", "crm_node_state_changed", {"node": "alpha", "from": "online", "to": "unknown"}),
+        (1000, "beta", state, {"sid": "vm:100", "from": "started", "to": "fence"}),
+        (1070, "beta", "ha_service_recovered", {"sid": "vm:100", "from": "alpha", "to": "beta"}),
+        (1070, "beta", state, {"sid": "vm:100", "from": "recovery", "to": "started", "params": "node = beta"}),
+    )
+
+
+@pytest.mark.parametrize(("lost", "since"), [(950, 950), (10, 1000)])
+def test_a_recovered_guest_is_down_since_the_crm_lost_its_node(lost, since):
+    assert down(*_recovery_after_loss_at(lost)) == [("guest:vm:100", since, 1070, "no", "beta")]
+
+
+@pytest.mark.parametrize(
+    ("node", "listed_at", "basis"),
+    [
+        ("beta", None, "listed"),
+        ("beta", at(2000), "listed"),
+        ("beta", at(5), "handed_to_lrm"),
+        ("alpha", None, "handed_to_lrm"),
+    ],
+)
+def test_a_guest_list_from_after_the_recovery_confirms_that_the_guest_runs(node, listed_at, basis):
+    rows = ({"vmid": "100", "guest": "web", "status": "running"},)
+    listing = Snapshot("qm_list", node, listed_at, {}, rows, (Evidence("qm-list.txt", 1, node, "VMID"),))
+    (run,) = tracked("running", *_recovery_after_loss_at(950), snapshots=[listing])
+    assert run.fields == {"node": "beta", "basis": basis}
+
+
+def test_a_vmid_below_100_is_tracked():
+    start = (200, "alpha", "task.end", {**task("qmstart", "12", status="OK"), "by": "pve-guests"})
+    assert down(start, deaths=[(100, "alpha")]) == [("guest:vm:12", 100, 200, "no", "alpha")]

@@ -1,0 +1,57 @@
+"""What `qm list`, `pct list` and `ha-manager status` show of guests: their names, and where they are running."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.history.by_node import remembered
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval, Snapshot
+
+_GUEST_TYPES = {"qm_list": "vm", "pct_list": "ct"}
+
+
+def _listed_guests(view: TimelineIndex) -> Iterator[tuple[str, Snapshot, Mapping[str, str]]]:
+    for dump in view.dumps(*_GUEST_TYPES):
+        for row in dump.rows:
+            yield f"{_GUEST_TYPES[dump.kind]}:{row.get('vmid', '')}", dump, row
+
+
+@remembered
+def listed_names(view: TimelineIndex) -> Mapping[str, str]:
+    """Return the names in guest lists by `vm:100`."""
+    return {guest: row["guest"] for guest, _, row in _listed_guests(view) if row.get("guest")}
+
+
+@remembered
+def _listed_as_running(view: TimelineIndex) -> Mapping[tuple[str, str], tuple[Snapshot, Mapping[str, str]]]:
+    """Return the row that shows a guest running, by guest and node."""
+    found = {}
+    for dump in view.dumps("ha_status"):
+        for row in dump.rows:
+            # A node without quorum shows an outdated status.
+            if row.get("status") == "started" and dump.fields.get("quorate") != "no":
+                found[row.get("name", ""), view.resolve(row.get("node", ""))] = dump, row
+    for guest, dump, row in _listed_guests(view):
+        if row.get("status") == "running":
+            found[guest, dump.node] = dump, row
+    return found
+
+
+def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[Interval]) -> Interval:
+    """Give a running guest the basis `listed` if command output from after its start shows it running on that node."""
+    node = run.fields["node"]
+    listed = _listed_as_running(view).get((run.subject.removeprefix("guest:"), node))
+    if listed is None or run.start is None:
+        return run
+    dump, row = listed
+    if dump.at is not None:
+        is_later = dump.at.us >= run.start.us
+    else:  # Undated output is later if the guest was on another node before each of its downtimes.
+        is_later = all(
+            down.fields["node_before"] not in ("", node) for down in downtimes if down.subject == run.subject
+        )
+    if not is_later:
+        return run
+    return replace(run, fields={**run.fields, "basis": "listed"}, evidence=(*run.evidence, *lines_of_rows(dump, row)))

@@ -1,0 +1,29 @@
+"""The times of a failed task when the time zone of its log is only assumed."""
+
+import pytest
+from msgspec.structs import replace
+from nodelog import NODE, event
+
+from pveforensics.history.timeline_index import index_timeline
+from pveforensics.history.trackers import tasks
+from pveforensics.model import Timeline
+from pveforensics.sources.readings import NodeNames
+from pveforensics.timebase import SECOND, TimeBasis
+
+
+def _in_assumed_zone(when, line):
+    logged = event(when, line, seq=when)
+    return replace(logged, at=replace(logged.at, basis=TimeBasis.ZONE_INFERRED))
+
+
+@pytest.mark.parametrize("zone_hours", [1, -5])
+@pytest.mark.parametrize("start_is_logged", [True, False])
+def test_the_clock_of_a_upid_is_not_mixed_with_an_assumed_zone(zone_hours, start_is_logged):
+    begun = event(100, "pvedaemon: <root@pam> successful auth for user 'root@pam'").at
+    upid = f"UPID:{NODE}:00000ACD:00006AE8:{begun.us // SECOND - zone_hours * 3600:08X}:qmclone:112:root@pam:"
+    start = _in_assumed_zone(100, f"pvedaemon: <root@pam> starting task {upid}")
+    end = _in_assumed_zone(113, f"pvedaemon: <root@pam> end task {upid} clone failed: got timeout")
+    events = (start, end) if start_is_logged else (end,)
+    view = index_timeline(Timeline(events), NodeNames((NODE,), frozenset({NODE}), {}, {}, {}), None, ())
+    (failed,) = tasks.track(view)
+    assert (failed.start, failed.end) == (events[0].at, end.at)
