@@ -19,17 +19,17 @@ find:
   - {as: bomb, state: config.backup, where: {what: no_storage}, on: same}
 storages: "{bomb.fields.storage}"
 look:
-  - text: "See where the job writes to, and which storages there are"
+  - text: "Check the target storage of the backup job and the defined storages"
     on: "any node"
     command: "cat /etc/pve/jobs.cfg /etc/pve/storage.cfg"
 hold: []
 press:
-  - text: "Enable or define the storage {bomb.fields.storage}, or let the job write to another one: until then there are no backups"
+  - text: "Enable or define storage {bomb.fields.storage}, or select another storage for the backup job"
     haste: unprotected
 why: |
-  Each run of the job fails, and the newest backup grows older until somebody needs it.
+  A backup job fails on every run while its target storage is unusable, so the latest backup keeps getting older.
 not_to_confuse:
-  - "A job that is disabled too."
+  - "A job that is also disabled."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

@@ -21,17 +21,18 @@ per: node
 find:
   - {as: bond, snapshot: bonding, where: {idle: {not: ""}}, on: same}
 look:
-  - text: "See the state of each port, and the partner that it has"
+  - text: "Check the state and the LACP partner of each bond port"
     on: "{node}"
     command: "grep -r . /proc/net/bonding/"
-    expect: "The same `Aggregator ID` everywhere, and a `Partner Mac Address` that is not all zeros."
+    expect: "every port is up. With LACP, all ports show the same `Aggregator ID` and a `Partner Mac Address` that is not all zeros."
 hold: []
 press:
-  - text: "Add the switch ports to one LACP group, or replace the cable of the port that has no link"
+  - text: "Add the switch ports to one LACP group, or check the cable of the port that has no link"
 why: |
-  The bond works with what is left, so nobody notices; when the last port fails, the node is cut off, and one armed by HA is reset.
+  A bond keeps working on its remaining ports, so the fault often goes unnoticed. If the last port fails, the node loses
+  that network and can be fenced.
 not_to_confuse:
-  - "The standby port of an active-backup bond: it waits on purpose, and has a link."
+  - "The standby port of an active-backup bond, which is idle by design and has a link."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_bond
 examples:

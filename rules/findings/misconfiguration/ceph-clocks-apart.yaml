@@ -1,7 +1,7 @@
 id: ceph-clocks-apart
 class: misconfiguration
 title: "Ceph reports clock skew between its monitors[[ ({skew.fields.who})]]"
-summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: \"{skew.fields.detail}\". No later message clears the warning."
+summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: \"{skew.fields.detail}\"."
 check: "Clock skew between Ceph monitors"
 component: ceph
 course: fault
@@ -19,20 +19,21 @@ merge: {within: 1d, on: any, edges: gap}
 find:
   - {as: skew, state: ceph.skewed, where: {closed_by: ""}, on: same}
 look:
-  - text: "See by how much the clocks differ, and whether their time services have a source"
+  - text: "Check the clock skew of the monitors and the time source of each node"
     on: "any node"
     command: "timeout -k 5 20 ceph time-sync-status; chronyc tracking"
-    expect: "A `skew` below 0.05 for each monitor: it is over."
+    expect: "the `skew` of every monitor is below 0.05 seconds."
 hold:
-  - text: "Do not step the clock of a node that runs guests under HA: a step of a minute resets it"
+  - text: "Do not step the clock of a node that runs HA guests, because a step of one minute can reset the node"
     forbids: ["chronyc makestep"]
 press: []
 later:
-  - text: "Give all nodes the same time servers, and see that the way to them is open"
+  - text: "Configure the same time servers on all nodes, and check that they are reachable"
 why: |
-  Monitors grant each other terms of seconds by their own clocks. If these come too far apart, monitors leave the quorum, and with the last majority Ceph stands still.
+  Ceph monitors grant each other short leases based on their own clocks. With too much skew, monitors drop out of the
+  quorum, and Ceph blocks I/O if no majority remains.
 not_to_confuse:
-  - "A node that has just started: its clock is set within minutes, and the warning goes."
+  - "A node that has just booted. The warning clears within minutes, once its clock is synchronized."
 references:
   - https://docs.ceph.com/en/latest/rados/operations/health-checks/#mon-clock-skew
 examples:

@@ -26,21 +26,22 @@ find:
   - {as: mtu, state: node.mtu_refused, where: {peers: {has: "{silent.fields.addr}"}}, on: same, between: [silent.start, silent.start]}
   - {as: all_up, absence: {state: node.ended, on: any, between: [silent.start - 1m, silent.start]}, coverage: best_effort}
 look:
-  - text: "See which size passes: 1472 bytes and 28 of headers are an MTU of 1500, 8972 one of 9000"
+  - text: "Test which packet size passes. A payload of 8972 bytes tests MTU 9000, and 1472 bytes tests MTU 1500"
     on: "{mtu.node}"
     command: "ping -M do -c 2 -s 8972 {silent.fields.addr}; ping -M do -c 2 -s 1472 {silent.fields.addr}; ip link"
-    expect: "Answers to the second one alone: the switch does not pass large packets."
+    expect: "both pings receive replies. If only the second does, the network path does not pass jumbo frames."
 hold:
-  - text: "Restart no further node and no OSD: connections that still work keep their small packets, new ones do not"
+  - text: "Do not restart any more nodes or OSDs. Existing connections may still work, but new ones can fail"
 press:
-  - text: "Set the MTU of Ceph's cards, bonds and bridges back to 1500 on all nodes, in /etc/network/interfaces too; or allow 9000 on every port of the switch"
+  - text: "Allow MTU 9000 on every switch port, or set the MTU of the Ceph NICs, bonds and bridges to 1500 on all nodes, including in /etc/network/interfaces"
     while: lasting
 later:
-  - text: "After each change of an MTU, test it with `ping -M do` between all nodes, and restart one node while somebody watches"
+  - text: "Test every MTU change with `ping -M do` between all nodes, then reboot one node under supervision"
 why: |
-  Connections agree on a packet size when they begin. So a wrong MTU often shows days later, when a node or an OSD is restarted.
+  TCP connections negotiate their packet size when they are established. An MTU mismatch therefore often appears only
+  days later, when a node or an OSD restarts.
 not_to_confuse:
-  - "OSDs that are silent because their node is down."
+  - "OSDs that do not respond because their node is down."
 references:
   - https://docs.ceph.com/en/latest/rados/troubleshooting/troubleshooting-osd/
 examples:

@@ -17,20 +17,21 @@ per: node
 find:
   - {as: cert, state: certificate.expired, on: same}
 look:
-  - text: "See why it was not renewed, and whether the cluster file system is there"
+  - text: "Check that pve-cluster is running and why the certificate was not renewed"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; journalctl -t pveupdate -n 20 --no-pager"
 hold: []
 press:
-  - text: "Make the certificate of {node} anew, and let the web interface load it"
+  - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
     where: {file: {not: pveproxy-ssl.pem}}
-  - text: "Renew or replace the certificate of your own (`pvenode acme cert renew`, or `pvenode cert set`)"
+  - text: "Renew or replace the custom certificate (`pvenode acme cert renew` or `pvenode cert set`)"
     where: {file: pveproxy-ssl.pem}
 why: |
-  Browsers, API clients, backup servers and other tools refuse the node; pveupdate renews its own certificate every day in its last two weeks, so
-  something has kept it from doing so for as long: no quorum, no daily update, or a certificate from outside.
+  Clients that verify the certificate refuse to connect once it has expired. pveupdate tries to renew a cluster-issued
+  certificate daily during its last two weeks. Common reasons for an expiry are a lack of quorum, a daily update that
+  does not run, or a custom certificate.
 not_to_confuse:
   - "A browser's warning about a certificate that the cluster issued itself."
   - "The certificate of a node that was removed from the cluster."

@@ -20,22 +20,23 @@ find:
   - {as: local, event: pmxcfs_local_mode, on: same}
   - {as: ended, absence: {any: [{event: pmxcfs_started_by_hand, on: same, between: [local.start, local.start + 1d]}, {event: service.started, where: {desc: {contains: cluster filesystem}}, on: same, between: [local.start, local.start + 1d]}]}, coverage: best_effort}
 look:
-  - text: "See whether the cluster file system still runs so"
+  - text: "Check whether pmxcfs is still running in local mode"
     on: "{node}"
     command: "ps -eo pid,args | grep pmxcfs"
-    expect: "`/usr/bin/pmxcfs` without `-l`: it is over."
+    expect: "`/usr/bin/pmxcfs` is running without `-l`."
 hold:
-  - text: "Start no guest there whose disks other nodes can reach: they may run it too"
+  - text: "Do not start guests with shared disks on this node, because they may also be running on another node"
 press:
-  - text: "End the local one (`killall pmxcfs`), then start the service"
+  - text: "Stop the local pmxcfs process (`killall pmxcfs`), then start pve-cluster"
     on: "{node}"
     command: "systemctl start pve-cluster"
     while: lasting
 why: |
-  Local mode is for repairs, and for a node that leaves its cluster for good. When the node joins again, the copy with the newer version wins.
+  Local mode is intended for repairs and for removing a node from a cluster. When the node rejoins, the configuration
+  database with the newer version replaces the other.
 not_to_confuse:
-  - "A node without a cluster: there local mode is how it always runs."
-  - "A node that was taken out of its cluster and runs as a service again."
+  - "A standalone node, where pmxcfs always runs locally."
+  - "A node that was removed from its cluster and runs pmxcfs as a service again."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_separate_node_without_reinstall
 examples:

@@ -19,21 +19,21 @@ per: node
 find:
   - {as: bomb, state: config.tree, where: {what: older}, on: same}
 look:
-  - text: "See whether the node is a member again, which brings its copy up to date by itself"
+  - text: "Check whether the node has rejoined the cluster, which updates its copy of /etc/pve automatically"
     on: "{node}"
     command: "pvecm status; cat /etc/pve/.version"
-    expect: "`Quorate: Yes`: it has the others' configuration now."
+    expect: "the output shows `Quorate: Yes`. The node then has the current cluster configuration."
 hold:
-  - text: "Do not make {node} quorate by itself with `pvecm expected 1`: it would go on from its old configuration"
+  - text: "Do not force quorum on {node} with `pvecm expected 1`, because it would use its outdated configuration"
     forbids: ["pvecm expected 1"]
 press: []
 later:
-  - text: "Restore the corosync connection of {node}; it then receives the newer configuration automatically"
+  - text: "Restore the corosync connection of {node} so that it receives the newer configuration"
 why: |
-  Without quorum a node's copy of /etc/pve is frozen. Guests that were moved meanwhile still stand there, and one that is started by it
-  runs twice.
+  A node without quorum receives no updates to /etc/pve. It still lists guests that have since moved to other nodes, and
+  starting one of them can make it run twice.
 not_to_confuse:
-  - "Copies that were made at different times: /etc/pve changes all the time, above all under HA."
+  - "Copies that were collected at different times. /etc/pve changes constantly, especially with HA."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

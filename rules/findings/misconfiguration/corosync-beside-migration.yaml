@@ -19,18 +19,18 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.migration, on: same}
 look:
-  - text: "See which network migrations use, and which corosync"
+  - text: "Check which networks migration and corosync use"
     on: "any node"
     command: "grep -E '^(migration|replication)' /etc/pve/datacenter.cfg; corosync-cfgtool -n"
 hold: []
 press: []
 later:
-  - text: "Give migrations another network (Datacenter, Options, Migration settings), or corosync a second link on one of its own"
+  - text: "Move migration traffic to another network (Datacenter > Options > Migration Settings), or add a corosync link on a dedicated network"
 why: |
-  A migration or a first replication fills the way for minutes. The token waits behind it, and a node that is emptied for maintenance takes the
-  quorum of others with it.
+  A migration or an initial replication can saturate a network for minutes and delay the corosync token. Evacuating a
+  node for maintenance can then cost other nodes their quorum.
 not_to_confuse:
-  - "A bandwidth limit on migrations (`bwlimit`) that leaves room for the token."
+  - "A migration bandwidth limit (`bwlimit`) that leaves enough capacity for corosync."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network_requirements
 examples:

@@ -19,17 +19,18 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
 look:
-  - text: "See the links of corosync and the addresses of the storages"
+  - text: "Check the addresses of the corosync links and the storages"
     on: "{bomb.node}"
     command: "corosync-cfgtool -n; grep -E '^[a-z]|server|portal|monhost' /etc/pve/storage.cfg"
 hold: []
 press: []
 later:
-  - text: "Give corosync a network of its own, or at least a second link on one; storage, backup and migration belong on others"
+  - text: "Move corosync to a dedicated network without storage, backup or migration traffic, or add a second link on such a network"
 why: |
-  Backups and guests' disks fill the way in bursts. The token then waits behind them, and the cluster falls apart under load.
+  Backups and guest disk I/O can saturate a network in bursts. This delays the corosync token and can break the cluster
+  membership under load.
 not_to_confuse:
-  - "One network of much bandwidth with priorities on the switch."
+  - "A single high-bandwidth network on which the switch prioritizes corosync traffic."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network_requirements
 examples:

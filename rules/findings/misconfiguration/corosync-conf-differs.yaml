@@ -20,20 +20,20 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.copies, where: {what: older}, on: same}
 look:
-  - text: "See whether the versions still differ"
+  - text: "Check whether the configuration versions still differ"
     on: "{bomb.node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
-    expect: "Three equal numbers: it was mended."
+    expect: "all three version numbers are equal."
 hold:
-  - text: "Do not restart corosync on {bomb.node} before both files agree: it would start with the older list of nodes"
+  - text: "Do not restart corosync on {bomb.node} before both files match, because it would start with the outdated configuration"
 press:
-  - text: "On a node with quorum, raise `config_version` in /etc/pve/corosync.conf by one, as the handbook describes: every node that can be reached then takes the new file"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Increase `config_version` in /etc/pve/corosync.conf by one on a quorate node, which distributes the file to all reachable nodes"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  A change that did not reach a node (it was down, or without quorum), or an edit of the local file by hand, leaves two truths about members,
-  links and votes. The next restart shows it, mostly in an outage.
+  The files can differ if a node was down or had no quorum during a change, or if its local file was edited manually.
+  The mismatch usually takes effect at the next restart of corosync.
 not_to_confuse:
-  - "Files that were collected at different times, with a change between."
+  - "Files that were collected before and after a change."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_edit_corosync_conf
 examples:

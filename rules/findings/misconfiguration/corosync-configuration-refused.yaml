@@ -26,19 +26,20 @@ find:
   - {as: runs, absence: {state: service.down, where: {unit: corosync}, on: same, between: [refused.start - 2m, refused.end + 2m]}, coverage: best_effort}
   - {as: address, event: corosync_address_kept, on: same, between: [refused.start - 10s, refused.end + 10s], pick: first, optional: true}
 look:
-  - text: "Compare the file that corosync reads with the one of the cluster"
+  - text: "Compare the local corosync.conf with the one in /etc/pve"
     on: "{node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
-    expect: "Three equal numbers: it was mended."
+    expect: "all three version numbers are equal."
 hold:
-  - text: "Do not restart corosync on other nodes before both files agree: it would refuse to start there too"
+  - text: "Do not restart corosync on other nodes before both files match, because it may fail to start there"
 press:
-  - text: "On a node with quorum, correct /etc/pve/corosync.conf and raise its `config_version` by one: all nodes that can be reached take it over"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Correct /etc/pve/corosync.conf on a quorate node and increase `config_version` by one, which distributes the file to all reachable nodes"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  Corosync goes on with its old configuration for as long as it runs. At the next start it stays away, or outside the cluster.
+  A running corosync keeps its previous configuration when it rejects a new one. At its next start, it may fail or be
+  unable to join the cluster.
 not_to_confuse:
-  - "A new configuration that is taken over (`wrote new corosync config`)."
+  - "A new configuration that was applied (`wrote new corosync config`)."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_edit_corosync_conf
 examples:

@@ -21,18 +21,18 @@ per: node
 find:
   - {as: own, state: package.installed, where: {package: corosync, version: {versions: ["3.0", "3.1.5-pve2"]}}, on: same}
 look:
-  - text: "See the versions on each node"
+  - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet|pve-cluster'"
 hold: []
 press: []
 later:
-  - text: "In a quiet hour, stop pve-ha-lrm on every node and then pve-ha-crm on every node, upgrade one node after the other, and start both services again"
-    caution: "The upgrade itself is a change of members, so no node may be armed; HA protects nothing meanwhile."
+  - text: "Schedule a maintenance window. Stop pve-ha-lrm on all nodes, then pve-ha-crm on all nodes, upgrade one node at a time, and start both services again"
+    caution: "The upgrade causes membership changes, so no watchdog may be armed. HA does not protect any guests during this time."
 why: |
-  The fault (corosync issue 660) was found by Proxmox in clusters of PVE 6 and 7 that were fenced as a whole; 3.1.5-pve2 has the fix.
+  This bug (corosync issue 660) has fenced entire Proxmox VE 6 and 7 clusters. It is fixed in 3.1.5-pve2.
 not_to_confuse:
-  - "A quorum that was really lost."
+  - "An actual loss of quorum."
 references:
   - https://github.com/corosync/corosync/issues/660
 examples:

@@ -15,19 +15,19 @@ find:
   - {as: trouble, state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: any}
   - {as: mismatch, event: [corosync_config_version_mismatch, corosync_killed_by_peer, corosync_fatal_exit], on: any, between: [trouble.start - 10m, trouble.end]}
 look:
-  - text: "See who joined and left at that time"
+  - text: "Check which nodes joined and left at that time"
     on: "{trouble.node}"
     command: "journalctl -u corosync[[ --until {trouble.end}]] -n 500 --no-pager | grep -E 'Sync (joined|left)|config version'"
 hold: []
 press: []
 later:
-  - text: "In a quiet hour, upgrade corosync on one node after the other, each in maintenance mode of HA, and wait for quorum before the next"
-    caution: "The upgrade restarts corosync; an armed node without it for a minute is reset."
+  - text: "Upgrade corosync in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
+    caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |
-  The pattern is that of a fault that corosync 3.1.10-pve3 (July 2026) has the fix for: pmxcfs hangs on all nodes and armed nodes are reset, while quorum
-  was never lost. That it was this fault is not shown.
+  With this bug, pmxcfs hangs on all nodes, and nodes with an armed watchdog reset without losing quorum. It is fixed in
+  corosync 3.1.10-pve3 (July 2026). Matching symptoms do not prove that the bug was the cause.
 not_to_confuse:
-  - "A cluster file system that hangs for its own disk: then only one node does."
+  - "pmxcfs that is blocked by a local disk, which affects only one node."
 references:
   - https://git.proxmox.com/?p=corosync-pve.git;a=blob;f=debian/changelog
 examples:

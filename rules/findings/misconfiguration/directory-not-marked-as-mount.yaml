@@ -12,20 +12,20 @@ find:
   - {as: bomb, state: config.mounts, where: {present: "yes"}, on: same}
 storages: "{bomb.fields.storage}"
 look:
-  - text: "See whether its disk is mounted now"
+  - text: "Check that the file system of the storage is mounted"
     on: "{bomb.node}"
     command: "findmnt -D"
-    expect: "The path of {bomb.fields.storage} in the last column. Missing: mount it first, or its guests lose their disks by the next step."
+    expect: "the path of {bomb.fields.storage} appears in the last column. If it does not, mount it before you set `is_mountpoint`, which would take the storage offline."
 hold: []
 press: []
 later:
   - text: "If the file system is mounted, mark the storage as a mount point (`pvesm set` with `--is_mountpoint yes`)"
     follows_check: true
 why: |
-  After a boot without that disk the folder is there and empty. The nightly backup then fills the root file system; with a full root pmxcfs
-  cannot write, the HA lock is not renewed, and the node is fenced.
+  If the disk is missing at boot, the mount point is an empty directory, and backups can fill the root file system.
+  pmxcfs then cannot write, and a node with active HA can be fenced.
 not_to_confuse:
-  - "Network storage below /mnt/pve, which PVE mounts itself."
+  - "Network storage under /mnt/pve, which Proxmox VE mounts automatically."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html#storage_directory
 examples:

@@ -13,18 +13,19 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.votes, where: {what: even}, on: same}
 look:
-  - text: "See the votes"
+  - text: "Check the votes of the cluster"
     on: "any node"
     command: "pvecm status"
 hold: []
 press: []
 later:
-  - text: "Add a QDevice on a host outside the cluster: corosync-qnetd there, corosync-qdevice on every node, then `pvecm qdevice setup` with the address of that host"
-    caution: "All nodes must be online; it changes the votes of the cluster."
+  - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+    caution: "All nodes must be online. This changes the votes of the cluster."
 why: |
-  When the network between the halves fails, neither half has a majority: all guests under HA are fenced on both sides.
+  If a cluster splits into two equal partitions, neither has a majority. Nodes with active HA guests are then fenced in
+  both partitions.
 not_to_confuse:
-  - "Even clusters with a QDevice."
+  - "A cluster with an even number of nodes and a QDevice."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_corosync_external_vote_support
 examples:

@@ -19,17 +19,17 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.flags, where: {what: expected_votes}, on: same}
 look:
-  - text: "See the votes that are expected now"
+  - text: "Check the current number of expected votes"
     on: "any node"
     command: "pvecm status"
 hold: []
 press: []
 later:
-  - text: "Remove `expected_votes` from /etc/pve/corosync.conf and raise `config_version` by one: corosync then counts the nodes itself"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Remove `expected_votes` from /etc/pve/corosync.conf and increase `config_version` by one, so that corosync calculates the value from the node list"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  A number that is too small lets a minority be quorate, and both sides of a split write; one that is too large takes quorum from a
-  cluster that is whole.
+  A value that is too low can let a minority be quorate, which risks a split-brain. A value that is too high can cost a
+  healthy cluster its quorum.
 not_to_confuse:
   - "A temporary `pvecm expected`, which is not written to the file."
 references:

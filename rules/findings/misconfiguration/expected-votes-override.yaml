@@ -22,19 +22,19 @@ find:
   - {as: told, state: node.quorum_contradiction, where: {by: corosync.conf}, on: same}
   - {as: lowered, state: config.expected, where: {shown: "{told.fields.shown}"}, on: same, optional: true}
 look:
-  - text: "See the votes that {node} expects now, and the members it has"
+  - text: "Check the expected votes and the members on {node}"
     on: "{node}"
     command: "pvecm status"
 hold:
-  - text: "Do not start guests by hand that may still run on the nodes that are missing"
+  - text: "Do not manually start guests that may still be running on the missing nodes"
 press:
-  - text: "Bring the missing nodes back, or remove those that are gone for good, instead of leaving the lower number"
+  - text: "Bring the missing nodes back online, or remove permanently failed nodes from the cluster, instead of keeping the lowered value"
 why: |
-  With expected votes forced down, a small part of the cluster is quorate. If the missing nodes live on behind a broken network,
-  both parts may write the same disks and configurations.
+  Lowering the expected votes lets a minority of the nodes be quorate. If the missing nodes are still running in another
+  partition, both sides can write to the same disks and configuration.
 not_to_confuse:
-  - "last_man_standing lowers the expected votes by itself, and says so in its flags."
-  - "A status dump made under another version of corosync.conf."
+  - "last_man_standing, which lowers the expected votes automatically and appears in the quorum flags."
+  - "Command output that was collected under another version of corosync.conf."
 references:
   - https://pve.proxmox.com/pve-docs/pvecm.1.html
 examples:

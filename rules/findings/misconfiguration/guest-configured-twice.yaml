@@ -18,19 +18,20 @@ merge: {within: 1d, on: any}
 find:
   - {as: twice, event: pmxcfs_duplicate_vmid, on: same}
 look:
-  - text: "Find both configurations"
+  - text: "List the configuration files of the guest"
     on: "any node"
     command: "ls -l /etc/pve/nodes/*/*/{twice.fields.vmid}.conf"
-    expect: "One line: it was mended. Two: compare their disks and times."
+    expect: "only one file is listed. If there are two, compare their disks and modification times."
 hold:
-  - text: "Start guest {twice.fields.vmid} on neither node before one of the two is gone"
+  - text: "Do not start guest {twice.fields.vmid} on any node until one of the two configurations is removed"
 press:
-  - text: "Move the configuration that is not in use out of /etc/pve, into a folder of root"
-    caution: "Delete no disk: the one of the other configuration may be the only one."
+  - text: "Move the unused configuration from /etc/pve to a directory under /root"
+    caution: "Do not delete any disks. Both configurations may refer to the only copy."
 why: |
-  Each number may exist once in a cluster. A file that was copied by hand, or a node that joined with guests of its own, breaks that.
+  A guest ID must be unique in a cluster. Duplicates can result from a manually copied file or from a node that joined
+  with its own guests.
 not_to_confuse:
-  - "A replica: it has disks on another node, but no configuration."
+  - "A replica, which has disks on another node but no configuration there."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -14,16 +14,16 @@ find:
   - {as: line, event: guest.setting_ignored, on: same}
 guests: "vm:{line.fields.vmid}"
 look:
-  - text: "See the line"
+  - text: "Check the guest configuration for the invalid line"
     on: "{node}"
     command: "grep -n . /etc/pve/nodes/{node}/*/{line.fields.vmid}.conf"
 hold: []
 press:
-  - text: "Write the line as the manual has it, or delete it"
+  - text: "Correct the invalid line according to the Proxmox VE manual, or delete it"
 why: |
-  Proxmox VE skips such a line and starts the guest all the same: without that disk, card or device.
+  Proxmox VE skips an invalid line and starts the guest without that setting, disk or device.
 not_to_confuse:
-  - "A snapshot section of an older version, which is kept as it is."
+  - "A snapshot section from an older version, which is left unchanged."
 references:
   - https://pve.proxmox.com/pve-docs/qm.conf.5.html
 examples:

@@ -13,18 +13,18 @@ per: node
 find:
   - {as: bomb, state: config.backup, where: {what: none}, on: same}
 look:
-  - text: "See which guests no job covers"
+  - text: "List the guests that no backup job covers"
     on: "any node"
     command: "pvesh get /cluster/backup-info/not-backed-up"
 hold: []
 press: []
 later:
-  - text: "Add them to a backup job (Datacenter, Backup), best to one with `all` and the exceptions by name"
+  - text: "Add these guests to a backup job (Datacenter > Backup), preferably one that selects all guests and excludes exceptions by ID"
 why: |
-  Replication and HA copy damage as faithfully as data. When a disk's history has split, or a replica was rolled back, the backup is what is
-  left.
+  Replication and HA do not replace backups, because replication also copies damaged data. After replicas diverge or are
+  rolled back, a backup may be the only intact copy.
 not_to_confuse:
-  - "Backups by other means: inside the guest, another product, pve-zsync."
+  - "Backups made inside the guest, with another product or with pve-zsync."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
 examples:

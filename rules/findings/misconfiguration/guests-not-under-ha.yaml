@@ -14,17 +14,18 @@ per: node
 find:
   - {as: bomb, state: config.unwatched, on: same}
 look:
-  - text: "See which guests HA looks after"
+  - text: "List the guests that HA manages"
     on: "any node"
     command: "ha-manager config"
 hold: []
 press: []
 later:
-  - text: "Put the others under HA if they shall be restarted elsewhere, each with the state it has now (Datacenter, HA)"
+  - text: "Add the guests that need failover to HA (Datacenter > HA), each with its current state as the requested state"
 why: |
-  HA recovers what it was told to, and nothing else: a guest with local disks outside of HA goes down and comes back with its node.
+  HA recovers only the guests that are configured as HA resources. Other guests stay down until their node returns or an
+  administrator moves them.
 not_to_confuse:
-  - "A deliberate choice, as for guests that are redundant among themselves."
+  - "A deliberate choice, for example for guests that have their own redundancy."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -12,17 +12,18 @@ per: node
 find:
   - {as: bomb, state: config.rules, where: {what: half_upgraded}, on: same}
 look:
-  - text: "See which version each node has"
+  - text: "Check the Proxmox VE version of each node"
     on: "each node"
     command: "pveversion"
 hold: []
 press: []
 later:
-  - text: "Bring all nodes to Proxmox VE 9: HA then turns the groups into rules by itself"
+  - text: "Upgrade all nodes to Proxmox VE 9. HA then converts the groups to rules automatically"
 why: |
-  Until all nodes run PVE 9 the groups count; rules made by hand beside them do not, or count double.
+  HA groups remain in effect until all nodes run Proxmox VE 9. Rules that are added before then may be ignored or
+  overlap with the groups.
 not_to_confuse:
-  - "An upgrade that is under way."
+  - "An upgrade that is in progress."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -21,20 +21,20 @@ find:
   - {as: silent, state: ha.silent, on: same}
   - {as: told, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.missed, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
 look:
-  - text: "See whether {node} is up, and whether its HA agent runs"
+  - text: "Check that {node} is online and that pve-ha-lrm is running"
     on: "{node}"
     command: "uptime -s; systemctl status pve-ha-lrm --no-pager"
-    expect: "`disabled` or `inactive (dead)`: somebody switched it off."
+    expect: "the service is `active (running)`. `disabled` or `inactive (dead)` means that it was disabled or stopped."
 hold: []
 press: []
 later:
   - text: "If the HA services of {node} are disabled and it should run HA guests, enable and start `pve-ha-lrm` and `pve-ha-crm`"
     follows_check: true
 why: |
-  The agent (LRM) of each node writes its state every few seconds, also where HA has no guest there. HA doubts a node after 30 s, and chooses
-  it for no guest.
+  The local resource manager (LRM) of each node writes its status every few seconds, even without HA guests. HA
+  considers the status stale after 30 seconds and cannot start guests on a node whose LRM is not running.
 not_to_confuse:
-  - "A node that is off on purpose."
+  - "A node that was powered off deliberately."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -18,17 +18,17 @@ per: node
 find:
   - {as: bomb, state: config.groups, on: same}
 look:
-  - text: "See which nodes exist, and which ones HA names"
+  - text: "Compare the cluster nodes with the nodes in the HA groups and rules"
     on: "any node"
     command: "pvecm nodes; cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
-    expect: "One of the two files is missing, which one depends on the version."
+    expect: "only one of the two files exists, depending on the Proxmox VE version."
 hold: []
 press: []
 later:
-  - text: "Name the nodes that exist, and see that a strict rule (or restricted group) keeps more than one"
+  - text: "Correct the node names, and make sure that each strict rule or restricted group lists more than one node"
 why: |
-  A node that was renamed, removed or mistyped stays in groups and rules. The guests have fewer places to go than the list promises, which
-  shows when the first of them is lost.
+  Renamed, removed or mistyped nodes remain in HA groups and rules. The missing failover targets often go unnoticed
+  until a node fails.
 not_to_confuse:
   - "A corosync.conf in the bundle that is older than the groups."
 references:

@@ -19,19 +19,19 @@ per: node
 find:
   - {as: bomb, state: config.rules, where: {what: {not: half_upgraded}}, on: same}
 look:
-  - text: "See which rules HA ignores, and why"
+  - text: "Check which rules HA ignores"
     on: "any node"
     command: "ha-manager rules config"
     pve: "9"
-    expect: "`ignored (conflicts)` beside a rule that contradicts another one."
+    expect: "no rule is marked `ignored (conflicts)`."
 hold: []
 press: []
 later:
-  - text: "Change or remove the rule that contradicts the others"
+  - text: "Change or remove the conflicting rule"
 why: |
-  Rules that contradict each other are left out with one line in the log. The guests then go where nobody expects them.
+  HA ignores conflicting rules and only logs a message. It can then place guests on unexpected nodes.
 not_to_confuse:
-  - "A rule that is disabled on purpose."
+  - "A rule that was disabled deliberately."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_rules
 examples:

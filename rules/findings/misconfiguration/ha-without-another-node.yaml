@@ -22,19 +22,19 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {about: nodes}, on: same}
 look:
-  - text: "See where HA may run {guests}"
+  - text: "Check on which nodes HA may run {guests}"
     on: "any node"
     command: "cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
-    expect: "One of the two files is missing, which one depends on the version."
+    expect: "only one of the two files exists, depending on the Proxmox VE version."
 hold: []
 press: []
 later:
-  - text: "Allow a further node that has the disks of {guests}: as it is, HA can only restart it in place"
+  - text: "Allow at least one more node that has access to the disks of {guests}"
 why: |
-  A strict rule whose only node is lost leaves the guest in recovery until that node is back. HA then costs a possible fence of the node and
-  gains no second place to run.
+  If the only permitted node fails, the guest stays in the recovery state until that node returns. HA then adds the risk
+  of fencing without providing failover.
 not_to_confuse:
-  - "A deliberate choice: HA that only restarts a guest on its own node."
+  - "A deliberate choice to have HA restart a guest only on its own node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

@@ -15,19 +15,19 @@ find:
   - {as: seen, event: knet_other_interface, on: same}
   - {as: own, state: package.installed, where: {package: [libknet1, libknet1t64], version: {versions: ["1.29", "1.30-pve2"]}}, on: same}
 look:
-  - text: "See the versions on each node"
+  - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet'"
 hold:
-  - text: "Change no cable and no address for these lines"
+  - text: "Do not change cables or addresses because of these messages"
 press: []
 later:
-  - text: "In a quiet hour, upgrade libknet1 to 1.30-pve2 or newer on one node after the other, each in maintenance mode of HA, and wait for quorum before the next"
-    caution: "The upgrade restarts corosync; an armed node without it for a minute is reset."
+  - text: "Upgrade libknet1 to 1.30-pve2 or later in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
+    caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |
-  The lines fill the log every few seconds and hide what matters in it.
+  These messages can repeat every few seconds and hide important ones in the log.
 not_to_confuse:
-  - "Links that go down: there corosync says so."
+  - "A link failure, which corosync logs explicitly."
 references:
   - https://git.proxmox.com/?p=kronosnet.git;a=blob;f=debian/changelog
   - https://github.com/kronosnet/kronosnet/issues/440

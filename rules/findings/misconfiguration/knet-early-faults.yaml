@@ -24,18 +24,19 @@ find:
       - {state: service.down, where: {unit: corosync, ended: crash}, on: same}
       - {state: [link.down, node.network_trouble], on: same}
 look:
-  - text: "See the versions on each node"
+  - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet'"
 hold: []
 press: []
 later:
-  - text: "In a quiet hour, upgrade corosync and libknet on one node after the other, each in maintenance mode of HA, and wait for quorum before the next"
-    caution: "The upgrade restarts corosync; an armed node without it for a minute is reset."
+  - text: "Upgrade corosync and libknet in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
+    caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |
-  Clusters of the first months of PVE 6 (2019) lost links and corosync itself under load for these faults; their cables were well.
+  In early releases of Proxmox VE 6 (2019), these bugs caused link failures and corosync crashes under load, even on
+  healthy networks.
 not_to_confuse:
-  - "A network that really loses packets."
+  - "Actual packet loss on the network."
 references:
   - https://git.proxmox.com/?p=kronosnet.git;a=blob;f=debian/changelog
 examples:

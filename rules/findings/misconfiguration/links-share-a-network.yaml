@@ -15,19 +15,19 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.paths, where: {what: one_network}, on: same}
 look:
-  - text: "See the networks of the links"
+  - text: "Check the network of each corosync link"
     on: "{bomb.node}"
     command: "corosync-cfgtool -n; ip -br address"
 hold: []
 press: []
 later:
-  - text: "Move one link to another card, switch and network (`ring1_addr` of every node in /etc/pve/corosync.conf, `config_version` raised by one)"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Move one link to a separate NIC, switch and network. Change `ring1_addr` of every node in /etc/pve/corosync.conf and increase `config_version` by one"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  The kernel sends all traffic for one network out of one interface. Two links in it are one cable and one switch, though corosync counts two:
-  both go down together, and the quorum with them.
+  The kernel normally sends all traffic for a subnet through one interface. Links in the same subnet therefore share one
+  network path and fail together.
 not_to_confuse:
-  - "Two networks (VLANs) over one bond, which covers the cable and not the switch."
+  - "Two VLANs on one bond, which protects against a cable failure but not necessarily a switch failure."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

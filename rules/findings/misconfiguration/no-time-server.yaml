@@ -1,7 +1,7 @@
 id: no-time-server
 class: misconfiguration
 title: "Time servers did not respond to {node}"
-summary: "Requests to time servers[[ from {node}]] failed repeatedly[[ from {silence.start}]][[ to {silence.end}]]. No successful synchronization is logged in the following 24 hours."
+summary: "Requests to time servers[[ from {node}]] failed repeatedly[[ from {silence.start}]][[ to {silence.end}]]. No successful synchronization was detected afterward."
 check: "Reachability of time servers"
 course: fault
 headline:
@@ -20,19 +20,20 @@ find:
   - {as: silence, threshold: {event: time.unsynchronised, where: {server: {not: ""}}, on: same}, count: 5, within: 30m}
   - {as: answered, absence: {any: [{event: clock_synchronized, on: same, between: [silence.end, silence.end + 1d]}, {state: [node.network_trouble, node.unreachable, node.inquorate], on: same, between: [silence.start - 5m, silence.end]}]}, coverage: best_effort}
 look:
-  - text: "See whether the clock is right, and which servers are asked"
+  - text: "Check the clock and the configured time servers"
     on: "{node}"
     command: "timedatectl; chronyc -n sources || timedatectl timesync-status"
-    expect: "A line with `^*`: this server sets the clock."
+    expect: "one server is marked `^*`, which means that the clock is synchronized to it."
 hold: []
 press: []
 later:
-  - text: "Let UDP port 123 through the firewall, or name time servers in your own network"
+  - text: "Allow UDP port 123 through the firewall, or configure time servers in the local network"
 why: |
-  Clocks drift apart by seconds a day. Ceph complains from 0.05 s on, HA from 30 s, and the correction that comes one day may be a step.
+  Unsynchronized clocks can drift by seconds per day, and a later correction can make the clock jump. Ceph warns at a
+  skew of 0.05 seconds, and HA reports a stale status at 30 seconds.
 not_to_confuse:
-  - "chrony without a source: it says so once and goes on looking, so that nothing can be told from it here."
-  - "A server that does not answer once: the next one is asked."
+  - "chrony without a source. It logs this only once and keeps retrying, so the duration is unknown."
+  - "A single timeout, after which the next server is queried."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:

@@ -15,19 +15,19 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.links, where: {what: one_link}, on: same}
 look:
-  - text: "See the links that corosync has"
+  - text: "List the corosync links"
     on: "any node"
     command: "corosync-cfgtool -n"
 hold: []
 press: []
 later:
-  - text: "Add a second link on another card and switch (`ring1_addr` of every node in /etc/pve/corosync.conf, `config_version` raised by one)"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Add a redundant corosync link on a separate NIC and switch. Set `ring1_addr` for every node in /etc/pve/corosync.conf and increase `config_version` by one"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  One cable, card, driver or switch in trouble then costs a node its quorum, and with HA the node. Corosync itself changes to the second
-  link within the token timeout.
+  With one link, a single network fault can cost a node its quorum and, with HA, cause it to be fenced. With a second
+  link, corosync fails over within the token timeout.
 not_to_confuse:
-  - "One link over a bond: that covers cable and card, not the switch or the network beside other traffic."
+  - "One link on a bond, which protects against a cable or NIC failure but not against congestion or the failure of a shared switch."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

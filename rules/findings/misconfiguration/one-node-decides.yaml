@@ -19,19 +19,20 @@ per: node
 find:
   - {as: bomb, state: config.votes, where: {what: decisive}, on: same}
 look:
-  - text: "See the votes of each node"
+  - text: "Check the votes of each node"
     on: "any node"
     command: "pvecm nodes; pvecm status"
 hold:
-  - text: "Do not reboot {bomb.node} without a plan: the others lose quorum, and are reset where they run guests under HA"
+  - text: "Do not reboot {bomb.node} without preparation. The other nodes would lose quorum, and those with active HA guests would be fenced"
 press: []
 later:
-  - text: "Give every node one vote (`quorum_votes` in /etc/pve/corosync.conf, `config_version` raised by one)"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Set `quorum_votes` to 1 for every node in /etc/pve/corosync.conf and increase `config_version` by one"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  Votes that are not equal make one node the point on which all hang: its loss, or its cable's, costs every other node its quorum.
+  Unequal votes can make one node a single point of failure. If that node or its network connection fails, all other
+  nodes lose quorum.
 not_to_confuse:
-  - "A cluster of two nodes, where each decides."
+  - "A two-node cluster, where quorum needs both nodes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_quorum
 examples:

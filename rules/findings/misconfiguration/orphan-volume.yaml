@@ -15,7 +15,7 @@ find:
   - {as: lost, state: volume.orphan, where: {ha: "no"}, on: same}
 guests: "{lost.fields.guest}"
 look:
-  - text: "See how old the copy on {lost.fields.target} is, and whether anything was written to it"
+  - text: "Check the age of the volume on {lost.fields.target} and whether it has been written to"
     on: "{lost.fields.target}"
     command: "zfs list -o name,used,written,creation {lost.fields.volume}"
 hold: []
@@ -23,12 +23,12 @@ press: []
 later:
   - text: "If the volume is not needed, rename it on {lost.fields.target} with the prefix `old-`, and destroy it a few weeks later"
     follows_check: true
-    caution: "Only on {lost.fields.target}, where the guest does not run."
+    caution: "Do this only on {lost.fields.target}, where the guest is not running."
 why: |
-  A copy that a migration, a removed job or a restore left behind stands in the way of the next migration or first replication, and would be
-  started as it is if the guest's configuration is ever moved there or put under HA.
+  A volume left behind by a migration, a removed job or a restore can block the next migration or initial replication.
+  If the guest is ever moved or recovered to that node, it starts with the outdated data.
 not_to_confuse:
-  - "Copies that pve-zsync or another tool keeps on purpose."
+  - "Copies that pve-zsync or another tool maintains."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

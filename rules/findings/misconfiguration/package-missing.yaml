@@ -18,24 +18,25 @@ per: node
 find:
   - {as: lack, state: packages.broken, where: {how: missing}, on: same}
 look:
-  - text: "See what dpkg says of these packages, and when they went"
+  - text: "Check the state of these packages and whether they were removed"
     on: "{node}"
     command: "dpkg --audit; grep -B3 -A3 -E 'Remove|Purge' /var/log/apt/history.log | tail -n 40"
-  - text: "See what finishing the installation would do"
+  - text: "Simulate the completion of the installation"
     on: "{node}"
     command: "apt-get -s install -f"
-    expect: "Nothing under `will be REMOVED`: it is safe to run without `-s`."
+    expect: "no package is listed under `will be REMOVED`. The command is then safe to run without `-s`."
 hold:
-  - text: "Do not reboot {node} before these packages are back"
+  - text: "Do not reboot {node} before these packages are installed correctly"
 press:
-  - text: "Move the guests of {node} away, then finish what is half installed"
+  - text: "Migrate the guests off {node}, then complete the interrupted installation"
     on: "{node}"
-    caution: "This restarts corosync and the HA services; an armed node without them for a minute is reset."
+    caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f"
 why: |
-  A wrong repository or `apt autoremove` at the wrong moment takes parts of Proxmox VE away; what runs goes on until its next start.
+  A wrong repository or `apt autoremove` can remove parts of Proxmox VE. Running services usually keep working until
+  their next start.
 not_to_confuse:
-  - "Optional packages that are `not correctly installed` because nobody installed them."
+  - "Optional packages that are shown as `not correctly installed` because they were never installed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#system_software_updates
 examples:

@@ -21,18 +21,19 @@ find:
   - {as: bomb, state: config.votes, where: {what: silent_qdevice}, on: same}
   - {as: server, event: qnetd_not_running, on: any, optional: true}
 look:
-  - text: "See whether {node} reaches the host of the QDevice"
+  - text: "Check that {node} can reach the QDevice host"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
-    expect: "`State: Connected`, and `Vote: ACK`. Else look at the host of the QDevice and at the path to its port 5403."
+    expect: "the output shows `State: Connected` and `Vote: ACK`. Otherwise, check the QDevice host and the network path to its port 5403."
 hold:
-  - text: "Do not reboot a node while the QDevice does not vote: the rest may lose quorum"
+  - text: "Do not reboot a node while the QDevice is not voting, because the remaining nodes may lose quorum"
 press:
-  - text: "Bring the host of the QDevice or the path to it back, and start corosync-qnetd there if it is stopped"
+  - text: "Restore the QDevice host or the network path to it, and start corosync-qnetd there if it is stopped"
 why: |
-  The QDevice's vote breaks the tie of an even cluster. Registered alone it helps nobody: without its vote either half stands still when the other is gone.
+  The QDevice breaks the tie in a cluster with an even number of nodes. Without its vote, the cluster loses quorum when
+  half of the nodes fail.
 not_to_confuse:
-  - "`A,V` is a device that votes; `NR` one that this node was never told of."
+  - "The flags `A,V`, which mark a voting QDevice, and `NR`, which marks one that is not registered on the node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_corosync_external_vote_support
 examples:

@@ -16,30 +16,30 @@ find:
 guests: "{bomb.fields.guest}"
 jobs: "{bomb.fields.what}"
 look:
-  - text: "See how old the copy is"
+  - text: "Check the age of the replica"
     on: "{bomb.node}"
     command: "pvesr status"
-    expect: "`LastSync`: the copy is from then."
+    expect: "`LastSync` shows when the replica was last updated."
 hold: []
 press:
   - text: "If the job was not disabled to protect data, compare the newest snapshots on both nodes, then enable it again"
     follows_check: true
     on: "any node"
-    caution: "Its first run takes back whatever was written to the copy."
+    caution: "The first run overwrites any changes that were made to the replica."
     command: "pvesr enable {bomb.fields.what}"
     where: {others: ""}
     haste: unprotected
 later:
-  - text: "Switch it on again once the reason for which it was disabled is gone"
+  - text: "Enable replication job {bomb.fields.what} once the reason for disabling it is resolved"
     on: "any node"
-    caution: "Its first run takes back whatever was written to the copy."
+    caution: "The first run overwrites any changes that were made to the replica."
     command: "pvesr enable {bomb.fields.what}"
     where: {others: {not: ""}}
 why: |
-  A job is often switched off for an hour and forgotten. The copy stays on the target under the guest's name, and is taken for fresh when it is
-  needed.
+  The replica of a disabled job remains on the target node and becomes outdated. A failover to that node starts the
+  guest with the old data.
 not_to_confuse:
-  - "A job that was disabled to save the data of an old node after a recovery: leave it off until that is done."
+  - "A job that was disabled to preserve data on the original node after a recovery. Leave it disabled until that data is saved."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

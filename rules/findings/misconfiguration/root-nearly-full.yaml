@@ -20,20 +20,20 @@ find:
   - {as: bomb, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
   - {as: row, state: config.root, on: same, optional: true}
 look:
-  - text: "Find what fills the disk, also below mount points"
+  - text: "Check what uses the space on the root file system, including files hidden under mount points"
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: "Often backups in the folder of a storage that was not mounted, below /run/root/mnt/pve."
+    expect: "the largest directories are listed. Backups written to an unmounted storage appear under /run/root/mnt/pve."
 hold:
-  - text: "Do not delete journals before those of the incident are saved elsewhere"
+  - text: "Do not delete journal files before the logs of the incident are saved elsewhere"
 press: []
 later:
-  - text: "Move away what does not belong there, then `apt clean`; read what `apt -s autoremove` would remove before doing it"
+  - text: "Move unneeded files off the root file system and run `apt clean`. Review the output of `apt -s autoremove` before you remove packages"
 why: |
-  When the root is full pmxcfs cannot write its database: /etc/pve becomes read-only, the HA lock is not renewed, and the node is fenced. A
-  backup to a directory storage that is not mounted is the usual cause.
+  If the root file system fills up, pmxcfs cannot write its database, and a node with active HA can be fenced. A common
+  cause is a backup to a directory storage that is not mounted.
 not_to_confuse:
-  - "A full backup storage on a file system of its own."
+  - "A full backup storage on a separate file system."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -17,20 +17,20 @@ find:
       - {state: config.watchdog, on: same}
   - {as: used, state: ha.armed, on: same}
 look:
-  - text: "See whether the machine has a hardware watchdog, and which one HA uses"
+  - text: "Check whether the node has a hardware watchdog and which watchdog HA uses"
     on: "{node}"
     command: "lsmod | grep -E 'ipmi_watchdog|iTCO_wdt|sp5100'; cat /etc/default/pve-ha-manager"
-    expect: "`WATCHDOG_MODULE` names the module that HA uses; without it, it is the software timer."
+    expect: "`WATCHDOG_MODULE` names the module that HA uses. If it is not set, HA uses softdog."
 hold: []
 press: []
 later:
-  - text: "Name the module of the hardware watchdog in /etc/default/pve-ha-manager (WATCHDOG_MODULE) and reboot {node}"
-    caution: "Try it on one node first, with its guests moved away."
+  - text: "Set `WATCHDOG_MODULE` in /etc/default/pve-ha-manager to the hardware watchdog module, if the node has one, and reboot {node}"
+    caution: "Test this on one node first, after migrating its guests."
 why: |
-  The software watchdog lives in the kernel that it has to reset. Where the kernel itself hangs the node may stand still, alive in part,
-  while HA starts its guests elsewhere.
+  The software watchdog runs in the kernel that it has to reset. If the kernel hangs, the node may not reset while HA
+  starts its guests elsewhere.
 not_to_confuse:
-  - "It is the default of Proxmox VE and works in most failures."
+  - "A misconfiguration. softdog is the Proxmox VE default and works for most failures."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

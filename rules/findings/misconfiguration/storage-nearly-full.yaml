@@ -19,18 +19,18 @@ find:
   - {as: bomb, state: config.capacity, on: same}
 storages: "{bomb.fields.storage}"
 look:
-  - text: "See how full it is"
+  - text: "Check the current usage of the storage"
     on: "{bomb.node}"
     command: "timeout -k 5 20 pvesm status; lvs -a -o+data_percent,metadata_percent"
 hold:
-  - text: "Take no snapshots on {bomb.fields.storage}, and start no restore or replication onto it"
+  - text: "Do not create snapshots on {bomb.fields.storage}, and do not restore or replicate to it"
 press:
-  - text: "Make room before it is full: old backups, snapshots, unused disks; `fstrim -av` inside the guests gives back what they deleted"
+  - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
 why: |
-  Thin pools and ZFS are promised to more guests than they hold. When one is full all its guests get write errors or stand still at once, and
-  replication and backups fail first.
+  When a storage fills up, backups and replication to it fail. On thin-provisioned storage, all its guests can also get
+  write errors or hang at the same time.
 not_to_confuse:
-  - "A backup storage that is pruned and kept near its limit on purpose."
+  - "A backup storage that is pruned and deliberately kept near its limit."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -19,17 +19,18 @@ merge: 7d
 find:
   - {as: skipped, event: storage.type_unknown, on: same}
 look:
-  - text: "See whether the plugin is there"
+  - text: "Check that the storage plugin is installed"
     on: "{node}"
     command: "ls -l /usr/share/perl5/PVE/Storage/Custom/"
-    expect: "A file for the type {skipped.fields.type}, the same on every node."
+    expect: "a plugin file for type {skipped.fields.type} exists and is the same on every node."
 hold: []
 press:
-  - text: "Install the plugin on every node; then restart the daemons that run since before it was there"
+  - text: "Install the plugin on every node, then restart the Proxmox VE services that were started before it was installed"
 why: |
-  Every daemon reads the plugins once, when it starts. HA's daemons are restarted last, so that only HA fails to start the guests.
+  Each service loads the storage plugins only when it starts. If the HA services are not restarted after a plugin is
+  installed, only HA fails to start the guests.
 not_to_confuse:
-  - "A storage that is offline: its type is known."
+  - "A storage that is offline but has a supported type."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesm.html
 examples:

@@ -18,19 +18,20 @@ per: node
 find:
   - {as: bomb, snapshot: timedatectl, where: {system_clock_synchronized: "no", ntp_service: [inactive, n/a]}, on: same}
 look:
-  - text: "See whether a time service is installed, and whether it has sources"
+  - text: "Check that a time service is installed and has a time source"
     on: "{node}"
     command: "timedatectl; systemctl status chrony --no-pager"
 hold: []
 press:
-  - text: "Switch the time service on"
+  - text: "Enable and start chrony"
     on: "{node}"
-    caution: "A clock that is far off is stepped at once, and a step of a minute resets a node that runs guests under HA: move those away first."
+    caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."
     command: "systemctl enable --now chrony"
 why: |
-  Ceph, TLS, HA and every log comparison need one time. Clocks drift apart by seconds a day, and the correction that comes one day may be a step.
+  Ceph, TLS, HA and log correlation depend on synchronized clocks. Unsynchronized clocks can drift by seconds per day,
+  and a later correction can make the clock jump.
 not_to_confuse:
-  - "A boot that is seconds old, or another NTP daemon that timedatectl does not know: then the clock shows as synchronized."
+  - "A node that has just booted, or an NTP service that timedatectl does not recognize. In the latter case, the clock is shown as synchronized."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:

@@ -19,20 +19,20 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.token, where: {what: long}, on: same}
 look:
-  - text: "See the time after which corosync calls a node lost"
+  - text: "Check the effective corosync token timeout"
     on: "any node"
     command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
-    expect: "`token` and `consensus` in milliseconds: together well below 50000."
+    expect: "the sum of `token` and `consensus` is well below 50000 ms."
 hold: []
 press: []
 later:
-  - text: "Remove `token` from /etc/pve/corosync.conf, or lower the token to 10000 at most, and raise `config_version` by one"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Remove `token` from /etc/pve/corosync.conf or lower it to at most 10000, and increase `config_version` by one"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  While the membership forms anew nobody can renew the HA lock. If that takes about as long as the watchdog waits, the loss of one node
-  resets healthy ones.
+  No node can renew its HA lock while corosync forms a new membership. If this takes nearly as long as the watchdog
+  timeout, the loss of one node can reset healthy nodes.
 not_to_confuse:
-  - "Clusters with a coefficient of 125 ms."
+  - "Clusters with a token coefficient of 125 ms."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

@@ -19,18 +19,19 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.token, where: {what: small}, on: same}
 look:
-  - text: "See the time after which corosync calls a node lost"
+  - text: "Check the effective corosync token timeout"
     on: "any node"
     command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
 hold: []
 press: []
 later:
-  - text: "Remove `token` from /etc/pve/corosync.conf and raise `config_version` by one: the default fits nearly all clusters"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Remove `token` from /etc/pve/corosync.conf and increase `config_version` by one. The default suits nearly all clusters"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  A membership that breaks at every short pause stops /etc/pve and the HA lock each time. A longer token costs only seconds of failover.
+  Each membership change briefly blocks /etc/pve and the renewal of HA locks. A longer token timeout delays failover by
+  only a few seconds.
 not_to_confuse:
-  - "The runtime value: each node beyond two adds the coefficient."
+  - "The configured value. The effective timeout adds the coefficient for each node beyond two."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

@@ -10,28 +10,29 @@ headline:
   says: "was set in a cluster of {bomb.fields.nodes} nodes"
   since: "has been set in a cluster of {bomb.fields.nodes} nodes"
   now: "is set in a cluster of {bomb.fields.nodes} nodes"
-  consequence: "Where corosync applies the flag, a single node can stay quorate, which risks a split-brain."
+  consequence: "The flag is meant only for clusters of two nodes."
 criticality: medium
-severity_reason: "the flag can let a minority of the nodes stay quorate"
+severity_reason: "the flag changes the quorum rules and is meant only for two nodes"
 confidence: 0.9
 per: node
 merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.flags, where: {what: two_node}, on: same}
 look:
-  - text: "See the flags"
+  - text: "Check the quorum flags"
     on: "any node"
     command: "pvecm status"
-    expect: "`Flags: 2Node`: a single node goes on alone, and so do the others."
+    expect: "`Flags` does not include `2Node`."
 hold: []
 press: []
 later:
-  - text: "Remove `two_node` from /etc/pve/corosync.conf and raise `config_version` by one"
-    caution: "Edit a copy, compare it with the old file, then move it over: a typo stops corosync on all nodes."
+  - text: "Remove `two_node` from /etc/pve/corosync.conf and increase `config_version` by one"
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
-  two_node is made for two votes and brings wait_for_all with it: after a power cut no node gains quorum before all were seen once.
+  The two_node flag lets a two-node cluster stay quorate with one node. By default it also enables wait_for_all, so
+  after a full shutdown the cluster has no quorum until all nodes have been online together.
 not_to_confuse:
-  - "A cluster of two nodes that set it on purpose."
+  - "A two-node cluster in which the flag is set deliberately."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

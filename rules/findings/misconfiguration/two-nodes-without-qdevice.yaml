@@ -20,17 +20,17 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.votes, where: {what: [two_nodes, two_nodes_one_decides, two_node_flag]}, on: same}
 look:
-  - text: "See the votes"
+  - text: "Check the votes of the cluster"
     on: "any node"
     command: "pvecm status"
 hold: []
 press: []
 later:
-  - text: "Add a QDevice on a host outside the cluster: corosync-qnetd there, corosync-qdevice on both nodes, then `pvecm qdevice setup` with the address of that host"
-    caution: "Both nodes must be online; it changes the votes of the cluster."
+  - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+    caution: "All nodes must be online. This changes the votes of the cluster."
 why: |
-  With two votes quorum needs both. When one node is rebooted or lost the other goes read-only, and with HA it is fenced as well. Lowering the
-  expected votes by hand risks that both nodes run the same guests.
+  By default, a two-node cluster needs both votes for quorum. If one node is down, /etc/pve becomes read-only on the
+  other, which is fenced if it runs HA guests. Lowering the expected votes risks running the same guests on both nodes.
 not_to_confuse:
   - "A cluster with a QDevice, which has three votes."
 references:

@@ -22,17 +22,18 @@ find:
   - {as: bomb, state: config.cache, on: same}
 guests: "{bomb.fields.guest}"
 look:
-  - text: "See the disks that it concerns"
+  - text: "List the disks that have a cache mode set"
     on: "the node of {bomb.fields.guest}"
     command: "qm config {vmid} | grep cache="
 hold: []
 press: []
 later:
-  - text: "Set the cache of these disks to the default, then stop and start the guest"
+  - text: "Set the cache mode of these disks to the default, then shut down and start the guest"
 why: |
-  A fenced, crashed or powerless node writes nothing out. With this setting databases and file systems are damaged then, on shared storage too.
+  A node that is fenced, crashes or loses power cannot flush its cache. With cache=unsafe, this can corrupt the guest's
+  databases and file systems, even on shared storage.
 not_to_confuse:
-  - "cache=writeback, which loses only what the guest itself has not flushed."
+  - "cache=writeback, which loses only data that the guest has not flushed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_hard_disk
 examples:

@@ -13,17 +13,17 @@ merge: {within: 0s, on: any}
 find:
   - {as: bomb, state: config.versions, on: same}
 look:
-  - text: "See the versions on each node"
+  - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v"
 hold: []
 press: []
 later:
-  - text: "Bring all nodes to one version, one after the other, and reboot where a kernel waits"
+  - text: "Upgrade all nodes to the same version, one at a time, and reboot those that have a new kernel"
 why: |
-  A mixed cluster is a passing state of an upgrade. Left so, the nodes speak older and newer protocols with each other, and nobody tests that.
+  Mixed versions are intended only for the duration of a rolling upgrade. Running them for longer is not well tested.
 not_to_confuse:
-  - "A rolling upgrade that is under way."
+  - "A rolling upgrade that is in progress."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#system_software_updates
 examples:

@@ -20,17 +20,17 @@ merge: 7d
 find:
   - {as: off, event: host.no_virtualization, on: same}
 look:
-  - text: "See whether the kernel offers virtualization now"
+  - text: "Check whether KVM is available"
     on: "{node}"
     command: "ls -l /dev/kvm"
-    expect: "A device: it works."
+    expect: "/dev/kvm exists."
 hold: []
 press:
-  - text: "Switch on `Intel VT-x` or `AMD SVM` in the firmware setup of {node}; where it is itself a virtual machine, in the settings of its host"
+  - text: "Enable `Intel VT-x` or `AMD SVM` in the firmware setup of {node}. If the node is a virtual machine, enable nested virtualization on its host"
 why: |
-  A firmware update or an empty battery sets the firmware back to its defaults, where it is often off.
+  A firmware update or an empty CMOS battery can reset the firmware to its defaults, which often disable virtualization.
 not_to_confuse:
-  - "A message about nested virtualization, which only guests with guests of their own need."
+  - "A message about nested virtualization, which is needed only by guests that run their own VMs."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pve-installation.html#install_recommended_requirements
 examples:

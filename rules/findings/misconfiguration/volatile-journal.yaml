@@ -13,18 +13,19 @@ per: node
 find:
   - {as: bomb, state: config.journal, on: same}
 look:
-  - text: "Save the journal of {node} before its next boot: it is in memory only"
+  - text: "Save the journal of {node} before the next reboot, because it is stored only in memory"
     on: "{node}"
     command: "journalctl -o short-iso-precise | gzip > /root/journal.txt.gz"
 hold:
-  - text: "Do not reboot {node} before that"
+  - text: "Do not reboot {node} before its journal is saved"
 press: []
 later:
   - text: "Set `Storage=persistent` in /etc/systemd/journald.conf, then restart systemd-journald"
 why: |
-  A node that is fenced, crashes or loses power takes a journal in memory with it. Why it went down can then only be told by its peers.
+  A journal in memory is lost when the node is fenced, crashes or loses power. The cause can then be determined only
+  from other logs, such as those of its peers.
 not_to_confuse:
-  - "A node that writes text logs (rsyslog) beside it: those are kept."
+  - "A node that also writes text logs with rsyslog, which survive a reboot."
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/journald.conf.html
 examples:

@@ -2,7 +2,7 @@ id: base-service-failed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
 summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ {svc.fields.closed_by}]]"
-check: "Failures of system services"
+check: "Failures of storage, network, time and logging services"
 course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
@@ -27,7 +27,7 @@ merge: 2m
 find:
   - {as: svc, state: service.down, where: {own: "", unit: {not: corosync}, ended: [crash, failed, hang, unknown]}, on: same}
 look:
-  - text: "See how the service ended, and whether it runs again"
+  - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
@@ -37,13 +37,13 @@ press:
     command: "systemctl start {svc.fields.unit}"
     where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}
     while: lasting
-  - text: "Correct /etc/network/interfaces, then apply it with `ifreload -a` from the console, because your own connection may drop"
+  - text: "Fix the error in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}
     while: lasting
 why: |
-  Storage, network, time and logs of the node stand on it.
+  Proxmox VE relies on system services for storage, networking, time synchronization and logging.
 not_to_confuse:
-  - "A unit that is stopped with its node, or skipped because its condition is not met."
+  - "A unit that is stopped during a shutdown, or skipped because its condition is not met."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

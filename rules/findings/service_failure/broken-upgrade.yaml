@@ -25,24 +25,25 @@ merge: 1h
 find:
   - {as: run, state: packages.broken, where: {how: [cut, failed, half]}, on: same}
 look:
-  - text: "See what is half installed, and what the last run said"
+  - text: "List the partly installed packages and review the output of the last apt run"
     on: "{node}"
     command: "dpkg --audit; tail -n 100 /var/log/apt/term.log"
-  - text: "See what finishing the installation would do"
+  - text: "Simulate the completion of the installation"
     on: "{node}"
     command: "apt-get -s install -f"
-    expect: "Nothing under `will be REMOVED`: it is safe to run without `-s`."
+    expect: "no package is listed under `will be REMOVED`. The command is then safe to run without `-s`."
 hold:
-  - text: "Do not reboot {node} before it is finished: the files that the kernel starts from may be half written"
+  - text: "Do not reboot {node} before the installation is complete, because its boot files may be incomplete"
 press:
-  - text: "Move the guests of {node} away, then finish what is half installed"
+  - text: "Migrate the guests off {node}, then complete the interrupted installation"
     on: "{node}"
-    caution: "This restarts corosync and the HA services; an armed node without them for a minute is reset."
+    caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f"
 why: |
-  Half-installed packages leave daemons of one version with libraries of another: they crash at their next start, which is often the next reboot.
+  Partly installed packages can leave services and libraries at different versions. The affected services can fail at
+  their next start, which is often the next reboot.
 not_to_confuse:
-  - "A run that still went on when the bundle was made."
+  - "An upgrade that was still running when the bundle was collected."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#system_software_updates
 examples:

@@ -1,7 +1,7 @@
 id: certificate-not-renewed
 class: service_failure
 title: "The certificate[[ of {node}]] could not be renewed"
-summary: "The daily update[[ on {node}]] failed to check or renew the certificate[[ at {error.start}]] ({times} times): \"{error.quote}\"."
+summary: "The daily update[[ on {node}]] failed to check or renew the certificate[[ at {error.start}]]: \"{error.quote}\"."
 check: "Certificate renewal"
 course: fault
 headline:
@@ -20,7 +20,7 @@ merge: 7d
 find:
   - {as: error, event: [cert.renew_failed, cert.mismatch], on: same}
 look:
-  - text: "See how long the certificate still lasts"
+  - text: "Check when the certificate expires"
     on: "{node}"
     command: "openssl x509 -in /etc/pve/local/pve-ssl.pem -noout -dates; pvenode cert info"
 hold: []
@@ -29,9 +29,9 @@ press:
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
 why: |
-  Nothing fails yet: it does when the certificate or the cluster's own authority runs out.
+  A failed renewal has no effect until the node certificate or the cluster CA expires.
 not_to_confuse:
-  - "A renewal that is under way (`PVE certificate expires soon, renewing...`)."
+  - "A renewal that is in progress (`PVE certificate expires soon, renewing...`)."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_certificate_management
 examples:

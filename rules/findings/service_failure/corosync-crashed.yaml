@@ -30,31 +30,31 @@ causes:
     prior: -1.5
     for:
       - {weight: 5.0, because: "the OOM killer terminated corosync", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
-    decided_by: "the kernel log of that minute"
+    decided_by: "the kernel log at that time"
   - name: daemon-crash
     cause: daemon_crash
     prior: 0.5
     for:
       - {weight: 2.0, because: "systemd reported a failed service at that time", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
-    decided_by: "`coredumpctl info corosync`"
+    decided_by: "the output of `coredumpctl info corosync`"
   - name: configuration
     cause: configuration
     prior: -1.0
     for:
       - {weight: 4.0, because: "corosync logged a configuration error or a fatal exit at that time", event: [corosync_config_error, corosync_config_version_mismatch, corosync_fatal_exit], on: same, between: [stop.start - 30s, stop.start + 10s]}
-    decided_by: "corosync.conf of all nodes"
+    decided_by: "corosync.conf on all nodes"
 look:
-  - text: "See how it ended"
+  - text: "Check the journal of corosync for the reason of the exit"
     on: "{node}"
     command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
 hold: []
 press:
-  - text: "Start it again: within 40 s of its end this also keeps an armed node from being reset"
+  - text: "Start corosync. A start within 40 seconds of the exit also prevents a watchdog reset"
     on: "{node}"
     command: "systemctl start corosync pve-cluster"
     while: lasting
 why: |
-  pmxcfs loses quorum with its corosync; an armed node then resets itself 60 s later.
+  pmxcfs loses quorum when corosync stops. A node with an armed HA watchdog resets about 60 seconds later.
 not_to_confuse:
   - "A clean stop by an administrator."
 references:

@@ -1,7 +1,7 @@
 id: corosync-paused
 class: service_failure
 title: "Corosync[[ on {node}]] was not scheduled[[ for {pause.duration}]]"
-summary: "The corosync process[[ on {node}]] got no CPU time[[ for {pause.duration}]][[, starting at {pause.start}]]. This indicates an overloaded or paused host rather than a network fault."
+summary: "Corosync[[ on {node}]] reported that it was not scheduled[[ for {pause.duration}]][[, starting at about {pause.start}]]. This usually indicates an overloaded or paused host."
 check: "Scheduling pauses of corosync"
 component: cluster
 course: outage
@@ -11,7 +11,7 @@ headline:
   since: "has been stalled"
   now: "is stalled"
   recovered: "resumed"
-  consequence: "The process got no CPU time, which indicates an overloaded or paused host."
+  consequence: "The process was not scheduled, which usually indicates an overloaded or paused host."
   reason: "corosync[[ on {elsewhere}]] stalled without CPU time"
 criticality: medium
 severity_reason: "a pause longer than the token timeout drops the node from the cluster"
@@ -26,31 +26,32 @@ causes:
     prior: 1.0
     for:
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
-    decided_by: "load, memory pressure and steal time of the node at that second"
+    decided_by: "the load, memory pressure and CPU steal time of the node at that time"
   - name: storage-stall
     cause: storage_stall
     prior: -0.5
     for:
       - {weight: 2.5, because: "the kernel reported I/O errors, a suspended pool or hung tasks at that time", event: [disk_io_error, zfs_pool_suspended, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
-    decided_by: "the kernel log of that minute"
+    decided_by: "the kernel log at that time"
   - name: hypervisor
     cause: hypervisor_reset
     prior: -2.5
     for:
       - {weight: 2.5, because: "the node is a virtual machine or logged a clock jump, so it may have been paused", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same, between: [pause.start - 30d, pause.end + 30s]}
-    decided_by: "the log of the hypervisor under this node"
+    decided_by: "the log of the hypervisor, if the node is a virtual machine"
 look:
-  - text: "See what kept {node} busy in that minute; its graphs in the web interface show load and memory"
+  - text: "Check the journal and the load and memory graphs of {node} at the time of the pause"
     on: "{node}"
     command: "journalctl --until {pause.end} -n 200 --no-pager"
 hold: []
 press: []
 later:
-  - text: "Take load from {node}: backups at another time, less memory for its guests"
+  - text: "Reduce the load on {node}, for example by rescheduling backups or assigning less memory to its guests"
 why: |
-  Corosync must run every few milliseconds. A pause longer than the token timeout looks to the others like a dead node.
+  Corosync needs CPU time at short intervals. If it pauses for longer than the token timeout, the other nodes treat the
+  node as failed.
 not_to_confuse:
-  - "A lost link: the paused node reports itself, its peers report the token."
+  - "A link failure. A paused node logs the pause itself, while its peers log only a token timeout."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

@@ -35,56 +35,57 @@ causes:
     prior: -1.5
     for:
       - {weight: 4.0, because: "the node ran out of memory just before", state: memory.exhausted, on: same, between: [svc.start - 2m, svc.start + 10s]}
-    decided_by: "the kernel log of that minute"
+    decided_by: "the kernel log at that time"
   - name: stalled
     cause: storage_stall
     prior: -1.0
     for:
       - {weight: 2.0, because: "a storage of the node was offline or stalled", state: storage.offline, on: same, between: [svc.start - 5m, svc.start + 10s]}
-    decided_by: "what the daemon waited for (`cat /proc/<pid>/stack`)"
+    decided_by: "the kernel stack of the blocked service (`cat /proc/<pid>/stack`)"
   - name: disk-full
     cause: configuration
     prior: -1.0
     for:
       - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same, between: [svc.start - 1h, svc.start + 1m]}
-    decided_by: "`df -h; df -i`"
+    decided_by: "the output of `df -h` and `df -i`"
   - name: host-name
     cause: configuration
     prior: -1.0
     for:
-      - {weight: 4.0, because: "pmxcfs could not resolve the node's own name, as after a host name or address was changed", event: pmxcfs_start_failed, where: {node: {not: ""}}, on: same, between: [svc.start - 1m, svc.start + 1m]}
-    decided_by: "`hostname; getent hosts $(hostname)` beside the name in /etc/pve/nodes and corosync.conf"
+      - {weight: 4.0, because: "pmxcfs could not resolve the node's own name", event: pmxcfs_start_failed, where: {node: {not: ""}}, on: same, between: [svc.start - 1m, svc.start + 1m]}
+    decided_by: "the output of `hostname; getent hosts $(hostname)` against the node name in /etc/pve/nodes and corosync.conf"
   - name: crash
     cause: daemon_crash
     prior: 0.5
-    decided_by: "`coredumpctl list` and the daemon's last lines"
+    decided_by: "the output of `coredumpctl list` and the last messages of the service"
 look:
-  - text: "See how the service ended, and whether it runs again"
+  - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
 press:
-  - text: "Start it again"
+  - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
     where: {unit: {not: [watchdog-mux, watchdog-mux.service, pve-guests, pve-guests.service, pve-cluster, pve-cluster.service]}}
     while: lasting
-  - text: "See that its disk has room[[ and that the name of {node} leads to its address]], then start it again"
+  - text: "Check that /var/lib/pve-cluster has free space[[ and that the name {node} resolves to the node's address]], then start pve-cluster"
     on: "{node}"
     command: "df -h /var/lib/pve-cluster && getent hosts {node} && systemctl start pve-cluster"
     where: {unit: [pve-cluster, pve-cluster.service]}
     while: lasting
-  - text: "Move the guests of {node} away if there is time: without it the watchdog resets the node within seconds"
+  - text: "Migrate the guests off {node} if there is time. Without watchdog-mux, an armed watchdog resets the node within seconds"
     where: {unit: [watchdog-mux, watchdog-mux.service]}
     while: lasting
-  - text: "See which guests are missing, and start those by hand"
+  - text: "Check which guests did not start, and start them manually"
     where: {unit: [pve-guests, pve-guests.service]}
 why: |
-  Without pvestatd all guests and storages show a grey question mark, without pvescheduler no backup or replication runs, without pve-cluster there is
-  no /etc/pve. The guests themselves are not touched.
+  Each Proxmox VE service has its own role. pvestatd reports the status of guests and storages, pvescheduler runs backup
+  and replication jobs, and pve-cluster provides /etc/pve. Running guests do not stop when one of these services fails,
+  unless HA fences the node.
 not_to_confuse:
-  - "A crash in user space that the kernel prints (`traps:`, `segfault`): the kernel is well."
-  - "Restarts by log rotation or an upgrade, workers that end, and daemons that are stopped with their node."
+  - "A kernel crash. The kernel also logs crashes of ordinary processes (`traps:`, `segfault`)."
+  - "Restarts during log rotation or an upgrade, worker processes that exit, and services that stop during a shutdown."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -1,15 +1,15 @@
 id: daemon-reports-error
 class: service_failure
 title: "A Proxmox VE service[[ on {node}]] reported an error: {error.quote}"
-summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]] ({times} times): \"{error.quote}\"."
-check: "Errors of Proxmox VE services"
+summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]]: \"{error.quote}\"."
+check: "Internal errors of Proxmox VE daemons"
 course: event
 headline:
   subject: "A Proxmox VE service[[ on {node}]]"
   says: "reported an error"
   detail: "{error.quote}"
 criticality: low
-severity_reason: "the logs show no service failure at that time"
+severity_reason: "no service failure was detected at that time"
 confidence: 0.85
 per: node
 merge: 1h
@@ -19,16 +19,16 @@ find:
     absence: {any: [{state: [service.down, service.blocked, task.failed], on: same, between: [error.start - 2m, error.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [error.start - 1m, error.end + 2m]}, {event: [boot_started, service.daemon_already_running, service.proxy_certificate, backup.failed, backup.guest_failed], on: same, between: [error.start - 2m, error.end + 1m]}]}
     coverage: best_effort
 look:
-  - text: "See whether its services run"
+  - text: "Check that the Proxmox VE services are running"
     on: "{node}"
     command: "systemctl status pvedaemon pveproxy pvestatd pvescheduler --no-pager"
 hold: []
 press:
   - text: "Fix the file, setting or resource that the quoted error refers to"
 why: |
-  The service goes on, but what it was asked for was not done.
+  A service usually keeps running after such an error, but the affected operation fails.
 not_to_confuse:
-  - "A service that ended: that is told by its name."
+  - "A service that exited, which is reported as a separate finding."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -1,16 +1,16 @@
 id: daemon-start-limit
 class: service_failure
-title: "{svc.fields.unit}[[ on {node}]] failed repeatedly and reached its start limit"
-summary: "{svc.fields.unit}[[ on {node}]] failed repeatedly[[, first at {svc.start}]], and systemd stopped restarting it.[[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
-check: "Start limits of services"
+title: "{svc.fields.unit}[[ on {node}]] reached its systemd start limit"
+summary: "{svc.fields.unit}[[ on {node}]] was started too often in a short time, and systemd refused to start it again[[ at {limit.start}]].[[ The service exited with status {svc.fields.status}.]][[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
+check: "Start limits of Proxmox VE and core system services"
 course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
   says: "failed to start"
-  since: "has failed to start"
-  now: "fails to start"
+  since: "has been in a failed state"
+  now: "is in a failed state"
   recovered: "was running again"
-  consequence: "systemd gave up restarting it after repeated failures."
+  consequence: "systemd stopped restarting it after repeated attempts."
   detail: "[[{svc.fields.reason}]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed to start"
 proof: [limit, svc]
@@ -37,25 +37,25 @@ causes:
     for:
       - {weight: 3.0, because: "pmxcfs logged a startup error", event: pmxcfs_start_failed, on: same}
       - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same}
-    decided_by: "the daemon's own last line before each end; for pve-cluster: the host name beside /etc/hosts, space on /var, then config.db"
+    decided_by: "the last message of the service before each exit (for pve-cluster, also /etc/hosts, the free space on /var and config.db)"
   - name: database
     cause: daemon_crash
     prior: -0.5
     for:
       - {weight: 3.0, because: "pmxcfs could not use its database", event: pmxcfs_db_error, on: same}
-    decided_by: "`sqlite3 /var/lib/pve-cluster/config.db 'PRAGMA integrity_check'` on a copy"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the daemon's own last line before each end: it is not in these logs"}
+    decided_by: "a copy of /var/lib/pve-cluster/config.db with `sqlite3 config.db 'PRAGMA integrity_check'`"
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the last message of the service before each exit"}
 look:
-  - text: "See why it ended each time"
+  - text: "Check the journal of {svc.fields.unit} for the reason of each exit"
     on: "{node}"
     command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
-  - text: "See whether the name of {node} leads to its address, and whether there is room"
+  - text: "Check that the name {node} resolves to the node's address and that /var/lib/pve-cluster has free space"
     on: "{node}"
     command: "getent hosts {node}; df -h /var/lib/pve-cluster"
-    expect: "The address of {node} in the cluster network, not 127.0.1.1."
+    expect: "the address of {node} in the cluster network (not 127.0.1.1), and a file system with free space."
     where: {unit: [pve-cluster, pve-cluster.service]}
 hold:
-  - text: "Do not delete or replace config.db on suspicion: a wrong host name gives the same picture"
+  - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
     where: {unit: [pve-cluster, pve-cluster.service]}
 press:
   - text: "Fix the error in the journal of {svc.fields.unit}, then start the service"
@@ -63,9 +63,10 @@ press:
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
     while: lasting
 why: |
-  A unit that failed five times in ten seconds is not tried again. Without pve-cluster nothing of the node can be managed, and its HA guests are fenced away.
+  By default, systemd refuses to start a unit more than five times in ten seconds. The unit then stays down until it is
+  started again.
 not_to_confuse:
-  - "A damaged database: it is only one of the causes, and pmxcfs says so if it is."
+  - "A damaged pmxcfs database. This is only one possible cause, and pmxcfs logs it explicitly."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -24,30 +24,30 @@ causes:
     cause: configuration
     prior: 0.3
     for:
-      - {weight: 2.0, because: "a dependency failed during the boot, as it does for a missing mount in /etc/fstab", event: service.dependency_failed, on: same, between: [halt.start - 5m, halt.start + 10s]}
-    decided_by: "the failed mount before it, beside /etc/fstab"
+      - {weight: 2.0, because: "a dependency failed during the boot, which is typical of a missing mount in /etc/fstab", event: service.dependency_failed, on: same, between: [halt.start - 5m, halt.start + 10s]}
+    decided_by: "the mounts that failed during the boot against /etc/fstab"
   - name: disk
     cause: hardware
     prior: -0.5
     for:
       - {weight: 2.5, because: "a disk or file system reported errors at that time", state: [disk.failing, filesystem.damaged], on: same, between: [halt.start - 5m, halt.start + 1m]}
-    decided_by: "the kernel log of that start"
+    decided_by: "the kernel log of that boot"
 look:
-  - text: "See what failed first"
+  - text: "Check which unit failed first"
     on: "the console of {node}"
     command: "systemctl --failed; journalctl -b -p err --no-pager | tail -n 50"
-    expect: "Mostly a mount of /etc/fstab whose disk or server is not there."
+    expect: "the failed unit is listed. It is usually a mount from /etc/fstab whose disk or server is unavailable."
 hold: []
 press:
-  - text: "Correct the failed mount in /etc/fstab or remove it, then continue the boot"
+  - text: "Fix the failed unit, usually by correcting or removing a mount in /etc/fstab, then continue the boot"
     on: "the console of {node}"
     command: "mount -o remount,rw / && systemctl daemon-reload && systemctl default"
 later:
-  - text: "Give mounts that {node} can do without the option `nofail`"
+  - text: "Add the `nofail` option to mounts that {node} does not need in order to boot"
 why: |
-  One entry of /etc/fstab whose disk or share is missing keeps the whole node out of the cluster after a reboot.
+  A single entry in /etc/fstab whose disk or share is missing can stop the boot and keep the node out of the cluster.
 not_to_confuse:
-  - "Rescue mode, which somebody asked for."
+  - "Rescue mode, which an administrator requests."
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/systemd.special.html
 examples:

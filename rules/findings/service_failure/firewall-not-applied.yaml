@@ -1,7 +1,7 @@
 id: firewall-not-applied
 class: service_failure
 title: "The firewall[[ on {node}]] could not load its rules"
-summary: "The firewall[[ on {node}]] could not load its rules[[ at {error.start}]] ({times} times): \"{error.fields.reason}\"."
+summary: "The firewall[[ on {node}]] could not load its rules[[ at {error.start}]]: \"{error.fields.reason}\"."
 check: "Loading of firewall rules"
 course: fault
 headline:
@@ -9,7 +9,7 @@ headline:
   says: "could not load its rules"
   since: "has been unable to load its rules"
   now: "cannot load its rules"
-  consequence: "The previous rules stay active until the new ones load."
+  consequence: "Rule changes do not take effect until the rules load."
 criticality: medium
 severity_reason: "the active firewall rules can differ from the configured ones"
 confidence: 0.9
@@ -18,16 +18,16 @@ merge: 1d
 find:
   - {as: error, event: service.firewall_not_applied, on: same}
 look:
-  - text: "See which rule is refused"
+  - text: "Check which firewall rule is rejected"
     on: "{node}"
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
 hold: []
 press:
   - text: "Correct or delete the firewall rule that the error refers to"
 why: |
-  Changes since then protect nobody, and new guests may have no network.
+  Rule changes do not take effect while the firewall cannot load them, and new guests may have no network access.
 not_to_confuse:
-  - "A pass that was only slow, or that met no cluster file system."
+  - "A firewall update that was only slow, or that ran while /etc/pve was unavailable."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pve-firewall.html
 examples:

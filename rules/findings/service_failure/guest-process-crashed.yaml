@@ -16,19 +16,19 @@ merge: 1m
 find:
   - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: [kvm, qemu-system]}}, on: same}
 look:
-  - text: "See which virtual machines are off that should run"
+  - text: "Check which VMs are stopped but should be running"
     on: "{node}"
     command: "qm list"
 hold: []
 press:
-  - text: "Start the virtual machine again"
+  - text: "Start the affected VM"
     while: lasting
 later:
-  - text: "If it happens again: update pve-qemu-kvm, and test the node's memory"
+  - text: "Update pve-qemu-kvm and test the node's memory if the crash recurs"
 why: |
-  A crash of QEMU is a power cut for the guest. The node itself is well.
+  For the guest, a QEMU crash has the same effect as a power loss.
 not_to_confuse:
-  - "A process that the kernel ended for lack of memory."
+  - "A process that the OOM killer terminated."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html
 examples:

@@ -21,32 +21,32 @@ guests: "{renamed.fields.sids}"
 find:
   - {as: renamed, state: node.renamed, on: same}
 look:
-  - text: "See which configurations lie under which name"
+  - text: "List the guest configurations under each node name"
     on: "{node}"
     command: "ls /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc"
-    expect: "Numbers under {renamed.fields.former}: these guests are not seen."
+    expect: "all configurations are under {node}. Guests that are listed under {renamed.fields.former} cannot be started."
 hold:
-  - text: "Do not create these guests anew and do not delete their disks: nothing of them is lost"
+  - text: "Do not recreate these guests or delete their disks. The rename does not affect their data"
 press:
-  - text: "Move the configurations of the virtual machines to the new name; they are seen again at once and can be started"
+  - text: "Move the VM configurations to the new node name, which makes the VMs available immediately"
     on: "{node}"
     command: "mv /etc/pve/nodes/{renamed.fields.former}/qemu-server/*.conf /etc/pve/nodes/{node}/qemu-server/"
-    caution: "Only if no other machine is called {renamed.fields.former}: its guests would be taken from it. Copy the folder to /root first."
+    caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
     haste: "off"
     where: {types: {has: qemu-server}}
-  - text: "Move the configurations of the containers to the new name; they are seen again at once and can be started"
+  - text: "Move the container configurations to the new node name, which makes the containers available immediately"
     on: "{node}"
     command: "mv /etc/pve/nodes/{renamed.fields.former}/lxc/*.conf /etc/pve/nodes/{node}/lxc/"
-    caution: "Only if no other machine is called {renamed.fields.former}: its guests would be taken from it. Copy the folder to /root first."
+    caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
     haste: "off"
     where: {types: {has: lxc}}
 later:
-  - text: "Look for the old name in /etc/hosts, in storage.cfg (`nodes`), in backup jobs and in HA; rename no node that is in a cluster"
+  - text: "Replace the old name in /etc/hosts, storage.cfg (`nodes`), backup jobs and the HA configuration. Do not rename a node that is in a cluster"
 why: |
-  Proxmox VE keeps what belongs to a node in a folder with its host name. A new name takes effect when the node is restarted, often long
-  after somebody changed it.
+  Proxmox VE stores the configuration of a node in a directory that is named after the host. A new host name takes
+  effect at the next reboot, which can be long after the change.
 not_to_confuse:
-  - "Folders of nodes that were removed from the cluster: their guests ran elsewhere."
+  - "Directories of nodes that were removed from the cluster."
 references:
   - https://pve.proxmox.com/wiki/Renaming_a_PVE_node
 examples:

@@ -17,16 +17,17 @@ merge: 1d
 find:
   - {as: name, event: node.name_unresolved, on: same}
 look:
-  - text: "See where the name leads on this node"
+  - text: "Check how the name resolves on the node"
     on: "{node}"
     command: "getent hosts {name.fields.name}; grep -n {name.fields.name} /etc/hosts"
 hold: []
 press:
-  - text: "Write name and address into /etc/hosts of every node"
+  - text: "Add the name and its address to /etc/hosts on every node"
 why: |
-  Consoles, migrations and calls to that node fail from here; quorum does not hang on it where corosync.conf has addresses.
+  Consoles, migrations and API calls fail if they need a name that does not resolve. Quorum is not affected if
+  corosync.conf uses IP addresses.
 not_to_confuse:
-  - "A node that is off: its name still has an address."
+  - "A node that is down. Its name still resolves."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

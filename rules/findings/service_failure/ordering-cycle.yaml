@@ -1,18 +1,18 @@
 id: ordering-cycle
 class: service_failure
-title: "{cycle.fields.unit}[[ on {node}]] was not started because of an ordering cycle"
+title: "systemd[[ on {node}]] skipped {cycle.fields.unit} because of an ordering cycle"
 summary: "systemd[[ on {node}]] dropped the start of {cycle.fields.unit}[[ at {cycle.start}]] to break an ordering cycle[[ involving {cycle.fields.first}]]."
 check: "systemd ordering cycles"
 course: fault
 headline:
   subject: "{cycle.fields.unit}[[ on {node}]]"
-  says: "was not started"
+  says: "was skipped by systemd"
   since: "has not been started"
   now: "is not started"
-  because: "systemd found an ordering cycle"
+  because: "its dependencies formed an ordering cycle"
   reason: "systemd[[ on {elsewhere}]] skipped {cycle.fields.unit} in an ordering cycle"
 criticality: medium
-severity_reason: "systemd skips a unit at every boot that has the cycle"
+severity_reason: "an ordering cycle can make systemd skip a unit at every boot"
 criticality_when:
   - {to: high, because: "systemd skipped a unit that storage, networking, cluster services or guests depend on", when: {event: service.ordering_cycle, where: {unit: [dbus.socket, dbus.service, zfs-mount.service, zfs-import-cache.service, zfs-import-scan.service, local-fs.target, remote-fs.target, networking.service, network.target, network-online.target, pve-cluster.service, corosync.service, lvm2-monitor.service, pve-storage.target, pve-guests.service]}, on: same, between: [cycle.start, cycle.end]}}
 confidence: 0.95
@@ -21,17 +21,17 @@ merge: 2m
 find:
   - {as: cycle, event: service.ordering_cycle, where: {job: start}, on: same}
 look:
-  - text: "See the circle, link by link, and what was added to the units by hand"
+  - text: "List the units in the ordering cycle and the local changes to unit files"
     on: "{node}"
     command: "journalctl --since {cycle.start} --no-pager | grep -E 'ordering cycle|Found dependency' | head; systemd-delta --type=extended,overridden"
 hold: []
 press:
-  - text: "Take out the order that closes the circle, mostly a mount in /etc/fstab that needs the network; then start what was left out"
+  - text: "Remove the dependency that closes the cycle (often a network mount in /etc/fstab), then start the skipped unit"
     on: "{node}"
     command: "systemctl daemon-reload && systemctl start {cycle.fields.unit}"
 why: |
-  systemd breaks such a circle by leaving out one of its units, and not the same one at every boot: the node comes up without a pool, a mount or a
-  service, and looks well.
+  systemd breaks an ordering cycle by skipping one of its units, and it can choose a different one at each boot. A node
+  can then appear healthy although a pool, mount or service is missing.
 not_to_confuse:
   - "A unit that is skipped because its condition is not met."
 references:

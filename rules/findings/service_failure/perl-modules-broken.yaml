@@ -22,25 +22,26 @@ merge: 1h
 find:
   - {as: broken, state: modules.broken, on: same}
 look:
-  - text: "See which packages are half installed or come from different releases"
+  - text: "Check for packages that are partly installed or come from different releases"
     on: "{node}"
     command: "dpkg --audit; pveversion -v; apt-get -s install -f"
-    expect: "Nothing from `dpkg --audit`, and nothing under `will be REMOVED`: the upgrade can be finished."
-  - text: "See who owns the module that does not compile, and whether it was changed by hand"
+    expect: "`dpkg --audit` prints nothing, and no package is listed under `will be REMOVED`. The upgrade can then be completed."
+  - text: "Check which package owns the failing module and whether the file was modified"
     on: "{node}"
     command: "dpkg -S {broken.fields.file}; dpkg --verify"
 hold:
-  - text: "Do not reboot {node} before the modules are repaired: guests run on, but nothing could be started afterwards"
+  - text: "Do not reboot {node} before the modules are repaired. Running guests are not affected, but they may not start after a reboot"
 press:
   - text: "If packages are partly installed or come from different releases, finish the upgrade"
     follows_check: true
     on: "{node}"
-    caution: "This restarts corosync and the HA services; an armed node without them for a minute is reset."
+    caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f && apt-get dist-upgrade"
 why: |
-  All daemons of Proxmox VE share these modules. Those that run have the old ones in memory and work on; whichever starts anew does not come up.
+  The Proxmox VE services share their Perl modules. Running services keep the old modules in memory, but a service that
+  needs a broken module fails at its next start.
 not_to_confuse:
-  - "A storage plugin of another maker that does not load: only its storage is missing."
+  - "A third-party storage plugin that does not load, which affects only its own storage."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#system_software_updates
 examples:

@@ -1,7 +1,7 @@
 id: pmxcfs-blocked
 class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] was blocked"
-summary: "pmxcfs (/etc/pve)[[ on {node}]] was blocked[[ at {trouble.start}]]. {trouble.fields.sign} ({trouble.fields.count} lines).[[ {trouble.fields.closed_by}]]"
+summary: "pmxcfs (/etc/pve)[[ on {node}]] was blocked[[, as logged at {trouble.start}]]. {trouble.fields.sign}.[[ {trouble.fields.closed_by}]]"
 check: "Blocked pmxcfs (/etc/pve)"
 course: outage
 headline:
@@ -44,22 +44,22 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "corosync logged a membership change, token loss or retransmits at that time", event: [totem_membership_changed, totem_token_lost, totem_retransmit], on: same, between: [trouble.start - 2m, trouble.end + 10s]}
-    decided_by: "corosync's lines of that minute on all nodes"
+    decided_by: "the corosync log of all nodes at that time"
   - name: database
     cause: storage_stall
     prior: -0.5
     for:
       - {weight: 3.0, because: "pmxcfs reported a database error", event: pmxcfs_db_error, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
-    decided_by: "space and I/O of /var/lib/pve-cluster"
+    decided_by: "the free space and I/O latency of /var/lib/pve-cluster"
   - name: room
     cause: disk_full
     prior: -0.5
     for:
       - {weight: 6.5, because: "pmxcfs reported that its database or disk was full", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
-    decided_by: "space of /var/lib/pve-cluster in the minutes before"
-  - {name: daemon, cause: daemon_crash, prior: 0.0, decided_by: "whether pve-cluster was restarted in that minute, and its own lines"}
+    decided_by: "the free space of /var/lib/pve-cluster shortly before the error"
+  - {name: daemon, cause: daemon_crash, prior: 0.0, decided_by: "the journal of pve-cluster for errors or a restart at that time"}
 look:
-  - text: "See what the cluster file system waited for"
+  - text: "Check the journal of pve-cluster and corosync for the reason that pmxcfs was blocked"
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -n 200 --no-pager"
 hold:
@@ -68,14 +68,15 @@ press:
   - text: "If pmxcfs still hangs (`timeout -k 5 10 ls /etc/pve` times out), restart pve-cluster"
     follows_check: true
     on: "{node}"
-    caution: "An armed node that stays without it for 60 s is reset by its watchdog."
+    caution: "A node with an armed watchdog resets if pve-cluster is down for 60 seconds."
     command: "systemctl restart pve-cluster"
     while: lasting
 why: |
-  Configuration, HA status and locks go through it: while it is stuck nothing can be changed, and HA's daemons skip their rounds.
+  The cluster configuration, the HA status and all cluster locks are stored in pmxcfs. While it is blocked, the
+  configuration cannot be changed and the HA services cannot act.
 not_to_confuse:
-  - "Messages of the same kind while the node has no quorum or corosync is stopped: there it is a consequence."
-  - "One retry or one skipped round after a ring was formed or pve-cluster was restarted."
+  - "The same messages while the node has no quorum or corosync is stopped. They are then a consequence."
+  - "A single retry or skipped HA round after a membership change or a restart of pve-cluster."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -1,7 +1,7 @@
 id: pmxcfs-not-running
 class: service_failure
 title: "pmxcfs (/etc/pve) was not running[[ on {node}]]"
-summary: "Programs[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, first at {trouble.start}]][[ ({trouble.fields.count} messages)]]: \"{trouble.quote}\"."
+summary: "Processes[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, as logged at {trouble.start}]]: \"{trouble.quote}\"."
 check: "Availability of pmxcfs (/etc/pve)"
 course: outage
 headline:
@@ -33,24 +33,25 @@ causes:
     for:
       - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same}
       - {weight: 3.0, because: "pmxcfs could not start", event: pmxcfs_start_failed, on: same}
-    decided_by: "`systemctl status pve-cluster` and its last lines; host name beside /etc/hosts; space on /var"
-  - {name: crash, cause: daemon_crash, prior: 0.3, decided_by: "`coredumpctl list pmxcfs`"}
+    decided_by: "the output of `systemctl status pve-cluster`, the host name in /etc/hosts and the free space on /var"
+  - {name: crash, cause: daemon_crash, prior: 0.3, decided_by: "the output of `coredumpctl list pmxcfs`"}
 look:
-  - text: "See whether the cluster file system runs, and whether its disk has room"
+  - text: "Check that pve-cluster is running and that /var/lib/pve-cluster has free space"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; df -h /var/lib/pve-cluster"
-    expect: "`active (running)`: it is back."
+    expect: "the service is `active (running)`, and the file system has free space."
 hold:
-  - text: "Do not delete or replace config.db on suspicion"
+  - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
 press:
-  - text: "Start it, once there is room on the disk"
+  - text: "Start pve-cluster once /var/lib/pve-cluster has free space"
     on: "{node}"
     command: "systemctl start pve-cluster"
     while: lasting
 why: |
-  Without it there is no configuration: no web interface, no start of guests, no HA lock.
+  pmxcfs provides the configuration in /etc/pve. Without it, the web interface does not work, guests cannot be started,
+  and HA cannot renew its lock.
 not_to_confuse:
-  - "The first seconds of a boot, and a restart by an upgrade."
+  - "The first seconds of a boot, or a restart during an upgrade."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

@@ -1,7 +1,7 @@
 id: pmxcfs-without-corosync
 class: service_failure
 title: "A cluster service[[ on {node}]] lost its connection to corosync"
-summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, first at {lost.start}]]: \"{lost.quote}\"."
+summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, as logged at {lost.start}]]: \"{lost.quote}\"."
 check: "Connection between pmxcfs and corosync"
 component: cluster
 course: fault
@@ -26,23 +26,24 @@ find:
     absence: {any: [{state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [lost.start - 10s, lost.end + 2m]}, {event: [boot_started, corosync_started, corosync_stopped, corosync_stopping, corosync_shutdown], on: same, between: [lost.start - 2m, lost.end + 2m]}, {state: [node.inquorate, node.stopping], on: same, between: [lost.start - 10s, lost.end + 10s]}, {state: service.down, where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [lost.start - 1m, lost.end + 1m]}]}
     coverage: best_effort
 causes:
-  - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "`coredumpctl list corosync` and the last lines of corosync"}
-  - {name: operator, cause: operator, prior: 0.0, decided_by: "the command history of that time"}
+  - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "the output of `coredumpctl list corosync` and the last messages of corosync"}
+  - {name: operator, cause: operator, prior: 0.0, decided_by: "the shell history at that time"}
 look:
-  - text: "See whether corosync runs"
+  - text: "Check that corosync and pve-cluster are running"
     on: "{node}"
     command: "systemctl status corosync pve-cluster --no-pager"
-    expect: "`active (running)` for both: they are back."
+    expect: "both services are `active (running)`."
 hold: []
 press:
-  - text: "Start corosync; pmxcfs connects by itself within seconds"
+  - text: "Start corosync if it is stopped. pmxcfs reconnects automatically within seconds"
     on: "{node}"
     command: "systemctl start corosync"
     while: lasting
 why: |
-  Without corosync a node has no quorum: /etc/pve is read-only, and with HA's watchdog armed the node resets itself within a minute.
+  A node has no quorum without corosync, so /etc/pve is read-only. If the HA watchdog is armed, the node resets within
+  about 60 seconds.
 not_to_confuse:
-  - "A boot or a shutdown: pve-cluster starts before corosync and ends after it."
+  - "A boot or shutdown, because pve-cluster starts before corosync and stops after it."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:

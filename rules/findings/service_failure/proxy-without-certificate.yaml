@@ -18,17 +18,18 @@ merge: 1h
 find:
   - {as: error, event: service.proxy_certificate, on: same}
 look:
-  - text: "See whether the cluster file system is there, and the files that pveproxy needs"
+  - text: "Check that pve-cluster is running and that the certificate and key exist"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; ls -l /etc/pve/local/"
-    expect: "`pve-ssl.pem` and `pve-ssl.key`. An empty folder: start pve-cluster first."
+    expect: "`pve-ssl.pem` and `pve-ssl.key` are listed. If the directory is empty or missing, start pve-cluster first."
 hold: []
 press:
-  - text: "Make the certificate of {node} anew, and let the web interface load it"
+  - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
 why: |
-  Without its key pveproxy accepts no connection. Mostly /etc/pve is not mounted, because pve-cluster is down or the host name was changed.
+  pveproxy cannot accept connections without its certificate and key. A common cause is that /etc/pve is unavailable
+  because pve-cluster is down or the host name was changed.
 not_to_confuse:
   - "A browser's warning about a self-signed certificate."
 references:

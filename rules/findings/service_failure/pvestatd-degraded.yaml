@@ -22,17 +22,18 @@ find:
     count: 2
     within: 10m
 look:
-  - text: "See whether pvestatd still reports errors"
+  - text: "Check whether pvestatd still reports errors"
     on: "{node}"
     command: "journalctl -u pvestatd -n 50 --no-pager"
-    expect: "No error in the last minutes: it is well again. It tries every 10 s, so it needs no restart."
+    expect: "no errors in the last few minutes. pvestatd retries every 10 seconds and does not need a restart."
 hold: []
 press:
   - text: "Fix the metric server, guest or storage that the quoted error refers to"
 why: |
-  What pvestatd does not report shows as unknown in the web interface and in metrics; guests run on.
+  A status that pvestatd cannot collect or send is missing from the web interface or the metrics. Running guests are not
+  affected.
 not_to_confuse:
-  - "A storage failure: an error in the export to a metric server is printed as `storage status update error` too."
+  - "A storage failure. A failed export to a metric server is also logged as `storage status update error`."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#external_metric_server
 examples:

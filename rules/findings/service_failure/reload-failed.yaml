@@ -2,13 +2,13 @@ id: reload-failed
 class: service_failure
 title: "A control command of {error.fields.unit}[[ on {node}]] failed"
 summary: "The reload, start or stop command of {error.fields.unit}[[ on {node}]] failed[[ at {error.start}]] (status {error.fields.status}). The service itself may still be running."
-check: "Reload, start and stop commands of services"
+check: "Reload, start and stop commands of Proxmox VE, network and time services"
 course: event
 headline:
   subject: "{error.fields.unit}[[ on {node}]]"
   says: "failed to reload, start or stop"
 criticality: low
-severity_reason: "the logs do not show that the service itself failed"
+severity_reason: "no failure of the service itself was detected"
 confidence: 0.8
 per: node
 merge: 2m
@@ -21,7 +21,7 @@ find:
     absence: {state: service.down, on: same, between: [error.start - 10s, error.end + 1m]}
     coverage: best_effort
 look:
-  - text: "See what the command said"
+  - text: "Check the journal of {error.fields.unit} for the output of the failed command"
     on: "{node}"
     command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
 hold: []
@@ -30,14 +30,14 @@ press:
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
-  - text: "Correct /etc/network/interfaces, then apply it with `ifreload -a` from the console, because your own connection may drop"
+  - text: "Fix the error in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: networking.service}
-  - text: "See which guests are missing, and start those by hand"
+  - text: "Check which guests did not start, and start them manually"
     where: {unit: pve-guests.service}
 why: |
-  A service that could not reload works on with its old settings and certificates.
+  A service that fails to reload keeps running with its previous settings and certificates.
 not_to_confuse:
-  - "A main process that ends: then the service is down."
+  - "The exit of the main process, which stops the service."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -23,25 +23,25 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "a command that queries the storages timed out", snapshot: report_failure, where: {command: [pvesm status, zpool status, zpool list -v, zfs list, pvs, vgs, lvs, df --human -T, findmnt --ascii], error: {contains: got timeout}}, on: same}
-    decided_by: "which storage does not answer (`pvesm status --storage <id>` one by one)"
+    decided_by: "each storage with `pvesm status --storage <id>`"
   - name: cluster
     cause: daemon_crash
     prior: -0.3
     for:
       - {weight: 2.0, because: "a command that queries pmxcfs or corosync timed out", snapshot: report_failure, where: {command: [pvecm status, pvecm nodes, ha-manager status, qm list, pct list], error: {contains: got timeout}}, on: same}
-    decided_by: "`systemctl status pve-cluster corosync`, and whether `ls /etc/pve` ends"
+    decided_by: "the output of `systemctl status pve-cluster corosync` and whether `ls /etc/pve` returns"
 look:
-  - text: "See which processes wait for a disk or a share, and where in the kernel"
+  - text: "List the processes that are blocked on I/O and the kernel function that each is waiting in"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /D/'"
-    expect: "Names such as `nfs_...` or `rpc_...`: a share. `zio_...` or `txg_...`: a ZFS pool. Nothing: it is well again."
+    expect: "no output. `nfs_...` or `rpc_...` indicates a blocked NFS share, and `zio_...` or `txg_...` a blocked ZFS pool."
 hold: []
 press:
   - text: "Reconnect the storage or restart the service that the blocked processes are waiting for"
 why: |
-  What hangs in the report hangs in pvestatd, backups and the web interface as well; the report lacks that part.
+  A storage or service that blocks a status command can also block pvestatd, backups and the web interface.
 not_to_confuse:
-  - "A command that failed at once because something is not installed."
+  - "A command that failed immediately because it is not installed."
 references:
   - https://pve.proxmox.com/pve-docs/pvereport.1.html
 examples:

@@ -20,19 +20,20 @@ merge: 10m
 find:
   - {as: rescue, event: boot.rescue_mode, on: same}
 look:
-  - text: "See whether `single`, `rescue` or `1` stands on the kernel's command line of this start"
+  - text: "Check whether the kernel command line contains `single`, `rescue` or `1`"
     on: "the console of {node}"
     command: "cat /proc/cmdline; systemctl list-units --type=target --no-pager"
 hold: []
 press:
-  - text: "Go on with the normal start"
+  - text: "Continue the normal boot"
     on: "the console of {node}"
     command: "systemctl default"
-    caution: "The cluster's daemons and the guests start with it."
+    caution: "This also starts the cluster services and the guests."
 why: |
-  In rescue mode a node counts as lost to the others. It stays there until somebody goes on with the start or reboots it.
+  The other nodes treat a node in rescue mode as offline. It stays in this mode until an administrator continues the
+  boot or reboots it.
 not_to_confuse:
-  - "Emergency mode, into which a node falls by itself when a file system is missing."
+  - "Emergency mode, which a node enters automatically when a file system is missing."
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/systemd.special.html
 examples:

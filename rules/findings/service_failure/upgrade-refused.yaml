@@ -16,17 +16,17 @@ merge: 1d
 find:
   - {as: refused, event: packages.refused, on: same}
 look:
-  - text: "See where packages come from, and what an upgrade would do"
+  - text: "Check the package repositories and simulate the installation"
     on: "{node}"
     command: "grep -rhv '^#' /etc/apt/sources.list /etc/apt/sources.list.d; dpkg --audit; apt-get -s install -f"
-    expect: "One Debian release and the Proxmox release that belongs to it; nothing under `will be REMOVED`."
+    expect: "all repositories belong to one Debian release and the matching Proxmox VE release, and no package is listed under `will be REMOVED`."
 hold: []
 press:
-  - text: "Correct the package repositories, or finish the interrupted run with `dpkg --configure -a`; then try the upgrade again"
+  - text: "Correct the package repositories or complete the interrupted run with `dpkg --configure -a`, then retry the upgrade"
 why: |
-  Nothing is broken yet. With force apt would remove Proxmox VE from the node.
+  A refused operation changes no packages. Forcing it can remove Proxmox VE from the node.
 not_to_confuse:
-  - "An upgrade that broke off in the middle: that one leaves packages half installed."
+  - "An interrupted upgrade, which leaves packages partly installed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#system_software_updates
 examples:

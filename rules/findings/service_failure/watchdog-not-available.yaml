@@ -28,20 +28,20 @@ merge: 1h
 find:
   - {as: open, event: [watchdog_open_failed, ha_daemon_failed], where: {message: {contains: watchdog}}, on: same}
 look:
-  - text: "See who holds the watchdog device, and which drivers make one"
+  - text: "Check which process holds the watchdog device and which watchdog drivers are loaded"
     on: "{node}"
     command: "find /proc/[0-9]*/fd -lname '*watchdog*' 2>/dev/null; lsmod | grep -E 'wdt|dog'"
-    expect: "The number behind `/proc/` is the process that holds the device. It should be `watchdog-mux`; a vendor's agent, the package `watchdog` and systemd's own RuntimeWatchdogSec are in its way."
+    expect: "the PID after `/proc/` belongs to `watchdog-mux`. A vendor agent, the `watchdog` package or systemd's RuntimeWatchdogSec can occupy the device instead."
 hold: []
 press:
-  - text: "Stop and disable what holds the device, then start the watchdog service and the HA services"
+  - text: "Stop and disable any other service that holds the watchdog device, then start watchdog-mux and the HA services"
     on: "{node}"
     command: "systemctl start watchdog-mux && systemctl start pve-ha-crm pve-ha-lrm"
 why: |
-  HA may only run guests on a node that resets itself when it is cut off. One program can hold the watchdog device; where it is not watchdog-mux, the HA
-  services end by themselves.
+  HA runs guests only on nodes that can fence themselves. Only one process can hold the watchdog device, and the HA
+  services exit if watchdog-mux cannot open it.
 not_to_confuse:
-  - "A watchdog that expired: the node was reset then."
+  - "An expired watchdog, which resets the node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -15,18 +15,19 @@ merge: 1d
 find:
   - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: ["pvedaemon w", "pveproxy w", "spiceproxy w", "task upid"]}}, on: same}
 look:
-  - text: "See what else crashed, and whether it was always on one core"
+  - text: "Check whether other processes crashed, and whether the crashes occurred on the same CPU core"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'segfault|traps:' | tail -n 50"
-    expect: "Several programs: suspect memory or processor. One program alone: suspect its version."
+    expect: "crashes of only one program, which suggests a software bug. Crashes of several programs suggest faulty memory or a faulty CPU."
 hold: []
 press: []
 later:
-  - text: "If it comes again, update the node and test its memory"
+  - text: "Update the node and test its memory if the crash recurs"
 why: |
-  Perl does not crash by faults of its scripts: a library, the memory or the processor is at fault.
+  An error in a Perl script rarely crashes the interpreter. The usual causes are a faulty library, faulty memory or a
+  faulty CPU.
 not_to_confuse:
-  - "A daemon that is down: its own unit fails then."
+  - "A service that is down. In that case, its systemd unit fails."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -20,18 +20,18 @@ merge: 1d
 find:
   - {as: missing, event: storage.zfs_not_loaded, on: same}
 causes:
-  - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the running kernel beside the installed packages"}
+  - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the running kernel against the installed kernel packages"}
 look:
-  - text: "See which kernel runs, and which are installed"
+  - text: "Check which kernel is running and which kernels are installed"
     on: "{node}"
     command: "uname -r && proxmox-boot-tool kernel list"
-    expect: "A kernel whose name ends in `-pve` has ZFS in it."
+    expect: "the running kernel ends in `-pve`. These kernels include ZFS."
 hold:
-  - text: "Make no new pool: the old one is whole and comes back with the module"
+  - text: "Do not create a new pool. A missing kernel module does not damage the existing pools"
 press:
-  - text: "Start {node} with a kernel of Proxmox VE (in the boot menu), then see that the pools are there"
+  - text: "Boot {node} into a Proxmox VE kernel from the boot menu, then check that the pools are imported"
 why: |
-  Kernels of Proxmox VE bring their own ZFS. One of Debian's, or an upgrade that was cut, has none.
+  Proxmox VE kernels include the ZFS module. It can be missing with a Debian kernel or after an interrupted upgrade.
 not_to_confuse:
   - "A pool that is not imported while ZFS itself works."
 references:
