@@ -1,6 +1,6 @@
-# What `rules lint` knows of the commands in remedies: an admin types them into a root shell at night.
+# The checks that `rules lint` applies to the commands in remedies, which an administrator runs as root.
 
-# What a new node of Proxmox VE 7, 8 and 9 has: Debian's base system and the dependencies of the package proxmox-ve.
+# The programs on a new Proxmox VE 7, 8 or 9 node: Debian's base system and the dependencies of the package proxmox-ve.
 programs: >-
   apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
   corosync-quorumtool cp cut date df dmesg dmidecode dpkg du echo ethtool fallocate false file find findmnt fstrim fuser getent
@@ -10,47 +10,48 @@ programs: >-
   ss ssh stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test timedatectl timeout touch tr
   true umount uname uniq update-initramfs uptime vgs vzdump wc xargs zfs zpool
 
-dangerous:  # not without a `caution` that says why
+dangerous:  # These commands need a `caution` that explains the risk.
   - {match: '\bpvecm\s+(expected|delnode|add|qdevice)\b', why: it changes the votes or the members of the cluster}
   - {match: '\brm\s', why: it deletes files}
-  - {match: '\bdd\s', why: it overwrites what it is pointed at}
-  - {match: '\b(mkfs|wipefs|sgdisk|blkdiscard)', why: it destroys what is on the disk}
+  - {match: '\bdd\s', why: it overwrites its target}
+  - {match: '\b(mkfs|wipefs|sgdisk|blkdiscard)', why: it destroys the data on the disk}
   - {match: '\b(qm|pct)\s+(unlock|destroy|stop|rollback)\b', why: it acts on a guest that may be in use}
-  - {match: '\bha-manager\b.*\b(remove|disarm-ha)\b', why: the guest is no longer watched over}
+  - {match: '\bha-manager\b.*\b(remove|disarm-ha)\b', why: HA no longer monitors the guest}
   - {match: '\b(zfs|zpool)\s+(destroy|rollback|clear|labelclear|remove|export)\b', why: data can be lost}
   - {match: '\b(lvremove|vgremove|pvremove|lvconvert\s+--repair)\b', why: data can be lost}
-  - {match: '\bsystemctl\s+(stop|kill|restart|mask|disable)\s+\S*(corosync|pve-cluster|pve-ha-lrm|pve-ha-crm|watchdog)', why: it can fence the node it is typed on}
+  - {match: '\bsystemctl\s+(stop|kill|restart|mask|disable)\s+\S*(corosync|pve-cluster|pve-ha-lrm|pve-ha-crm|watchdog)', why: it can fence the node on which it runs}
   - {match: '\b(corosync-cfgtool\s+-[HkR]|pmxcfs\s+-l)', why: it acts on the whole cluster stack}
   - {match: '/dev/watchdog|\bwdctl\b|nowayout', why: it can reset the node}
-  - {match: '\b(reboot|poweroff|shutdown)\b|sysrq', why: it ends the node}
-  - {match: '\bzfs\s+(rename|receive|recv)\b|\bzpool\s+(replace|offline|detach)\b', why: on the wrong node or disk it takes the only good copy}
-  - {match: '\bumount\b(?!\s+/run/)', why: what was still to be written there is lost}
+  - {match: '\b(reboot|poweroff|shutdown)\b|sysrq', why: it takes the node down}
+  - {match: '\bzfs\s+(rename|receive|recv)\b|\bzpool\s+(replace|offline|detach)\b', why: on the wrong node or disk it destroys the only good copy}
+  - {match: '\bumount\b(?!\s+/run/)', why: pending writes can be lost}
   - {match: '\b(full-upgrade|dist-upgrade|autoremove)\b|\bdpkg\s+--configure\b', why: it restarts the cluster's services or removes packages}
-  - {match: '--vacuum', why: it deletes the logs that an incident is found in}
+  - {match: '--vacuum', why: it deletes the logs of the incident}
   - {match: '>\s*/(etc|sys|proc)/', why: it overwrites a setting}
-  - {match: '\bethtool\s+-[KGLCs]\b|\bip\s+link\s+set\b|\bif(up|down|reload)\b', why: the connection may be cut}
+  - {match: '\bethtool\s+-[KGLCs]\b|\bip\s+link\s+set\b|\bif(up|down|reload)\b', why: the connection may drop}
   - {match: '\bha-manager\s+set\b.*\bdisabled\b', why: HA stops the guest}
   - {match: '\bpvesr\s+enable\b', why: its first run may overwrite newer data}
-  - {match: '\b(qm|pct)\s+(resume|start)\b', why: the guest may run elsewhere}
+  - {match: '\b(qm|pct)\s+(resume|start)\b', why: the guest may be running elsewhere}
   - {match: '\bpvesr\s+(delete|disable)\b', why: it removes the replica}
-  - {match: '\b(ipmitool|ipmi-power)\b.*\b(power|chassis)\b.*\b(off|cycle|reset)\b', why: it cuts the power of the node}
+  - {match: '\b(ipmitool|ipmi-power)\b.*\b(power|chassis)\b.*\b(off|cycle|reset)\b', why: it powers off the node}
 
-# What must not stand in a command; a remedy can `allow` it by name, with a reason. `steps` are those that it is asked of, all if none is named.
+# Patterns that a command must not contain, unless its remedy lists the name under `allow` with a reason.
+# `steps` limits a pattern to those kinds of steps.
 refused:
   - name: example
     match: '\b192\.0\.2\.|\b198\.51\.100\.|\b203\.0\.113\.|\b2001:db8:|\beno1\b|\beth0\b|\bNODE\b|''\.\.\.''|<[A-Za-z][^<>|]*>'
-    why: 'an example stands in for a name: fill in a field, or leave the command out and say the step in words'
+    why: 'it contains an example name: use a placeholder, or omit the command and describe the step'
   - name: time
     match: '--since[ =][''"]?-|--until[ =][''"]?-|\B-b ?-\d|\bjournalctl\b[^|;&]* -k\b|\bjournalctl\b[^|;&]*--dmesg|\$\(date\b'
-    why: 'it looks at another time than the incident''s: use --since and --until with placeholders, and _TRANSPORT=kernel for the kernel'
+    why: 'it does not cover the time of the incident: use --since and --until with placeholders, and _TRANSPORT=kernel for the kernel'
   - name: hang
     match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
-    why: 'it can hang for ever on a storage that is away: put `timeout -k 5 20` in front'
+    why: 'it can hang indefinitely on an unreachable storage: prefix it with `timeout -k 5 20`'
     steps: [look]
     in_quotes: false
   - name: aside
     match: '\b(?:vm|subvol|base)-[^\s/-]+-(?:disk|state)-?[^\s/-]*-(?:old|bak|backup|save)\w*|-disk-\d+-\w+|\.volume\}-\w+'
-    why: 'Proxmox VE takes a name that begins like a disk of a guest for one, and may destroy it: put `old-` in front of the name'
+    why: 'Proxmox VE treats a name that begins like a guest disk as one and may destroy it: prefix the name with `old-`'
   - name: sequence
     match: ';'
     why: 'the second step must not run if the first fails: use `&&`'

@@ -1,4 +1,4 @@
-# Faults known for some versions of a package. One is told beside a finding of its `rules` only if the bundle shows the symptom (`where`, `when`)
+# Known bugs of package versions. A bug is added to a finding of its `rules` only if the bundle shows the symptom (`where`, `when`)
 # and an installed version from `since` on and before `cured`. docs/rules-format.md has the keys.
 
 # --- the kernel and its drivers ---------------------------------------------------------------
@@ -10,7 +10,7 @@
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: [blk_flush_complete_seq, blk_insert_flush]}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
   says: "the kernel can crash when a disk is flushed, especially with LVM"
-  until: "Until then, boot the previous kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
+  until: "Boot the previous kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`) until the update is installed"
   sources: ["https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog"]
 
 - id: aacraid-resets
@@ -20,7 +20,7 @@
   rules: [disk-controller-fails]
   where: {device: {contains: aacraid}}
   says: "the aacraid driver times out on Adaptec controllers and resets them repeatedly"
-  until: "Until then, boot a 6.2 kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`)"
+  until: "Boot a 6.2 kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`) until the update is installed"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=5077
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -123,7 +123,7 @@
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: {contains: fletcher_4_avx512}}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
   says: "ZFS can crash or hang while it computes checksums on Intel Sapphire Rapids CPUs"
-  until: "Until then, disable AVX-512 for ZFS checksums with `zfs.zfs_fletcher_4_impl=avx2` and `zcommon.zfs_fletcher_4_impl=avx2` on the kernel command line"
+  until: "Disable AVX-512 for ZFS checksums with `zfs.zfs_fletcher_4_impl=avx2` and `zcommon.zfs_fletcher_4_impl=avx2` on the kernel command line until the update is installed"
   sources:
     - https://github.com/openzfs/zfs/issues/14989
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
@@ -146,7 +146,7 @@
   rules: [zfs-panic]
   when: {event: zfs_panic, where: {func: dsl_dataset_deactivate_feature_impl}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
   says: "ZFS can panic while it receives a snapshot, for example during replication"
-  until: "Until then, pause the replication to this node"
+  until: "Pause the replication to this node until the update is installed"
   sources: ["https://github.com/openzfs/zfs/issues/14252"]
 
 # --- corosync and knet ----------------------------------------------------------------------------
@@ -161,7 +161,7 @@
       - {event: [corosync_config_version_mismatch, corosync_killed_by_peer, corosync_fatal_exit], on: any, between: [trouble.start - 5m, trouble.start + 1m]}
       - {absence: {state: node.inquorate, on: same, between: [trouble.start - 5m, trouble.start]}, coverage: required}
   says: "when a node joins and immediately leaves, pmxcfs on the other nodes can wait for it indefinitely, and nodes with an armed watchdog reset despite having quorum"
-  until: "Until then, do not start corosync on a node whose corosync.conf is older than that of the other nodes"
+  until: "Do not start corosync on a node whose corosync.conf is older than that of the other nodes"
   sources: ["https://git.proxmox.com/?p=corosync-pve.git;a=blob;f=debian/changelog"]
 
 - id: knet-damages-its-memory
@@ -196,7 +196,7 @@
   rules: [moved-back-and-forth]
   when: {snapshot: ha_rules, rows: {affinity: positive, resources: {has: "{trouble.fields.sid}"}}, on: any}
   says: "HA migrates a guest back while another guest of the same positive affinity rule is still migrating"
-  until: "Until then, migrate the guests of a positive affinity rule one at a time, the largest first"
+  until: "Migrate the guests of a positive affinity rule one at a time, starting with the largest, until the update is installed"
   sources:
     - https://bugzilla.proxmox.com/show_bug.cgi?id=6801
     - https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog
@@ -215,7 +215,7 @@
   cured: "3.3-2"
   rules: [node-kept-fenced]
   says: "a node stays in the fence state if its last service was removed from HA before fencing completed"
-  until: "Until then, assign an HA service to the node again and restart its LRM, so that HA completes the fencing"
+  until: "Assign an HA service to the node again and restart its LRM, so that HA completes the fencing"
   sources: ["https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=debian/changelog"]
 
 - id: ha-gives-up-without-node

@@ -1,4 +1,4 @@
-"""Whether a finding is a fault that is known for the installed version: told only where the bundle shows version and symptom."""
+"""Matches a finding to a known bug. The bundle must show both the affected version and the symptom."""
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -12,7 +12,7 @@ from pveforensics.rulepack.clauses import ClauseWindow, FieldTest, KnownFault, R
 from pveforensics.rulepack.package_versions import compare, is_version
 
 KERNEL = "kernel"
-_ABI = "-pve"  # what the running kernel's release has behind its version
+_ABI = "-pve"  # This suffix follows the version in the release name of a running kernel.
 _AT_ITS_START = ClauseWindow(WindowEdge("trouble", "start"), WindowEdge("trouble", "start"))
 _RUNNING = StateClause(("node.running",), between=_AT_ITS_START)
 
@@ -27,7 +27,7 @@ class FoundFault(Struct, frozen=True):
 
 
 def find_known_fault(rule: Rule, trouble: FactMatch, context: RuleContext) -> FoundFault | None:
-    """The first of the rule's known faults whose symptom and version the bundle shows."""
+    """Return the first of the rule's known faults whose symptom and version the bundle shows."""
     context = replace(context, bound={**context.bound, "trouble": trouble})
     for fault in rule.known_faults:
         if check_fields(fault.where, trouble.fields) is not Passes.YES:
@@ -40,18 +40,18 @@ def find_known_fault(rule: Rule, trouble: FactMatch, context: RuleContext) -> Fo
 
 
 def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
-    """The finding with its known fault: what it is, what cures it, what helps until then, and where that is written."""
+    """Return the finding with the description, fix, workaround and sources of its known bug."""
     fault, package = found.fault, found.package
     known = f"{package} {found.version}"
     summary = f"This matches a known bug of {known}: {fault.says}."
     if fault.cured:
         reboot = f" and reboot {finding.nodes[0]}" if package == KERNEL and len(finding.nodes) == 1 else ""
         cure = f"Update {package} to {fault.cured} or later{reboot} to fix this known bug"
-        headline = f"This is a known bug, fixed in {package} {fault.cured}."
+        headline = f"This matches a known bug, fixed in {package} {fault.cured}."
         summary += f" It is fixed in {fault.cured}."
     else:
         cure = ""
-        headline = f"This is a known bug of {known}."
+        headline = f"This matches a known bug of {known}."
         summary += " No fixed version is known."
     return replace(
         finding,
@@ -63,7 +63,7 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
 
 
 def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -> FoundFault | None:
-    """The affected version: of the kernel the one that ran then, where a log names it, else the installed one."""
+    """Return the affected version. The kernel that was running takes precedence over the installed one."""
     if KERNEL in fault.package:
         running = evaluate(_RUNNING, context)
         logged = [match.fields.get(KERNEL, "") for match in running.matches[:1]] if isinstance(running, Holds) else []

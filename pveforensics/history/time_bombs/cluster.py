@@ -1,4 +1,4 @@
-"""Time bombs in the cluster's configuration and networks: what has done no harm yet. Each is told only where the bundle shows it."""
+"""Risks in the cluster's configuration and networks. Each is reported only if the bundle shows it."""
 
 import contextlib
 import ipaddress

@@ -2,7 +2,7 @@ id: bond-port-idle
 class: misconfiguration
 title: "{bond.fields.bond}[[ on {node}]] is not using all its ports"
 summary: "{bond.fields.bond}[[ on {node}]] is not using {bond.fields.idle} because {bond.fields.why}."
-check: "Ports of network bonds"
+check: "Unused ports in the bond status"
 component: bond
 course: fault
 headline:

@@ -2,7 +2,7 @@ id: ceph-clocks-apart
 class: misconfiguration
 title: "Ceph reports clock skew between its monitors[[ ({skew.fields.who})]]"
 summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: \"{skew.fields.detail}\"."
-check: "Clock skew between Ceph monitors"
+check: "Unresolved clock skew between Ceph monitors"
 component: ceph
 course: fault
 headline:

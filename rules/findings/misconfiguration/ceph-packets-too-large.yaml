@@ -2,7 +2,7 @@ id: ceph-packets-too-large
 class: misconfiguration
 title: "The Ceph network of {mtu.node} does not pass packets of MTU {mtu.fields.mtu}"
 summary: "Corosync reported[[ at {mtu.start}]] that the network path from {mtu.node} to {mtu.fields.peers} does not pass packets of {mtu.fields.mtu} bytes. OSD heartbeats on that path went unanswered[[ at {silent.start}]]."
-check: "MTU of the Ceph network"
+check: "OSD heartbeat failures with an MTU mismatch"
 component: ceph
 course: fault
 headline:

@@ -2,7 +2,7 @@ id: cluster-file-system-local
 class: misconfiguration
 title: "pmxcfs[[ on {node}]] was started in local mode"
 summary: "pmxcfs (/etc/pve)[[ on {node}]] was started in local mode[[ at {local.start}]]. In this mode it accepts changes without quorum and does not replicate them to the other nodes."
-check: "Local mode of pmxcfs"
+check: "pmxcfs left in local mode"
 component: cluster
 course: fault
 headline:

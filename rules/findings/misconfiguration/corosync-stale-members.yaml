@@ -2,7 +2,7 @@ id: corosync-stale-members
 class: misconfiguration
 title: "corosync {own.fields.version} on {node} has a known bug that can block pmxcfs after a failed join"
 summary: "pmxcfs (/etc/pve) was blocked on {trouble.node}, and {node} has corosync {own.fields.version}. Before 3.1.10-pve3, a node that joins and immediately leaves can remain as a stale member, for which pmxcfs on all nodes waits."
-check: "Corosync version (stale member bug)"
+check: "Symptoms of the corosync stale member bug"
 component: cluster
 course: fault
 proof: [own, trouble, mismatch]

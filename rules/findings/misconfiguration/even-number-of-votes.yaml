@@ -2,7 +2,7 @@ id: even-number-of-votes
 class: misconfiguration
 title: "The cluster has an even number of votes ({bomb.fields.votes})"
 summary: "The cluster has {bomb.fields.votes} votes and no tie-breaker. If it splits into two equal partitions, neither has quorum."
-check: "Tie-breaker for an even number of votes"
+check: "Tie-breaker for an even number of votes (more than two nodes)"
 component: cluster
 course: fault
 criticality: low

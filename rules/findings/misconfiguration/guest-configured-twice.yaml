@@ -2,7 +2,7 @@ id: guest-configured-twice
 class: misconfiguration
 title: "Guest {twice.fields.vmid} has two configuration files"
 summary: "pmxcfs[[ on {node}]] found two configurations with the ID {twice.fields.vmid}[[ at {twice.start}]]. If both are started and use the same disks, the data can be corrupted."
-check: "Duplicate guest IDs"
+check: "Duplicate guest IDs reported by pmxcfs"
 course: fault
 headline:
   subject: "Guest {twice.fields.vmid}"

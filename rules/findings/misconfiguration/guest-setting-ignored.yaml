@@ -2,7 +2,7 @@ id: guest-setting-ignored
 class: misconfiguration
 title: "A line in the configuration of guest {line.fields.vmid} is ignored[[ ({line.fields.key})]]"
 summary: "A line[[ for `{line.fields.key}`]] in the configuration of guest {line.fields.vmid} is not valid[[ ({line.fields.reason})]], so Proxmox VE ignores it."
-check: "Syntax of guest configurations"
+check: "Logged syntax errors in guest configurations"
 course: fault
 impact: {effect: unknown, text: "Setting ignored"}
 criticality: low

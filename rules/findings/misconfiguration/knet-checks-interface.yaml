@@ -2,7 +2,7 @@ id: knet-checks-interface
 class: misconfiguration
 title: "Corosync's \"Received packet\" messages are a known bug of libknet1 {own.fields.version}, fixed in 1.30-pve2"
 summary: "Corosync on {node} reported packets that arrived on {seen.fields.iface} instead of {seen.fields.expected}. libknet1 {own.fields.version} checks this too strictly where one address is on several interfaces, as in a full mesh. Version 1.30-pve2 removed the check."
-check: "libknet version (interface check bug)"
+check: "Symptoms of the libknet interface check bug"
 component: cluster
 course: fault
 proof: [seen, own]

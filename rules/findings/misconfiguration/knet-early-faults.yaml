@@ -2,7 +2,7 @@ id: knet-early-faults
 class: misconfiguration
 title: "libknet {own.fields.version} on {node} has known bugs"
 summary: "{node} has {own.fields.package} {own.fields.version}. Before 1.12-pve2, knet could detect a wrong MTU on overloaded links and reassemble packets from the wrong fragments. Before 1.11-pve2, it could also corrupt its link data in memory."
-check: "libknet version (bugs of early releases)"
+check: "Symptoms of the bugs in early libknet releases"
 component: cluster
 course: fault
 headline:

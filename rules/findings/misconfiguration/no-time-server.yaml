@@ -2,7 +2,7 @@ id: no-time-server
 class: misconfiguration
 title: "Time servers did not respond to {node}"
 summary: "Requests to time servers[[ from {node}]] failed repeatedly[[ from {silence.start}]][[ to {silence.end}]]. No successful synchronization was detected afterward."
-check: "Reachability of time servers"
+check: "Repeated time server timeouts without a network failure"
 course: fault
 headline:
   says: "could not reach a time server"

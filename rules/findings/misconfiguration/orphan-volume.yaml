@@ -2,7 +2,7 @@ id: orphan-volume
 class: misconfiguration
 title: "{lost.fields.target} has an orphaned copy of a disk of {lost.fields.guest}"
 summary: "{lost.fields.target} has the volume {lost.fields.volume}, which is named like {lost.fields.disk} of the guest on {lost.fields.source}. No replication job updates it."
-check: "Orphaned guest volumes"
+check: "Orphaned ZFS volumes of guests without HA"
 component: zfs
 course: fault
 impact: {effect: unknown, text: "Orphaned disk copy"}

@@ -2,7 +2,7 @@ id: package-missing
 class: misconfiguration
 title: "Required packages[[ on {node}]] are not correctly installed"
 summary: "`pveversion -v`[[ on {node}]] shows {lack.fields.packages} as not correctly installed."
-check: "Installation state of required packages"
+check: "Required packages in pveversion"
 course: fault
 headline:
   subject: "Required packages[[ on {node}]]"

@@ -2,7 +2,7 @@ id: root-nearly-full
 class: misconfiguration
 title: "The root file system[[ of {node}]] is nearly full"
 summary: "`df`[[ on {node}]] shows the root file system at 95% or more[[ ({row.fields.percent}% used)]]."
-check: "Free space on the root file system"
+check: "Root file system usage of 95% to 99% in df"
 course: fault
 headline:
   subject: "The root file system[[ of {node}]]"

@@ -2,7 +2,7 @@ id: software-watchdog-only
 class: misconfiguration
 title: "HA on {node} uses the software watchdog"
 summary: "HA on {node} uses the kernel's software watchdog (softdog)[[, as logged at {bomb.at}]]."
-check: "Type of the HA watchdog"
+check: "Software watchdog on nodes with active HA"
 component: ha
 course: fault
 criticality: info

@@ -2,7 +2,7 @@ id: storage-nearly-full
 class: misconfiguration
 title: "Storage {bomb.fields.storage} on {bomb.node} is nearly full"
 summary: "Storage {bomb.fields.storage} is {bomb.fields.percent}% full[[, and its metadata is {bomb.fields.metadata}% full]].[[ It holds disks of {bomb.fields.guests} of the guests on {bomb.node}.]]"
-check: "Free space on storages"
+check: "Nearly full storages in the storage status"
 course: fault
 headline:
   subject: "Storage {bomb.fields.storage}[[ on {node}]]"

@@ -2,7 +2,7 @@ id: time-not-synchronized
 class: misconfiguration
 title: "The clock[[ of {node}]] is not synchronized"
 summary: "`timedatectl`[[ on {node}]] shows that the clock is not synchronized and that no NTP service is active."
-check: "Time synchronization"
+check: "Inactive NTP service in timedatectl"
 course: fault
 headline:
   subject: "The clock[[ of {node}]]"

@@ -2,13 +2,13 @@ id: base-service-failed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
 summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ {svc.fields.closed_by}]]"
-check: "Failures of storage, network, time and logging services"
+check: "Failures of core storage, network, time and logging services, other than start limits"
 course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
   says: "{svc.fields.ended}"
-  since: "{svc.fields.ended} and has not been restarted"
-  now: "is in a failed state"
+  since: "{svc.fields.ended} and has not been active"
+  now: "is not active"
   recovered: "was running again"
   detail: "[[{svc.fields.reason}]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
@@ -18,7 +18,7 @@ phrases:
     started: "It was started again[[ at {svc.end}]]."
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
-    boot_end: "No restart is logged before the end of that boot."
+    boot_end: "No successful restart was detected before the end of that boot."
 criticality: low
 severity_reason: "the service is not one of the core Proxmox VE daemons"
 confidence: 0.9
@@ -37,7 +37,7 @@ press:
     command: "systemctl start {svc.fields.unit}"
     where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}
     while: lasting
-  - text: "Fix the error in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
+  - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}
     while: lasting
 why: |

@@ -2,7 +2,7 @@ id: daemon-crashed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
 summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
-check: "Failures of Proxmox VE daemons"
+check: "Failures of Proxmox VE daemons, other than start limits"
 course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
@@ -18,7 +18,7 @@ phrases:
     started: "It was started again[[ at {svc.end}]]."
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
-    boot_end: "No restart is logged before the end of that boot."
+    boot_end: "No successful restart was detected before the end of that boot."
 criticality: medium
 severity_reason: "a Proxmox VE service was not running"
 criticality_when:

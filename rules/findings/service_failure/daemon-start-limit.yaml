@@ -1,7 +1,7 @@
 id: daemon-start-limit
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] reached its systemd start limit"
-summary: "{svc.fields.unit}[[ on {node}]] was started too often in a short time, and systemd refused to start it again[[ at {limit.start}]].[[ The service exited with status {svc.fields.status}.]][[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
+summary: "{svc.fields.unit}[[ on {node}]] was started too often in a short time, and systemd refused to start it again[[ at {limit.start}]].[[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
 check: "Start limits of Proxmox VE and core system services"
 course: outage
 headline:
@@ -19,7 +19,7 @@ phrases:
     started: "It was started again[[ at {svc.end}]]."
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
-    boot_end: "No restart is logged before the end of that boot."
+    boot_end: "No successful restart was detected before the end of that boot."
 criticality: high
 severity_reason: "systemd no longer restarts a service that has reached its start limit"
 criticality_when:

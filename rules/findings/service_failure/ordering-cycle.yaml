@@ -2,14 +2,14 @@ id: ordering-cycle
 class: service_failure
 title: "systemd[[ on {node}]] skipped {cycle.fields.unit} because of an ordering cycle"
 summary: "systemd[[ on {node}]] dropped the start of {cycle.fields.unit}[[ at {cycle.start}]] to break an ordering cycle[[ involving {cycle.fields.first}]]."
-check: "systemd ordering cycles"
+check: "Units skipped because of systemd ordering cycles"
 course: fault
 headline:
   subject: "{cycle.fields.unit}[[ on {node}]]"
-  says: "was skipped by systemd"
-  since: "has not been started"
-  now: "is not started"
-  because: "its dependencies formed an ordering cycle"
+  says: "was skipped"
+  since: "has been at risk of being skipped"
+  now: "can be skipped at boot"
+  because: "systemd found an ordering cycle"
   reason: "systemd[[ on {elsewhere}]] skipped {cycle.fields.unit} in an ordering cycle"
 criticality: medium
 severity_reason: "an ordering cycle can make systemd skip a unit at every boot"

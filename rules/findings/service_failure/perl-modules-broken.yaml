@@ -2,14 +2,14 @@ id: perl-modules-broken
 class: service_failure
 title: "{broken.fields.program}[[ on {node}]] could not load its Perl modules"
 summary: "{broken.fields.program}[[ on {node}]] could not load its Perl modules[[ at {broken.start}]].[[ Compilation failed in {broken.fields.file}.]][[ Perl reported: {broken.fields.why}.]] Common causes are mismatched packages and manually edited files."
-check: "Perl modules of Proxmox VE"
+check: "Load errors of Proxmox VE Perl modules"
 course: fault
 headline:
   subject: "{broken.fields.program}[[ on {node}]]"
   says: "could not load its Perl modules"
   since: "has been unable to load its Perl modules"
   now: "cannot load its Perl modules"
-  consequence: "It cannot start or reload until the module[[ {broken.fields.file}]] compiles."
+  consequence: "It cannot start or reload until the modules are repaired."
   reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:

@@ -2,7 +2,7 @@ id: pmxcfs-blocked
 class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] was blocked"
 summary: "pmxcfs (/etc/pve)[[ on {node}]] was blocked[[, as logged at {trouble.start}]]. {trouble.fields.sign}.[[ {trouble.fields.closed_by}]]"
-check: "Blocked pmxcfs (/etc/pve)"
+check: "Internal errors and hangs of a running pmxcfs"
 course: outage
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"
@@ -24,8 +24,8 @@ phrases:
   trouble.fields.closed_by:
     synced: "It restarted or resynchronized[[ at {trouble.end}]]."
     quiet: "The errors stopped[[ at {trouble.end}]]."
-    last_message: "No recovery is logged."
-    boot_end: "No recovery is logged before the end of that boot."
+    last_message: "No recovery was detected."
+    boot_end: "No recovery was detected before the end of that boot."
 criticality: medium
 severity_reason: "the cluster configuration cannot be changed while pmxcfs is blocked"
 criticality_when:

@@ -2,7 +2,7 @@ id: pmxcfs-not-running
 class: service_failure
 title: "pmxcfs (/etc/pve) was not running[[ on {node}]]"
 summary: "Processes[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, as logged at {trouble.start}]]: \"{trouble.quote}\"."
-check: "Availability of pmxcfs (/etc/pve)"
+check: "Unexplained connection errors to pmxcfs"
 course: outage
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"

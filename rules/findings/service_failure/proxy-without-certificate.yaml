@@ -2,7 +2,7 @@ id: proxy-without-certificate
 class: service_failure
 title: "pveproxy[[ on {node}]] could not load its certificate"
 summary: "pveproxy[[ on {node}]] could not load {error.fields.file}[[ at {error.start}]]. The web interface and API cannot accept connections without a usable certificate and key."
-check: "Certificate and key of pveproxy"
+check: "Certificate load errors of pveproxy"
 course: fault
 headline:
   subject: "pveproxy[[ on {node}]]"

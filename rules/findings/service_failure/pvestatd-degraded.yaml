@@ -2,7 +2,7 @@ id: pvestatd-degraded
 class: service_failure
 title: "pvestatd[[ on {node}]] reported status update errors"
 summary: "pvestatd[[ on {node}]] repeatedly reported errors in its status updates[[ from {error.start}]][[ to {error.end}]]: \"{error.fields.reason}\"."
-check: "Status updates of pvestatd"
+check: "Repeated status update errors of pvestatd"
 course: fault
 headline:
   subject: "pvestatd[[ on {node}]]"

@@ -2,7 +2,7 @@ id: reload-failed
 class: service_failure
 title: "A control command of {error.fields.unit}[[ on {node}]] failed"
 summary: "The reload, start or stop command of {error.fields.unit}[[ on {node}]] failed[[ at {error.start}]] (status {error.fields.status}). The service itself may still be running."
-check: "Reload, start and stop commands of Proxmox VE, network and time services"
+check: "Failed reload, start and stop commands of running core services"
 course: event
 headline:
   subject: "{error.fields.unit}[[ on {node}]]"
@@ -30,7 +30,7 @@ press:
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
-  - text: "Fix the error in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
+  - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: networking.service}
   - text: "Check which guests did not start, and start them manually"
     where: {unit: pve-guests.service}

@@ -2,7 +2,7 @@ id: worker-crashed
 class: service_failure
 title: "A worker process[[ on {node}]] crashed ({crash.fields.process})"
 summary: "{crash.fields.process}[[ on {node}]] crashed[[ at {crash.start}]]: \"{crash.quote}\". Any request or task that it was handling was aborted."
-check: "Crashes of worker processes"
+check: "Crashes of Proxmox VE worker processes"
 course: event
 headline:
   subject: "A worker process[[ ({crash.fields.process})]][[ on {node}]]"
