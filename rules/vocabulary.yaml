@@ -89,7 +89,7 @@ states:
 
   service:
     running: {fields: unit ended version}
-    down: {fields: unit ended version restarted restarts own reason count closed_by}
+    down: {fields: unit ended version restarted restarts own reason status result count closed_by}
     blocked: {fields: unit how sign count closed_by}
 
   modules:

@@ -137,16 +137,16 @@ def _list_checks(checks: Iterable[schema.Check]) -> str:
 
 
 def recent_changes(report: ReportContent) -> Fold:
-    """Return the changes up to the failure, or all of them if nothing failed."""
+    """Return the changes up to the failure, or all if nothing failed. They are a selection, so they have no count."""
     rows = _change_rows(each for each in report.doc.changes if _is_recent_change(report, each))
     period = "before the failure" if report.summary.root_cause and report.summary.at else "in the logs"
-    return Fold("recent-changes", "Recent changes", f"{count_words(len(rows), 'change')} {period}", rows)
+    return Fold("recent-changes", "Recent changes", f"Selected package, configuration and guest changes {period}", rows)
 
 
 def other_activity(report: ReportContent) -> Fold:
     """Return the logins, the routine tasks and the changes that came after the failure."""
     rows = _change_rows(each for each in report.doc.changes if not _is_recent_change(report, each))
-    result = f"{count_words(len(rows), 'event')}, such as logins, routine tasks or later changes"
+    result = "Selected logins, routine tasks and later changes"
     return Fold("other-activity", "Other activity", result, rows)
 
 

@@ -141,7 +141,7 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
                 back[unit] = at
         elif (failure := _failure(event)) is not None and failure.unit and not is_stopping(view, node, at):
             unit = failure.unit
-            # systemd kills what has not stopped 90 s after it was told to (DefaultTimeoutStopSec)
+            # systemd kills what has not stopped 90 s after the stop request (DefaultTimeoutStopSec).
             if (
                 failure.soft
                 and at is not None
@@ -168,6 +168,7 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
             # systemd's result for what was killed is `signal`, which adds nothing to it
             if not (fields["ended"] == "unknown" and event.kind == "service.failed" and failure.ended == "crash"):
                 fields["ended"] = max(fields["ended"], failure.ended, key=_GRAVER.index)
+            fields.update(_exit_fields(event))
             fields["reason"] = fields["reason"] or _own_words(event)
             if not fields["reason"] and (helper := _error_of_helper(view, node, at)):
                 fields["reason"] = helper.fields["reason"]
@@ -204,6 +205,15 @@ def _error_of_helper(view: TimelineIndex, node: str, at: Instant | None) -> Even
         (event for _, event in reversed(view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error"))),
         None,
     )
+
+
+def _exit_fields(event: Event) -> dict[str, str]:
+    """Return the exit `status` of the main process or systemd's `result` of the unit, if the event states one."""
+    if event.fields.get("code") == "exited":
+        return {"status": event.fields.get("status", "").partition("/")[0]}
+    if event.kind == "service.failed" and event.fields.get("result") != "start-limit-hit":
+        return {"result": event.fields.get("result", "")}
+    return {}
 
 
 def _own_words(event: Event) -> str:
@@ -295,7 +305,7 @@ SIGNS = (
     "ha_round_skipped",
 )
 ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data_divergence", "pmxcfs_db_error"})
-"""One such line is enough; the others come singly whenever a ring is formed anew."""
+"""One such line is enough; the others also occur singly at every membership change."""
 
 REFUSED = "pmxcfs_ipc_failed"
 HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connect"})

@@ -41,7 +41,7 @@ def installed(package, version):
 
 def test_version_and_symptom_make_a_known_fault(findings):
     (finding,) = findings(HUNG, RESET, installed("kernel", "6.5.11-7-pve"))
-    assert finding.headline.known == "This is a known bug, fixed in kernel 6.5.11-8."
+    assert finding.headline.known == "This matches a known bug, fixed in kernel 6.5.11-8."
     assert (
         "This matches a known bug of kernel 6.5.11-7: the driver abc resets its card. It is fixed in 6.5.11-8."
         in finding.summary

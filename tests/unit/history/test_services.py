@@ -27,6 +27,17 @@ def test_restart_loop_is_one_outage_that_was_given_up():
     assert (start, end, fields["ended"], fields["restarts"]) == (100, None, "start_limit", "2")
 
 
+def test_a_start_limit_keeps_the_exit_status_and_result_of_the_failure():
+    lines = [
+        (100, "systemd: pve-cluster.service: Main process exited, code=exited, status=255/EXCEPTION"),
+        (100, "systemd: pve-cluster.service: Failed with result 'exit-code'."),
+        (101, "systemd: pve-cluster.service: Start request repeated too quickly."),
+        (101, "systemd: pve-cluster.service: Failed with result 'start-limit-hit'."),
+    ]
+    [(_, _, fields)] = told(services.track(log(*lines)), "service:pve-cluster@alpha", "down")
+    assert (fields["ended"], fields["status"], fields["result"]) == ("start_limit", "255", "exit-code")
+
+
 def test_a_main_process_that_ends_again_days_later_had_run_between():
     day = 86_400
     found = told(services.track(log((100, SEGV), (100, FAILED), (day, SEGV), (9 * day, SEGV))), PVESTATD, "down")

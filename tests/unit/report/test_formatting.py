@@ -181,6 +181,8 @@ def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
     report = ReportContent(replace(fenced, changes=changes))
     assert [row.text for row in details.recent_changes(report).rows] == ["corosync was upgraded."]
     assert len(details.other_activity(report).rows) == 3
+    for fold in (details.recent_changes(report), details.other_activity(report)):
+        assert fold.result.startswith("Selected ")
 
 
 def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
