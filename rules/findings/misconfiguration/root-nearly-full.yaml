@@ -20,7 +20,7 @@ find:
   - {as: bomb, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
   - {as: row, state: config.root, on: same, optional: true}
 look:
-  - text: "Check what uses the space on the root file system, including files hidden under mount points"
+  - text: "Find the largest directories on the root file system, including those hidden below mount points"
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
     expect: "the largest directories are listed. Backups written to an unmounted storage appear under /run/root/mnt/pve."
