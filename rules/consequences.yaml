@@ -330,6 +330,22 @@
   because: services and tasks fail when they cannot write to the root file system
 
 - causes: hardware_error
+  effects: hardware_error
+  cause_rules: bmc-fan
+  effect_rules: [processor-throttled, thermal-shutdown]
+  shared: same
+  within: 6h
+  logged_late: 15m
+  because: a node can overheat when one of its fans fails
+
+- causes: hardware_error
+  effects: unclean_boot
+  cause_rules: bmc-fan
+  shared: same
+  within: 6h
+  because: a node with a failed fan can overheat and power itself off
+
+- causes: hardware_error
   effects: [kernel_crash, unclean_boot, fencing, node_lost, storage_failure]
   shared: same
   within: 10m

@@ -10,11 +10,23 @@ from pveforensics.findings.context import CITED, Holds, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Cause, Evidence, Reason, RuledOut
-from pveforensics.rulepack.clauses import AbsenceClause, AllClause, AnyClause, Clause, Hypothesis, ReasonedClause
+from pveforensics.rulepack.clauses import (
+    AbsenceClause,
+    AllClause,
+    AnyClause,
+    Clause,
+    Hypothesis,
+    ReasonedClause,
+    StateClause,
+)
 
 RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled out by a reason against it.
 DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
 DECIDED_FROM = 0.95  # from here on a cause is proven and nothing is left to decide
+CIRCUMSTANTIAL_AT_MOST = 0.9  # A cause that rests on metrics alone is likely, but never confirmed.
+
+_METRIC_STATES = frozenset({"node.burdened"})
+"""States that are derived from averaged metrics. They show what preceded a failure, not what caused it."""
 
 _IMPLIED_CAUSES = {"out_of_memory": "starved_host"}
 """A cause, and the wider cause of which it is one form. While the first is open, the second is not ruled out."""
@@ -30,6 +42,8 @@ class WeighedHypothesis(Struct, frozen=True):
     excluded: RuledOut | None
     disproof: Reason | None = None
     """The strongest reason against it that rests on positive evidence."""
+    is_circumstantial: bool = False
+    """Whether only metrics speak for it."""
 
 
 QuestionAnswer = tuple[
@@ -48,7 +62,8 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
     """Weigh the hypotheses: log-odds, then softmax over those that nothing excludes."""
     rows = []
     for hypothesis in hypotheses:
-        speaks_for = tuple(reason for _, reason in _reasons_that_hold(hypothesis.speaks_for, context))
+        support = list(_reasons_that_hold(hypothesis.speaks_for, context))
+        speaks_for = tuple(reason for _, reason in support)
         objections = list(_reasons_that_hold(hypothesis.against, context))
         against = tuple(reason for _, reason in objections)
         log_odds = (
@@ -57,7 +72,10 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
         _, proof = next(_reasons_that_hold(hypothesis.excluded_by, context), (None, None))
         excluded = RuledOut(hypothesis.cause, proof.text, proof.evidence) if proof else None
         filled = replace(hypothesis, decided_by=context.sentence_words().fill(hypothesis.decided_by))
-        rows.append(WeighedHypothesis(filled, log_odds, speaks_for, against, excluded, _find_disproof(objections)))
+        disproof = _find_disproof(objections)
+        rows.append(
+            WeighedHypothesis(filled, log_odds, speaks_for, against, excluded, disproof, _is_only_metrics(support))
+        )
     top = max((row.confidence for row in rows if not row.excluded), default=0.0)
     total = math.fsum(math.exp(row.confidence - top) for row in rows if not row.excluded)
     weighed = [replace(row, confidence=0.0 if row.excluded else math.exp(row.confidence - top) / total) for row in rows]
@@ -83,6 +101,14 @@ def causes_and_ruled_out(answer: QuestionAnswer) -> tuple[tuple[Cause, ...], tup
     return tuple(causes), tuple(row for name, row in ruled_out.items() if name not in not_ruled_out)
 
 
+def _is_only_metrics(support: Sequence[tuple[Clause, Reason]]) -> bool:
+    return bool(support) and all(_reads_metrics(clause) for clause, _ in support)
+
+
+def _reads_metrics(clause: Clause) -> bool:
+    return isinstance(clause, StateClause) and _METRIC_STATES.issuperset(clause.states)
+
+
 def _find_disproof(objections: Sequence[tuple[Clause, Reason]]) -> Reason | None:
     strong = (reason for clause, reason in objections if reason.weight >= DISPROVING_WEIGHT and _is_evidence(clause))
     return max(strong, key=lambda reason: reason.weight, default=None)
@@ -97,18 +123,20 @@ def _is_evidence(clause: Clause) -> bool:
 
 def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
     confidence = sum(each.confidence for each in rows)
+    if all(each.is_circumstantial for each in rows):
+        confidence = min(confidence, CIRCUMSTANTIAL_AT_MOST)
     deciders = dict.fromkeys(each.hypothesis.decided_by for each in rows if each.hypothesis.decided_by)
     return Cause(
         cause=name,
         confidence=round(min(confidence, 0.99), 2),
         speaks_for=tuple(reason for each in rows for reason in each.speaks_for),
         speaks_against=tuple(reason for each in rows for reason in each.against),
-        decided_by="; ".join(deciders) if confidence < DECIDED_FROM else "",
+        decided_by=", as well as ".join(deciders) if confidence < DECIDED_FROM else "",
     )
 
 
 def _reasons_that_hold(reasons: Sequence[ReasonedClause], context: RuleContext) -> Iterator[tuple[Clause, Reason]]:
-    """Those whose clause holds; what cannot be told weighs nothing, and a proof needs no weight."""
+    """Those whose clause holds; what cannot be evaluated weighs nothing, and a proof needs no weight."""
     for each in reasons:
         result = evaluate(each.clause, context)
         if isinstance(result, Holds):

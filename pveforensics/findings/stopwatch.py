@@ -1,5 +1,6 @@
-"""Beside each fence the times that the protocol sets for this cluster, and the measured ones."""
+"""The fencing timing check: how long each step of a fence should take in this cluster, and how long it took."""
 
+import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -36,14 +37,14 @@ class TokenTimeout:
         """By corosync's own word (`token timed out (3650ms)`), else by the configuration, else by both defaults."""
         tokens = (event.fields.get("token_ms", "") for event in facts.events if event.kind == "totem_token_lost")
         stated = sorted(int(word) for word in tokens if word.isascii() and word.isdigit() and len(word) < 8)
-        self.told_by, more = "corosync's own lines", 0
+        self.source, more = "the corosync log", 0
         if not stated:
             cluster = facts.history.cluster
             coefficient = cluster.token_coefficient_ms if cluster.token_coefficient_ms is not None else _COEFFICIENT_MS
             more = max(0, (len(cluster.members) or len(facts.nodes)) - 2) * coefficient
-            stated, self.told_by = _DEFAULT_MS, "the defaults of corosync 2.x and 3.0 (1000 ms) to 3.1 (3000 ms)"
+            stated, self.source = _DEFAULT_MS, "the corosync defaults"
             if cluster.token_ms is not None:
-                stated, self.told_by = [cluster.token_ms], "corosync.conf"
+                stated, self.source = [cluster.token_ms], "corosync.conf"
         self.low, self.high = (stated[0] + more) / 1000, (stated[-1] + more) / 1000
         # Seconds from the cut of a network to the new membership: token and consensus.
         self.new_ring: Range = (self.low * (1 + _CONSENSUS), self.high * (1 + _CONSENSUS))
@@ -71,68 +72,59 @@ class _Stopwatch:
             self._intervals[interval.subject, interval.state].append(interval)
 
     def measure_steps(self, finding: Finding) -> Iterator[Measure]:
-        """The steps of corosync, of the node and of its peers: as the node saw them, or in its peers' words where its own log is missing."""
+        """Yield the steps of corosync, the watchdog and the HA manager. Without its own log, the node's peers are used."""
         node, center = finding.nodes[0], finding.start or finding.end
         own, theirs = self._signs_near(node, center)
         lost, claim, end = (self._nearest_state(node, name, center) for name in ("inquorate", "fence_claimed", "ended"))
-        fields = claim.fields if claim else {}
         expired = next((at for at, kind in own if kind in ("watchdog_expired", "watchdog_client_died")), None)
         quorum = lost.start if lost and lost.fields.get("opened_by") in ("lost", "ha") else None
-        pivot = quorum or expired or (claim.start if claim else None) or center
-        formed = _last_before(pivot, own, "totem_membership_changed") or quorum
-        reached, witnesses = formed or pivot, own if formed else theirs
-        formed = formed or _last_before(pivot, theirs, "totem_membership_changed", within=60.0)
-        warned = _last_before(reached, witnesses, "totem_token_warning", within=60.0)
-        link = next(iter(_shortly_before(warned or reached, witnesses, "knet_link_down", within=20.0)), None)
-        carrier = next(iter(_shortly_before(reached, own, "nic_link_down", "bond_all_slaves_down", within=60.0)), None)
 
+        # The peers' membership changes may concern any node, so only the one in which this node left counts.
+        if quorum is not None:
+            formed, witnesses = _last_before(quorum, own, "totem_membership_changed") or quorum, own
+        else:
+            formed, witnesses = self._when_peers_lost(node, center), theirs
+        cut = next(iter(_shortly_before(formed, own, "nic_link_down", "bond_all_slaves_down", within=60.0)), None)
+
+        yield from self._measure_corosync(cut, formed, witnesses)
+        yield from _measure_watchdog(self._token.new_ring, quorum, own, expired, end.start if end else None)
+        yield _measure_fence_delay(claim)
+        yield self._measure_whole_fence(node, cut, formed, claim)
+
+    def _when_peers_lost(self, node: str, center: Instant | None) -> Instant | None:
+        """Return when the other nodes formed a membership without the node."""
+        gone = self._nearest_state(node, "unreachable", center)
+        return gone.start if gone and gone.fields.get("manner") == "vanished" else None
+
+    def _measure_corosync(
+        self, cut: Instant | None, formed: Instant | None, signs: Sequence[Sign]
+    ) -> Iterator[Measure]:
         token, takes = self._token, self._token.new_ring
-        by = f"token {token.low:g} s" if token.low == token.high else f"token {token.low:g} to {token.high:g} s"
-        by += f", told by {token.told_by}"
-        yield _measure("link down to token warning", (0.0, token.high / 2), link, warned, by)
-        yield _measure(
-            "token warning to new membership",
-            (takes[0] - _WARNED * token.low, takes[1] - _WARNED * token.high),
-            warned,
-            formed,
-            by,
-        )
-        yield _measure(
-            "network cut to new membership",
-            takes,
-            carrier,
-            formed,
-            by if carrier else f"{by}; no line shows the cut itself",
-        )
-        yield from _measure_watchdog(takes, quorum, own, expired, end.start if end else None)
-        delay = (FENCE_DELAY_S - ROUND_S, FENCE_DELAY_S + ROUND_S)
-        moved = "another node became master meanwhile and counted anew"
-        unknown, fenced = (
-            parse_moment(fields[name]) if fields.get(name) else None for name in ("to_unknown", "to_fence")
-        )
-        yield _measure("node unknown to fence, as the master saw it", delay, unknown, fenced, late=moved)
+        warned = _last_before(formed, signs, "totem_token_warning", within=60.0)
+        link = next(iter(_shortly_before(warned, signs, "knet_link_down", within=20.0)), None)
+        timeout = f"{token.low:g} s" if token.low == token.high else f"{token.low:g} to {token.high:g} s"
+        note = f"The expected time assumes a token timeout of {timeout}, based on {token.source}."
+        after_warning = (takes[0] - _WARNED * token.low, takes[1] - _WARNED * token.high)
+        yield _measure("Corosync link down to token warning", (0.0, token.high / 2), link, warned)
+        yield _measure("Token warning to new membership", after_warning, warned, formed, note)
+        yield _measure("NIC link down to new membership", takes, cut, formed)
 
-        cut, notes, expected = carrier, [], (LOCK_S - ROUND_S, LOCK_S + ROUND_S)
-        if cut is None and formed is not None:
-            cut = formed.plus(-sum(takes) / 2)
-            notes.append("the cut is reckoned back from the new membership")
-        if self._was_master(node, reached):
-            expected = (LOCK_S + FENCE_DELAY_S, LOCK_S + FENCE_DELAY_S + ROUND_S)
-            notes.append("the fenced node was the master: its own lock runs out first, then the fence delay")
-        slack = max((at.error_us / SECOND for at, _ in own), default=0.0) + (takes[1] - takes[0]) / 2
-        late = "somebody renewed the lock longer than the cut suggests, the master changed, or the clocks differ"
-        early = "the lock was free before it could run out: it was released in order, or the clocks differ"
-        acknowledged = claim.end if claim and fields.get("acknowledged") == "yes" else None
-        yield _measure(
-            "network cut to fence acknowledged",
-            expected,
-            cut,
-            acknowledged,
-            "; ".join(notes),
-            slack=slack,
-            late=late,
-            early=early,
-        )
+    def _measure_whole_fence(
+        self, node: str, cut: Instant | None, formed: Instant | None, claim: Interval | None
+    ) -> Measure:
+        """Measure from a logged line to the acknowledgment. The time of a failure that no line shows is not estimated."""
+        low, high, note = LOCK_S - ROUND_S, LOCK_S + ROUND_S, ""
+        if self._was_master(node, formed):
+            low, high = LOCK_S + FENCE_DELAY_S, LOCK_S + FENCE_DELAY_S + ROUND_S
+            note = (
+                "The node was the HA master. Its manager lock must expire before a new master starts the fence delay."
+            )
+        acknowledged = claim.end if claim and claim.fields.get("acknowledged") == "yes" else None
+        if cut is not None:
+            return _measure("NIC link down to fence acknowledged", (low, high), cut, acknowledged, note)
+        shortest, longest = self._token.new_ring
+        expected = (low - longest, high - shortest)
+        return _measure("Membership loss to fence acknowledged", expected, formed, acknowledged, note)
 
     def _signs_near(self, node: str, center: Instant | None) -> tuple[list[Sign], list[Sign]]:
         """When which kinds of lines were written around a moment: by the node, and by all others."""
@@ -180,47 +172,25 @@ def _last_before(moment: Instant | None, signs: Iterable[Sign], kind: str, withi
 def _measure_watchdog(
     takes: Range, lost: Instant | None, own: Sequence[Sign], expired: Instant | None, last: Instant | None
 ) -> Iterator[Measure]:
-    """From the loss of quorum to the reset of the node."""
-    late = "later than a renewal just before the cut allows: the lock was renewed after the quorum was lost in the log, or the clock stepped back"
-    early = "earlier than a lost quorum explains: renewals failed before it (storage, pmxcfs), or the clock was stepped forward"
+    """Yield the steps from the loss of quorum to the reset of the node."""
     expected = (max(0.0, EXPIRY_S - ROUND_S - takes[1]), max(0.0, EXPIRY_S - takes[0]))
-    yield _measure("quorum lost to watchdog expired", expected, lost, expired, late=late, early=early)
-    yield Measure("last lock renewal to the 50 s warning", (WARNING_S, WARNING_S), None, "renewals are not logged")
-    yield Measure("last lock renewal to watchdog expired", (EXPIRY_S, EXPIRY_S), None, "renewals are not logged")
-    about = next((at for at, kind in own if kind == "watchdog_about_to_expire"), None)
-    off = "the multiplexer compares wall clocks: a step of the clock or a starved host lies between the two lines"
-    yield _measure(
-        "50 s warning to watchdog expired",
-        (EXPIRY_S - WARNING_S, EXPIRY_S - WARNING_S),
-        about,
-        expired,
-        late=off,
-        early=off,
-    )
-    lives = "the node wrote on: the device did not reset it in its 10 s, or another client was fed on"
-    note = "the reset itself leaves no line: measured to the last one"
-    yield _measure("watchdog expired to reset", (0.0, DEVICE_S), expired, last, note, late=lives)
+    yield _measure("Quorum loss to watchdog expiry", expected, lost, expired)
+    warned = _last_before(expired, own, "watchdog_about_to_expire")
+    grace = EXPIRY_S - WARNING_S
+    yield _measure("Watchdog warning to expiry", (grace - _STAMP_S, grace + _STAMP_S), warned, expired)
+    yield _measure("Watchdog expiry to last log line", (0.0, DEVICE_S), expired, last)
 
 
-def _measure(
-    name: str,
-    expected: Range,
-    start: Instant | None,
-    end: Instant | None,
-    note: str = "",
-    *,
-    slack: float = 0.0,
-    late: str = "longer than expected: lines are late, or the moments belong to different rounds",
-    early: str = "shorter than expected: the lines are late, or the clocks differ",
-) -> Measure:
-    """One step; a deviation beyond the stamps' and clocks' error is explained."""
-    low, high = expected
-    rounded = (round(low, 2), round(high, 2))
-    if start is None or end is None:
-        return Measure(name, rounded, None, note, start)
-    measured = round(end.seconds_since(start), 1)
-    doubt = _STAMP_S + slack + (start.error_us + end.error_us) / SECOND
-    why = late if measured > high + doubt else early if measured < low - doubt else ""
-    if not why and not low - _STAMP_S <= measured <= high + _STAMP_S:
-        why = f"within the doubt of stamps and clocks (± {doubt:.1f} s)"
-    return Measure(name, rounded, measured, "; ".join(filter(None, (note, why))), start)
+def _measure_fence_delay(claim: Interval | None) -> Measure:
+    fields = claim.fields if claim else {}
+    unknown, fenced = (parse_moment(fields[name]) if fields.get(name) else None for name in ("to_unknown", "to_fence"))
+    expected = (FENCE_DELAY_S - ROUND_S, FENCE_DELAY_S + ROUND_S)
+    return _measure("HA node state unknown to fence", expected, unknown, fenced)
+
+
+def _measure(name: str, expected: Range, start: Instant | None, end: Instant | None, note: str = "") -> Measure:
+    """Return one step. Its range is widened to whole seconds, which is how the report prints it."""
+    rounded = (float(math.floor(expected[0])), float(math.ceil(expected[1])))
+    if start is None or end is None or end.seconds_since(start) < -_STAMP_S:
+        return Measure(name, rounded, None, "", start)
+    return Measure(name, rounded, max(0.0, round(end.seconds_since(start), 1)), note, start)

@@ -54,10 +54,11 @@ def fencing_timing(report: ReportContent) -> Fold:
 
 
 def _is_on_time(step: schema.Measure) -> bool:
-    """Return whether a measured step is in its range, allowing for timestamps in whole seconds and for polling."""
-    low, high = step.expected_s
-    slack = max(2.0, 0.1 * high)
-    return step.measured_s is not None and low - slack <= step.measured_s <= high + slack
+    """Return whether a measured step is inside its range, with both rounded as they are printed."""
+    low, high = (round(edge) for edge in step.expected_s)
+    if step.measured_s is None:
+        return False
+    return low <= round(step.measured_s, 1 if step.measured_s < 10 else 0) <= high
 
 
 def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bool) -> Row:

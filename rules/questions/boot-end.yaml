@@ -10,9 +10,9 @@ hypotheses:
     prior: -2.0
     for:
       - {weight: 6.0, because: "watchdog-mux lost a client and stopped updating the watchdog", event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.end]}
-      - {weight: 7.0, because: "the watchdog itself reset the machine", event: [softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end]}
+      - {weight: 7.0, because: "the watchdog driver reported a timeout", event: [softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "watchdog-mux exited with clients still connected", event: watchdog_mux_exit_active, on: same, between: [end.start - 2m, end.end]}
-      - {weight: 2.5, because: "the watchdog was about to expire and no later update is logged", state: node.watchdog_expiring, where: {outcome: [expired, unknown]}, on: same, between: [end.start - 2m, end.end]}
+      - {weight: 2.5, because: "the watchdog was about to expire, and no later update was detected", state: node.watchdog_expiring, where: {outcome: [expired, unknown]}, on: same, between: [end.start - 2m, end.end]}
       - {weight: 4.0, because: "the LRM had lost its lock while it was armed", state: ha.lost_agent_lock, on: same, between: [end.start - 90s, end.start + 30s]}
       - {weight: 1.0, because: "HA was armed on the node", state: ha.armed, on: same, between: [end.start - 2m, end.end]}
       - {weight: 1.5, because: "the node had no quorum at the end of its log", state: node.inquorate, on: same, between: [end.start - 90s, end.start]}
@@ -20,15 +20,15 @@ hypotheses:
       - {weight: 2.0, because: "the HA manager fenced the node and acquired its lock", state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [end.start - 3m, end.end + 5m]}
       - {weight: 1.0, because: "the kernel reported that the watchdog was left running", event: kernel_watchdog_not_stopped, on: same, between: [end.start - 30s, end.end]}
       - {weight: 2.0, because: "the HA services could not write to pmxcfs or were stalled in the last minutes, which prevents lock renewal", event: [lrm_status_write_failed, ha_cluster_fs_unavailable, ha_loop_too_long], on: same, between: [end.start - 3m, end.end]}
-      - {weight: 1.5, because: "the next boot names a hardware watchdog as the reason of the reset", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 1.5, because: "the next boot reported a hardware watchdog as the reason for the reset", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 1.5, because: "the BMC recorded that a watchdog reset the machine", event: bmc_event, where: {event: {contains: [watchdog]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 1.5, because: "the BMC's event log shows that a watchdog reset the machine", state: node.bmc_record, where: {what: watchdog}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
       - {weight: 4.0, because: "the log of the HA services shows that the watchdog was not armed", state: node.ended, where: {armed: "no"}, on: same, between: [end.start, end.start]}
-      - {weight: 1.5, because: "no log shows that HA was armed on the node", absence: {any: [{state: ha.armed, on: same, between: [end.start - 20m, end.end]}, {state: node.fence_claimed, where: {acknowledged: "yes", planned: "no"}, on: same, between: [end.start - 3m, end.end + 5m]}]}, coverage: best_effort}
-      - {weight: 2.5, because: "no loss of quorum or of the HA lock is logged in the last minutes", all: [{absence: {any: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start]}, {state: ha.lost_agent_lock, on: same, between: [end.start - 3m, end.start]}, {state: node.watchdog_expiring, on: same, between: [end.start - 3m, end.start]}, {event: [watchdog_expired, watchdog_client_died, watchdog_mux_exit_active, lrm_status_write_failed, ha_loop_too_long], on: same, between: [end.start - 3m, end.start]}]}, coverage: required}, {absence: {state: node.cut_off_alive, on: same, between: [end.start, end.end]}, coverage: best_effort}]}
+      - {weight: 1.5, because: "no sign was detected that HA was armed on the node", absence: {any: [{state: ha.armed, on: same, between: [end.start - 20m, end.end]}, {state: node.fence_claimed, where: {acknowledged: "yes", planned: "no"}, on: same, between: [end.start - 3m, end.end + 5m]}]}, coverage: best_effort}
+      - {weight: 2.5, because: "no loss of quorum or of the HA lock was detected on the node in its last minutes", all: [{absence: {any: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start]}, {state: ha.lost_agent_lock, on: same, between: [end.start - 3m, end.start]}, {state: node.watchdog_expiring, on: same, between: [end.start - 3m, end.start]}, {event: [watchdog_expired, watchdog_client_died, watchdog_mux_exit_active, lrm_status_write_failed, ha_loop_too_long], on: same, between: [end.start - 3m, end.start]}]}, coverage: required}, {absence: {state: node.cut_off_alive, on: same, between: [end.start, end.end]}, coverage: best_effort}]}
       - {weight: 4.0, because: "the kernel panicked", event: kernel_panic, on: same, between: [end.start - 2m, end.end]}
-      - {weight: 2.5, because: "the BMC recorded another reason: lost power, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
+      - {weight: 2.5, because: "the BMC recorded a power loss, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "the CPU reports a hardware error or its thermal limit as the reason for the reset", event: previous_reset_reason, where: {value: {bit: [0, 9, 23, 24, 27, 29, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
     decided_by: "the last minute of the node's previous boot (`journalctl -b -1`)"
   - name: kernel-panic
@@ -36,31 +36,31 @@ hypotheses:
     prior: 0.0
     for:
       - {weight: 7.0, because: "the kernel panicked", event: kernel_panic, on: same, between: [end.start - 2m, end.end]}
-      - {weight: 9.0, because: "a console or screen shows its kernel's panic", state: node.ended, where: {unclean_markers: {has: crash_record}}, on: same, between: [end.start, end.start]}
-      - {weight: 4.0, because: "a console or screen without times shows a panic of one of its kernels", state: node.ended, where: {unclean_markers: {has: undated_crash_record}}, on: same, between: [end.start, end.start]}
-      - {weight: 4.0, because: "the next boot found the record of a crash (pstore)", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
+      - {weight: 9.0, because: "a console capture shows a kernel panic on the node", state: node.ended, where: {unclean_markers: {has: crash_record}}, on: same, between: [end.start, end.start]}
+      - {weight: 4.0, because: "an undated console capture shows a kernel panic on the node", state: node.ended, where: {unclean_markers: {has: undated_crash_record}}, on: same, between: [end.start, end.start]}
+      - {weight: 4.0, because: "the next boot found a crash record (pstore)", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
       - {weight: 2.5, because: "the kernel reported an oops or a hard lockup just before", event: [kernel_oops, hard_lockup, zfs_panic], on: same, between: [end.start - 5m, end.end]}
       - {weight: 3.0, because: "the BMC recorded that the operating system stopped", event: bmc_event, where: {event: {contains: ["os stop", "os critical stop"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 3.0, because: "the BMC's event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
-      - {weight: 1.0, because: "no panic, oops or lockup was logged, although these messages often do not reach the disk", absence: {event: [kernel_panic, kernel_oops, hard_lockup, soft_lockup], on: same, between: [end.start - 5m, end.end]}, coverage: best_effort}
-      - {weight: 2.5, because: "the BMC recorded another reason: lost power, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
-    decided_by: "/sys/fs/pstore, /var/lib/systemd/pstore, /var/crash, a serial or netconsole log"
+      - {weight: 1.0, because: "no panic, oops or lockup was detected in the node's last minutes, although these messages often do not reach the disk", absence: {event: [kernel_panic, kernel_oops, hard_lockup, soft_lockup], on: same, between: [end.start - 5m, end.end]}, coverage: best_effort}
+      - {weight: 2.5, because: "the BMC recorded a power loss, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
+    decided_by: "/sys/fs/pstore, /var/lib/systemd/pstore, /var/crash and any serial or netconsole log"
   - name: hardware
     cause: hardware
     prior: -1.0
     for:
-      - {weight: 6.0, because: "the firmware of the next boot reports a hardware error of the previous one", event: hardware_error_previous_boot, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 6.0, because: "the firmware of the next boot reported a hardware error from the previous boot", event: hardware_error_previous_boot, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 4.0, because: "the CPU still held an uncorrected error at the next boot", event: hardware_error, where: {status: {bit: [61]}}, on: same, between: [end.end - 10s, end.end + 2m]}
       - {weight: 5.0, because: "the CPU reports a hardware error as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [23, 24, 27, 29, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
-      - {weight: 3.5, because: "the hardware reported errors before the end", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 2m]}
+      - {weight: 3.5, because: "the hardware reported errors around the time that the node went down", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 2m]}
       - {weight: 3.0, because: "the BMC recorded a critical interrupt", event: bmc_event, where: {event: {contains: [critical interrupt]}}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 3.5, because: "the BMC's event log names failed hardware", state: node.bmc_record, where: {what: hardware}, on: same, between: [end.start - 10m, end.end + 10m]}
+      - {weight: 3.5, because: "the BMC's event log shows a hardware fault", state: node.bmc_record, where: {what: hardware}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 2.0, because: "the BMC recorded a fatal CPU, bus or memory error", state: node.bmc_record, where: {record: {contains: ["ierr", "uncorrectable", "fatal", "multi-bit"]}}, on: same, between: [end.start - 2m, end.end + 2m]}
     against:
-      - {weight: 0.5, because: "no hardware error was logged around the end", absence: {event: [hardware_error, memory_error, hardware_error_previous_boot], on: same, between: [end.start - 30m, end.end]}, coverage: best_effort}
-      - {weight: 2.5, because: "the kernel panicked, and no hardware error is named", all: [{event: kernel_panic, on: same, between: [end.start - 2m, end.end]}, {absence: {event: [hardware_error, memory_error, hardware_error_previous_boot, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 5m]}, coverage: best_effort}]}
-    decided_by: "the BMC's event log (`ipmitool sel elist`), `ras-mc-ctl --errors`"
+      - {weight: 0.5, because: "no hardware error was detected in the kernel log at that time", absence: {event: [hardware_error, memory_error, hardware_error_previous_boot], on: same, between: [end.start - 30m, end.end]}, coverage: best_effort}
+      - {weight: 2.5, because: "the kernel panicked, and no hardware error was detected", all: [{event: kernel_panic, on: same, between: [end.start - 2m, end.end]}, {absence: {event: [hardware_error, memory_error, hardware_error_previous_boot, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 5m]}, coverage: best_effort}]}
+    decided_by: "the BMC's event log (`ipmitool sel elist`) and the output of `ras-mc-ctl --errors`"
   - name: thermal
     cause: thermal
     prior: -2.5
@@ -68,10 +68,10 @@ hypotheses:
       - {weight: 6.0, because: "the kernel reported a critical temperature", event: thermal_shutdown, on: same, between: [end.start - 10m, end.end]}
       - {weight: 6.0, because: "the CPU reports its thermal limit as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [0, 9]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 1.5, because: "the CPU was thermally throttled", event: thermal_throttle, on: same, between: [end.start - 30m, end.end]}
-      - {weight: 4.0, because: "the BMC's event log names a critical temperature", state: node.bmc_record, where: {what: thermal}, on: same, between: [end.start - 10m, end.end + 2m]}
+      - {weight: 4.0, because: "the BMC's event log shows a critical temperature", state: node.bmc_record, where: {what: thermal}, on: same, between: [end.start - 10m, end.end + 2m]}
       - {weight: 5.0, because: "the BMC's event log shows that the hardware reached its thermal limit", state: node.bmc_record, where: {record: {contains: ["thermal trip", "upper non-recoverable", "over-temperature", "overheat", "critical temperature"]}}, on: same, between: [end.start - 10m, end.end + 2m]}
     against:
-      - {weight: 1.5, because: "no temperature warning was logged before the end", absence: {event: [thermal_shutdown, thermal_throttle], on: same, between: [end.start - 30m, end.start]}, coverage: required}
+      - {weight: 1.5, because: "the kernel logged no temperature warning in the node's last 30 minutes", absence: {event: [thermal_shutdown, thermal_throttle], on: same, between: [end.start - 30m, end.start]}, coverage: required}
     decided_by: "the BMC's event log and the room temperature"
   - name: power-loss
     cause: power_loss
@@ -81,60 +81,60 @@ hypotheses:
       - {weight: 5.0, because: "the BMC recorded lost power", event: bmc_event, where: {event: {contains: ["ac lost", "power supply"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 5.5, because: "the BMC's event log shows that the power was lost", state: node.bmc_record, where: {what: power_lost}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 2.0, because: "the CPU reports a power state transition as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [21]}}, on: same, between: [end.end - 10s, end.end + 15m]}
-      - {weight: 1.5, because: "another node ended without a shutdown in the same seconds", state: node.ended, on: other, where: {manner: unclean}, between: [end.start - 5s, end.start + 5s]}
+      - {weight: 1.5, because: "another node went down unexpectedly within seconds of this one", state: node.ended, on: other, where: {manner: unclean}, between: [end.start - 5s, end.start + 5s]}
       - {weight: 2.0, because: "the node was down for minutes and then booted within seconds of {end.fields.booted_with}, as happens when power returns", all: [{state: node.ended, where: {booted_with: {not: ""}, gap_s: {above: 600}}, on: same, between: [end.start, end.start]}, {absence: {state: [node.inquorate, ha.lost_agent_lock], on: same, between: [end.start - 3m, end.start]}, coverage: best_effort}]}
-      - {weight: 0.7, because: "no quorum, kernel or watchdog error is logged in the last minutes", absence: {any: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start]}, {event: [kernel_oops, kernel_panic, soft_lockup, hung_task, watchdog_about_to_expire, watchdog_expired, ha_lock_lost], on: same, between: [end.start - 5m, end.start]}]}, coverage: best_effort}
+      - {weight: 0.7, because: "no quorum, kernel or watchdog error was detected on the node in its last minutes", absence: {any: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start]}, {event: [kernel_oops, kernel_panic, soft_lockup, hung_task, watchdog_about_to_expire, watchdog_expired, ha_lock_lost], on: same, between: [end.start - 5m, end.start]}]}, coverage: best_effort}
     against:
-      - {weight: 1.5, because: "it booted again within 25 seconds of its last line, which is faster than a power-on self-test", state: node.ended, where: {gap_s: {below: 25}}, on: same, between: [end.start, end.start]}
+      - {weight: 1.5, because: "the node booted again within 25 seconds of its last log line, which is faster than a typical power-on self-test", state: node.ended, where: {gap_s: {below: 25}}, on: same, between: [end.start, end.start]}
       - {weight: 3.0, because: "the CPU reports another reason for its last reset", event: previous_reset_reason, where: {value: {bit: [0, 1, 9, 16, 23, 25, 26, 27, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
     excluded_by:
       - {because: "the kernel panicked at the end of its log", event: kernel_panic, on: same, between: [end.start - 1m, end.end]}
       - {because: "the firmware kept the record of the kernel's crash", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
-    decided_by: "the BMC's event log (`ipmitool sel elist`: AC lost), the log of the UPS or the power strip"
+    decided_by: "the BMC's event log (`ipmitool sel elist`) and the log of the UPS or PDU"
   - name: reset
     cause: reset_button_or_bmc
     prior: -0.3
     for:
       - {weight: 3.5, because: "the BMC recorded a power cycle or a reset", event: bmc_event, where: {event: {contains: ["power off", "power cycle"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 4.5, because: "the BMC's event log shows that the machine was reset or power-cycled from outside", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [end.start - 10m, end.end + 10m]}
+      - {weight: 4.5, because: "the BMC's event log shows that the machine was reset, powered off or power-cycled", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 5.0, because: "the CPU reports a button, a reset pin or a remote command as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [1, 4, 16, 17, 26]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 7.0, because: "a forced reboot command was run", event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end]}
       - {weight: 5.0, because: "a reset was triggered through SysRq", event: sysrq_reboot, on: same, between: [end.start - 1m, end.end]}
       - {weight: 1.5, because: "the power button was pressed just before", event: power_button_pressed, on: same, between: [end.start - 1m, end.end]}
     against:
       - {weight: 3.0, because: "the kernel panicked at the end of its log", event: kernel_panic, on: same, between: [end.start - 1m, end.end]}
-    decided_by: "the BMC's event log and audit log (who pressed reset, remote power cycle)"
+    decided_by: "the BMC's event log and audit log"
   - name: hypervisor-reset
     cause: hypervisor_reset
     prior: -3.0
     for:
       - {weight: 3.5, because: "the node is itself a virtual machine", event: host_is_virtual_machine, on: same, between: [end.start - 30d, end.end + 15m]}
     against:
-      - {weight: 3.0, because: "the kernel's first lines do not name a hypervisor", all: [{event: boot_started, on: same, between: [end.end - 10s, end.end + 1m]}, {absence: {event: host_is_virtual_machine, on: same, between: [end.end, end.end + 1m]}, coverage: required}, {absence: {event: host_is_virtual_machine, on: same}, coverage: best_effort}]}
-    decided_by: "the log of the hypervisor under this node"
+      - {weight: 3.0, because: "no hypervisor was detected in the kernel's boot messages", all: [{event: boot_started, on: same, between: [end.end - 10s, end.end + 1m]}, {absence: {event: host_is_virtual_machine, on: same, between: [end.end, end.end + 1m]}, coverage: required}, {absence: {event: host_is_virtual_machine, on: same}, coverage: best_effort}]}
+    decided_by: "the log of the hypervisor that runs this node"
   - name: starved-host
     cause: starved_host
     prior: -1.0
     for:
-      - {weight: 2.5, because: "lockups, stalls or hung tasks were logged before the end", event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task], on: same, between: [end.start - 10m, end.end]}
+      - {weight: 2.5, because: "lockups, stalls or hung tasks were logged before the node went down", event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task], on: same, between: [end.start - 10m, end.end]}
       - {weight: 1.5, because: "the lockups, stalls or hung tasks continued into the last minute", event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task], on: same, between: [end.start - 1m, end.end]}
-      - {weight: 1.5, because: "corosync was not scheduled for seconds", state: node.paused, on: same, between: [end.start - 5m, end.end]}
-      - {weight: 1.5, because: "memory had run out", event: [oom_kill, host.oom_invoked, service.oom_killed], where: {}, on: same, between: [end.start - 10m, end.end]}
-      - {weight: 3.5, because: "the next boot names a hardware watchdog as the reason of the reset, which a stalled node triggers even without HA", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 1.5, because: "corosync was not scheduled for a time", state: node.paused, on: same, between: [end.start - 5m, end.end]}
+      - {weight: 1.5, because: "the OOM killer had been invoked", event: [oom_kill, host.oom_invoked, service.oom_killed], where: {}, on: same, between: [end.start - 10m, end.end]}
+      - {weight: 3.5, because: "the next boot reported a hardware watchdog as the reason for the reset, which a stalled node triggers even without HA", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 3.0, because: "the BMC's event log shows that a watchdog reset the machine, which a stalled node triggers even without HA", state: node.bmc_record, where: {what: watchdog}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 3.0, because: "the BMC recorded that a watchdog reset the machine, which a stalled node triggers even without HA", event: bmc_event, where: {event: {contains: [watchdog]}}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
-      - {weight: 1.0, because: "no lockup, stall, hung task, pause or OOM kill is logged in the last ten minutes", absence: {any: [{event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task, oom_kill], on: same, between: [end.start - 10m, end.start]}, {state: node.paused, on: same, between: [end.start - 10m, end.start]}]}, coverage: required}
-      - {weight: 3.0, because: "the kernel panicked, and the panic names no lockup or lack of memory", all: [{event: kernel_panic, on: same, between: [end.start - 1m, end.end]}, {absence: {event: kernel_panic, where: {reason: {contains: [memory, lockup, hung_task, stall]}}, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}]}
-    decided_by: "load and memory history of the node (RRD graphs) for the minutes before"
+      - {weight: 1.0, because: "no lockup, stall, hung task, pause or OOM kill was detected on the node in its last ten minutes", absence: {any: [{event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task, oom_kill], on: same, between: [end.start - 10m, end.start]}, {state: node.paused, on: same, between: [end.start - 10m, end.start]}]}, coverage: required}
+      - {weight: 3.0, because: "the kernel panicked, and the panic message mentions no lockup or memory shortage", all: [{event: kernel_panic, on: same, between: [end.start - 1m, end.end]}, {absence: {event: kernel_panic, where: {reason: {contains: [memory, lockup, hung_task, stall]}}, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}]}
+    decided_by: "the node's load and memory graphs for the preceding minutes"
   - name: out-of-memory
     cause: out_of_memory
     prior: -3.0
     for:
-      - {weight: 8.5, because: "its metrics show that memory ran out before the end", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
+      - {weight: 8.5, because: "the node's metrics show that its memory was nearly exhausted beforehand", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
     against:
-      - {weight: 3.0, because: "the kernel panicked, and the panic names no lack of memory", all: [{event: kernel_panic, on: same, between: [end.start - 1m, end.end]}, {absence: {event: kernel_panic, where: {reason: {contains: memory}}, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}]}
-    decided_by: "memory and swap of the node in the minutes before (its RRD files, `sar -r`, atop)"
+      - {weight: 3.0, because: "the kernel panicked, and the panic message mentions no memory shortage", all: [{event: kernel_panic, on: same, between: [end.start - 1m, end.end]}, {absence: {event: kernel_panic, where: {reason: {contains: memory}}, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}]}
+    decided_by: "the node's kernel log and its memory and swap history (RRD graphs, `sar -r` or atop)"
   - name: planned
     cause: planned
     prior: -6.0
@@ -143,4 +143,4 @@ hypotheses:
   - name: unknown
     cause: unknown
     prior: 1.5
-    decided_by: "the BMC's event log and the previous boot's journal (`journalctl -b -1`) of this node"
+    decided_by: "the BMC's event log and the node's journal of the previous boot (`journalctl -b -1`)"

@@ -6,22 +6,22 @@ hypotheses:
     cause: network
     prior: -1.0
     for:
-      - {weight: 3.5, because: "the node's cluster network failed before its watchdog expired", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
-      - {weight: 1.5, because: "the node lost quorum before its watchdog expired", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 3.5, because: "the node had cluster network errors shortly before", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
+      - {weight: 1.5, because: "the node had no quorum shortly before", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "the membership changed and the HA manager had been waiting for quorum just before", all: [{event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}, {event: [totem_membership_changed, corosync_sync_members], on: same, between: [end.start - 2m, end.start]}, {absence: {state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, coverage: best_effort}]}
       - {weight: 2.0, because: "other nodes lost quorum in a network failure at the same time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}
       - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], on: same, between: [end.start - 5m, end.start]}
     against:
-      - {weight: 2.0, because: "its metrics show that it had run out of memory, and a stalled node looks disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
+      - {weight: 2.0, because: "the node's metrics show that its memory was nearly exhausted, and a stalled node appears disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
       - {weight: 2.0, because: "a service of the node had stopped or crashed shortly before", state: service.down, on: same, where: {ended: [crash, clean]}, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "another node went down at that time, as its BMC recorded", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}
-    decided_by: "switch logs and port counters, `ip -s link` and `ethtool -S` of the cluster interfaces of all nodes"
+    decided_by: "the switch logs and port counters, and `ip -s link` and `ethtool -S` for the cluster NICs of all nodes"
   - name: others-down
     cause: others_down
     prior: -2.0
     for:
       - {weight: 5.0, because: "the node lost quorum when another node went down, according to that node's BMC", all: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start - 30s]}, {state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}]}
-    decided_by: "the logs of the node that went down first, and the votes of each (`pvecm status`)"
+    decided_by: "the logs of the node that went down first, and the votes of each node (`pvecm status`)"
   - name: storage-stall
     cause: storage_stall
     prior: -1.5
@@ -30,14 +30,14 @@ hypotheses:
       - {weight: 1.0, because: "the LRM could not write its status or its loop took too long shortly before", event: [lrm_status_write_failed, ha_loop_too_long, ha_cluster_fs_unavailable], on: same, between: [end.start - 5m, end.start]}
     against:
       - {weight: 2.5, because: "the node lost quorum, which stalled storage does not usually cause", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
-    decided_by: "`zpool status`, `smartctl -a` of the root disks and the kernel log of the minutes before"
+    decided_by: "`zpool status`, `smartctl -a` for the root disks, and the kernel log of the preceding minutes"
   - name: starved-host
     cause: starved_host
     prior: -1.5
     for:
-      - {weight: 3.0, because: "corosync was not scheduled for seconds", state: node.paused, on: same, between: [end.start - 5m, end.start]}
+      - {weight: 3.0, because: "corosync was not scheduled for a time", state: node.paused, on: same, between: [end.start - 5m, end.start]}
       - {weight: 3.0, because: "the kernel reported a lockup or a stall", event: [soft_lockup, hard_lockup, rcu_stall], on: same, between: [end.start - 10m, end.start]}
-    decided_by: "load and memory history of the node (RRD graphs) for the minutes before"
+    decided_by: "the node's load and memory graphs for the preceding minutes"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.5
@@ -51,11 +51,11 @@ hypotheses:
     prior: -1.5
     for:
       - {weight: 3.5, because: "pmxcfs could not send its cluster messages", event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [end.start - 3m, end.start]}
-      - {weight: 0.5, because: "the members of the cluster had changed just before", event: totem_membership_changed, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 0.5, because: "the cluster membership had changed just before", event: totem_membership_changed, on: same, between: [end.start - 3m, end.start]}
     against:
       - {weight: 3.5, because: "quorum was lost, which alone blocks pmxcfs", any: [{state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, {event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}]}
       - {weight: 3.5, because: "corosync was not running, and pmxcfs depends on it", state: service.down, on: same, where: {unit: corosync, ended: [crash, clean]}, between: [end.start - 5m, end.start]}
-    decided_by: "the journal of pve-cluster of all nodes, and their versions of corosync (3.1.5-pve2 and 3.1.10-pve3 fix such hangs)"
+    decided_by: "the pve-cluster journal and the corosync version on all nodes (3.1.5-pve2 and 3.1.10-pve3 fix such hangs)"
   - name: slow-membership
     cause: configuration
     prior: -2.0
@@ -66,22 +66,22 @@ hypotheses:
     cause: out_of_memory
     prior: -2.0
     for:
-      - {weight: 8.5, because: "its metrics show that memory ran out before the end", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
+      - {weight: 8.5, because: "the node's metrics show that its memory was nearly exhausted beforehand", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
       - {weight: 4.0, because: "the OOM killer terminated a cluster daemon", event: oom_kill, where: {comm: [corosync, pmxcfs, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [end.start - 5m, end.start]}
-    decided_by: "the kernel log of the minutes before"
+    decided_by: "the kernel log of the preceding minutes"
   - name: full-disk
     cause: disk_full
     prior: -1.5
     for:
       - {weight: 5.5, because: "pmxcfs had no free space for its database, which prevents lock renewal", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [end.start - 3m, end.start]}
-    decided_by: "`df` of the root file system in the minutes before, from its monitoring"
+    decided_by: "the monitoring history of free space on the root file system"
   - name: clock-step
     cause: clock_step
     prior: -2.0
     for:
-      - {weight: 3.0, because: "the wall clock was stepped, and watchdog-mux compares wall clocks", event: [clock_stepped, clock_jump], on: same, between: [end.start - 3m, end.start]}
-      - {weight: 4.0, because: "the clock was stepped forward by more than the 50 seconds that a watchdog client has left", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
-      - {weight: 7.0, because: "the clock was manually set forward by more than the 50 seconds that a watchdog client has left", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 3.0, because: "the clock was stepped, and watchdog-mux uses the wall clock", event: [clock_stepped, clock_jump], on: same, between: [end.start - 3m, end.start]}
+      - {weight: 4.0, because: "the clock was stepped forward by more than 50 seconds, which can be enough to expire the watchdog", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 7.0, because: "the clock was manually set forward by more than 50 seconds, which can be enough to expire the watchdog", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the log of chrony or systemd-timesyncd"
   - name: operator
     cause: operator

@@ -197,7 +197,8 @@ def _latest_effect_us(leads: CausalPath, lasted: int | None) -> float:
 
 def _weight_of_cause(cause: Finding, effect: Finding) -> float | None:
     """What the effect's own weighing gives to this kind of cause, nothing to one that is ruled out; None if it does not speak of it."""
-    names = CLASSES.get(cause.class_, {}).get("weighed_as", ())
+    known = CLASSES.get(cause.class_, {})
+    names = (*known.get("weighed_as", ()), *known.get("also_weighed_as", {}).get(cause.rule, ()))
     ruled_out = (0.0 for each in effect.ruled_out if each.cause in names)
     return max((each.confidence for each in effect.causes if each.cause in names), default=next(ruled_out, None))
 
@@ -312,17 +313,25 @@ def _end_us(finding: Finding) -> int:
 def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable[Finding]) -> list[list[Finding]]:
     """For each incident what else was going on: findings of criticality info on its nodes that overlap it."""
     areas = [
-        (*time_of_findings(group), {node for each in group for node in each.nodes}, list[Finding]())
+        (*time_of_findings(group), {node for each in group for node in each.nodes}, group, list[Finding]())
         for group in incidents
     ]
     for finding in loose:
-        for start, end, nodes, context in areas if finding.start is not None else ():
-            if start is None or end is None or nodes.isdisjoint(finding.nodes):
+        for start, end, nodes, group, context in areas if finding.start is not None else ():
+            if start is None or end is None or not _concerns(finding, nodes, group):
                 continue
             if start_us(finding) <= end.us + CONTEXT_S * SECOND and _end_us(finding) >= start.us - CONTEXT_S * SECOND:
                 context.append(finding)
                 break
     return [context for *_, context in areas]
+
+
+def _concerns(finding: Finding, nodes: set[str], incident: Sequence[Finding]) -> bool:
+    """Return whether a finding is about a node of the incident, or is a planned stop whose vote the incident lacked."""
+    if not nodes.isdisjoint(finding.nodes):
+        return True
+    losses = (start_us(each) for each in incident if each.class_ == "quorum_loss" and each.start is not None)
+    return finding.class_ == "planned_shutdown" and any(start_us(finding) <= at <= _end_us(finding) for at in losses)
 
 
 def time_of_findings(group: Iterable[Finding]) -> tuple[Instant | None, Instant | None]:

@@ -1,4 +1,4 @@
-"""How a boot ended, by what stands in the logs alone: shutdown markers before the end, unclean ones after it, or neither."""
+"""How a boot ended, according to the logs alone: shutdown markers before the end, unclean ones after it, or neither."""
 
 import re
 from collections.abc import Iterable
@@ -119,7 +119,7 @@ _ASKERS = {
 
 
 def name_of_asker(clean_marks: Iterable[tuple[Instant, Event]]) -> str:
-    """Who asked for it, as far as it is told."""
+    """Return who requested the shutdown, if the logs show it."""
     events = [event for _, event in clean_marks]
     if asker := next((_ASKERS[event.kind] for event in events if event.kind in _ASKERS), ""):
         return asker
@@ -152,7 +152,7 @@ class BootEnd(Struct, frozen=True):
 
 
 _ENOUGH = 3.0
-_SHUTDOWN_IN_WTMP = "the login records hold a shutdown before the next boot"
+_SHUTDOWN_IN_WTMP = "the login records show a shutdown before the next boot"
 _EXPIRY = ("watchdog_expired", "watchdog_client_died", "watchdog_mux_exit_active")
 _BLOCKED = "lrm_shutdown_blocked"
 """The LRM waits for its guests without a lock, and the whole shutdown for the LRM, until the watchdog resets the node."""
@@ -165,7 +165,7 @@ _BOOT_BEFORE = re.compile(r"(?<![a-z0-9])b(?:oot)?[-_ ]{0,2}-?1(?![0-9])[^/]*$",
 """A file named after `journalctl -b -1`, which shows a boot to its last line."""
 
 _LEFT_OPEN = frozenset({"journal_unclean", "filesystem_recovery", "syslog_nul_bytes"})
-"""Two of these after a shutdown without a final word: the node went off before the shutdown came to its end."""
+"""Two of these after a shutdown without a final word: the node went down before the shutdown finished."""
 
 _AT_END = {
     "softdog_reboot": 60,
@@ -177,7 +177,7 @@ _AT_END = {
 
 
 def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
-    """How a life ended; `open` if nothing follows it and no shutdown stands at its end."""
+    """How a life ended; `open` if nothing follows it and it does not end with a shutdown."""
     if life.end is None:
         return _end_without_lines(view, life)
     marks = _find_shutdown_marks(view, life, life.end)
@@ -194,8 +194,8 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
         if weigh_marks((at, event) for at, event in marks if event.kind not in DAEMONS) >= _ENOUGH:
             return _clean(marks, None, expired=expiry is not None)
         if expiry is None:
-            return BootEnd("open", "the log ends here; nothing tells what came after", markers=kinds_of_marks(marks))
-        why, event = "the log ends where the watchdog expired; the next boot is not in it", expiry[1]
+            return BootEnd("open", "no shutdown or later boot was detected", markers=kinds_of_marks(marks))
+        why, event = "the log ends after the watchdog expired, and no later boot was detected", expiry[1]
         return BootEnd(
             "open", why, markers=kinds_of_marks(marks), unclean=(event.kind,), expired=True, evidence=event.evidence[:1]
         )
@@ -214,7 +214,7 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
     unclean = _unclean_marks(view, life, life.end, life.next)
     left_files_open = len(unclean.keys() & _LEFT_OPEN) >= 2
     if has_begun and left_files_open and not _is_shutdown_complete(view, life, life.end, marks, recorded):
-        ended_by = f"the next boot shows that it did not finish ({_marker_names(unclean)})"
+        ended_by = f"there are signs that it did not finish ({_describe_signs(unclean)})"
         ending = _cut(life, marks, ended_by, unclean, (line for lines in unclean.values() for line in lines))
         return replace(ending, asked=_when_asked(marks))
     if has_begun or (recorded is not None and recorded.what == "shutdown") or stack_stopped:
@@ -251,15 +251,15 @@ def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
     """A life of which no line is left: only the login records can tell how it ended."""
     recorded = end_in_wtmp(view, life.node, life.next_at)
     if life.next is None:
-        return BootEnd("open", "nothing but its beginning is known")
+        return BootEnd("open", "only the start of this boot is known")
     if recorded is None:
-        return BootEnd("unknown", "no line of the boot that ended is in the logs")
+        return BootEnd("unknown", "no log lines of that boot were found")
     kinds = (f"wtmp_{recorded.what}",)
     if recorded.what == "shutdown":
         return BootEnd("clean", _SHUTDOWN_IN_WTMP, markers=kinds, evidence=recorded.evidence)
     return BootEnd(
         "unclean",
-        "the login records hold two boots and no shutdown between them",
+        "the login records show two boots with no shutdown between them",
         unclean=kinds,
         evidence=recorded.evidence,
     )
@@ -267,7 +267,7 @@ def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
 
 def _clean(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bool) -> BootEnd:
     kinds = kinds_of_marks(marks)
-    why = f"a shutdown stands before the end of the boot ({_marker_names(kinds)})" if kinds else _SHUTDOWN_IN_WTMP
+    why = "the log has shutdown messages at the end of this boot" if kinds else _SHUTDOWN_IN_WTMP
     evidence = first_lines(
         (event for _, event in sorted(marks, key=lambda item: (-CLEAN[item[1].kind], item[0].us))), 4
     )
@@ -287,9 +287,9 @@ def _cut_by_watchdog(view: TimelineIndex, life: NodeLife, marks: ShutdownMarks, 
     blocked = [event for _, event in view.events_between(life.node, at.us - REQUEST_US, at.us - 1, _BLOCKED)][:1]
     expired = last.kind != _BLOCKED
     ended_by = (
-        "the watchdog expired before it came to its end"
+        "the watchdog expired before it finished"
         if expired
-        else "the log ends while it waited for the LRM, which had lost its lock"
+        else "the log ends while the shutdown was waiting for the LRM, which had lost its lock"
     )
     proof = (*blocked, last)
     return _cut(
@@ -365,11 +365,11 @@ def _not_clean(
     kinds = sorted(unclean, key=lambda kind: kind in _LEFT_OPEN)
     evidence = (*tuple(dict.fromkeys(line for kind in kinds for line in unclean[kind]))[:5], *following)
     if unclean:
-        why = f"no shutdown stands before the next boot, and the end left its marks ({_marker_names(unclean)})"
+        why = f"there are signs of an unclean shutdown ({_describe_signs(unclean)})"
         return BootEnd("unclean", why, markers=markers, unclean=tuple(unclean), expired=expired, evidence=evidence)
     if silent := _why_silence_proves_nothing(view, life, markers):
         return BootEnd("unknown", silent, markers=markers)
-    why = "the log holds the last lines of the boot and the first of the next, and no shutdown between them"
+    why = "the log continues with the next boot, and no shutdown was detected before it"
     return BootEnd("unclean", why, markers=markers, evidence=evidence)
 
 
@@ -392,7 +392,7 @@ def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tu
     if _would_show_stop(view, life):
         return ""
     if end is None or not any(c.start.us <= end.us <= c.end.us + SECOND for c in whole):
-        return "the logs of the boot that ended show only some daemons or priorities, so a shutdown may have left no line in them"
+        return "the logs of that boot may cover only some services or priorities and omit the shutdown messages"
     if start is None or start.at is None:
         return ""
     ending = {c.path for c in whole if c.start.us <= end.us <= c.end.us + SECOND}
@@ -426,5 +426,23 @@ def _would_show_stop(view: TimelineIndex, life: NodeLife) -> bool:
     return any(kind == "ha_daemon_started" and log in stopped_elsewhere for log, kind in here.items())
 
 
-def _marker_names(kinds: Iterable[str]) -> str:
-    return ", ".join(kind.replace("_", " ") for kind in list(kinds)[:4])
+_SIGNS = {
+    "journal_unclean": "a journal file that was not closed",
+    "filesystem_recovery": "file system recovery at the next boot",
+    "syslog_nul_bytes": "NUL bytes in a log file",
+    "hardware_error_previous_boot": "a hardware error reported at the next boot",
+    "pstore_record": "a crash record in pstore",
+    "softdog_reboot": "a softdog reset",
+    "kernel_watchdog_pretimeout": "a watchdog pretimeout",
+    "kernel_panic": "a kernel panic",
+    "sysrq_reboot": "a SysRq command",
+    "watchdog_expired": "an expired watchdog",
+    "watchdog_client_died": "a lost watchdog client",
+    "watchdog_mux_exit_active": "watchdog-mux exiting with active clients",
+    "daemons_unstopped": "services that started without having been stopped",
+}
+
+
+def _describe_signs(kinds: Iterable[str]) -> str:
+    """Return the signs of an unclean shutdown in words. Kinds without an entry come from the login records."""
+    return ", ".join(dict.fromkeys(_SIGNS.get(kind, "no shutdown in the login records") for kind in kinds))

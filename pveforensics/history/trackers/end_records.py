@@ -120,9 +120,15 @@ def _records(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
         if at is None or (what == "power_cycled" and failed is not None and 0 <= at.us - failed.us <= 60 * SECOND):
             continue
         failed = at if what in ("thermal", "hardware") else failed
-        part = meaning_of("part", record) if what == "hardware" else ""
-        fields = {"what": what, "part": part, "record": record[:200]}
+        fields = {"what": what, "part": _failed_part(what, record), "record": record[:200]}
         yield Interval(f"node:{dump.node}", "bmc_record", at, at, fields, lines_of_rows(dump, row))
+
+
+def _failed_part(what: str, record: str) -> str:
+    """Return what a BMC record reports as faulty, or an empty string."""
+    if what == "thermal":
+        return "temperature"
+    return meaning_of("part", record) if what == "hardware" else ""
 
 
 def _moments(view: TimelineIndex, node: str, written: Sequence[str]) -> list[Instant | None]:

@@ -20,20 +20,21 @@ find:
 start: off.start
 end: off.end
 look:
-  - text: "See whether the clock of {node} is right now, and who sets it"
+  - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
-    expect: "`System clock synchronized: yes`, and a `System time` within milliseconds."
+    expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
 hold:
-  - text: "Do not step the clock of a node that runs guests under HA: a step of a minute resets it"
+  - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
 press: []
 later:
-  - text: "Give {node} the same time servers as the others, and see that the way to them is open"
+  - text: "Configure the same time servers on {node} as on the other nodes, and check that they are reachable"
 why: |
-  A clock that nobody sets goes further wrong each day, until HA calls the node's daemons dead and its tickets are refused.
+  An unsynchronized clock drifts further each day, until the HA status reports the node's services as dead and its
+  authentication tickets are rejected.
 not_to_confuse:
-  - "A clock that is off by the same amount all the time, or that was set."
+  - "A clock with a constant offset, or a clock that was stepped."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:

@@ -27,27 +27,28 @@ causes:
     cause: configuration
     prior: 0.5
     for:
-      - {weight: 2.0, because: "the time service reached no server", event: time.unsynchronised, on: same}
+      - {weight: 2.0, because: "the time service reported that it was not synchronized", event: time.unsynchronised, on: same}
     decided_by: "the node's time service (`chronyc tracking`, `timedatectl`)"
   - name: unknown
     cause: unknown
     prior: 0.0
 look:
-  - text: "See whether the clock of {node} is right now, and who sets it"
+  - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
-    expect: "`System clock synchronized: yes`, and a `System time` within milliseconds."
+    expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
 hold:
-  - text: "Do not step the clock of a node that runs guests under HA: a step of a minute resets it"
+  - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
 press: []
 later:
-  - text: "Give all nodes the same time servers"
+  - text: "Configure the same time servers on all nodes"
 why: |
-  HA's status calls daemons dead that are 30 seconds behind, tickets of a node that is five minutes ahead are refused by the others,
-  replication and backup times do not compare, and a later correction may be a step that resets the node.
+  The HA status reports services as dead if their clock is 30 seconds behind. Tickets from a node that is five minutes
+  ahead are rejected. Replication and backup times are not comparable, and a later step of the clock can trigger the
+  watchdog.
 not_to_confuse:
-  - "A zone that is not told: whole quarter hours on a node whose zone was only assumed are healed and noted, not a finding."
+  - "An unknown time zone. If the zone was assumed, an offset of whole quarter hours is corrected and noted instead."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:

@@ -16,20 +16,21 @@ merge: 10m
 find:
   - {as: restored, event: time.stepped, on: same}
 look:
-  - text: "Compare the hardware clock with the system's"
+  - text: "Compare the hardware clock of {node} with its system clock"
     on: "{node}"
     command: "timedatectl"
     expect: "`RTC time` and `Universal time` are the same, and `System clock synchronized: yes`."
 hold:
-  - text: "Do not compare this node's first lines after a start with the logs of others"
+  - text: "Do not rely on the timestamps of {node} between a boot and the first time synchronization"
 press: []
 later:
   - text: "Replace the mainboard battery if the clock is wrong after every power-off"
     follows_check: true
 why: |
-  A node with a wrong clock may refuse certificates and tickets, and other nodes may refuse its own, until a time server was reached.
+  Until its clock is synchronized, a node can reject valid certificates and tickets, and other nodes can reject its
+  tickets.
 not_to_confuse:
-  - "A clock that is set while the node runs."
+  - "A clock that is stepped while the node is running."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:

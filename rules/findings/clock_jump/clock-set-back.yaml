@@ -1,10 +1,10 @@
 id: clock-set-back
 class: clock_jump
 title: "The clock of {node} was set back by at least {back.fields.duration}"
-summary: "{node} rejected updates of its own RRD statistics[[, first at {back.start},]] because the last stored values were {back.fields.duration} ahead of its clock."
+summary: "{node} rejected updates of its own RRD statistics because the last stored values were {back.fields.duration} ahead of its clock.[[ This was first logged at {back.start}.]]"
 headline:
   subject: "The clock[[ of {node}]]"
-  says: "was set back by at least {back.fields.duration}"
+  says: "was found to have been set back by at least {back.fields.duration}"
   reason: "the clock[[ of {elsewhere}]] was set back"
   consequence: "The RRD graphs are not updated until the clock catches up."
 course: event
@@ -17,21 +17,21 @@ find:
   - {as: back, state: clock.set_back, on: same}
   - {as: known, absence: {state: [clock.stepped, clock.off], on: same}, coverage: best_effort}
 look:
-  - text: "See whether the clock of {node} is right now, and who sets it"
+  - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
-    expect: "`System clock synchronized: yes`, and a `System time` within milliseconds."
+    expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
 hold:
-  - text: "Do not set the clock by hand on a node that runs guests under HA: a step of a minute resets it"
+  - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
 press: []
 later:
-  - text: "Wait until the clock has passed the last statistics: the graphs go on by themselves then"
+  - text: "Wait until the clock passes the time of the last stored statistics. The graphs then resume automatically"
 why: |
-  rrdcached takes no value that is older than the last one. Graphs stay empty until the clock has caught up, and times of logs,
-  backups and replication from before and after the step do not compare.
+  rrdcached rejects values that are older than the last stored one, so graphs are not updated until the clock catches
+  up. Log, backup and replication times from before and after the step are not comparable.
 not_to_confuse:
-  - "Two values of the same second: two daemons wrote them, and no clock was set."
+  - "Two updates within the same second, which come from two processes and do not indicate a clock change."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_time_synchronization
 examples:

@@ -53,26 +53,26 @@ causes:
     decided_by: "whether the machine was suspended, paused by its hypervisor, or live-migrated"
   - {name: unknown, cause: unknown, prior: 1.0, decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`)"}
 look:
-  - text: "See who set the clock"
+  - text: "Check whether the time service stepped the clock"
     on: "{node}"
     command: "journalctl -u chrony -u systemd-timesyncd --until {step.end} -n 100 --no-pager"
-  - text: "See whether the hardware clock runs in local time, which steps the clock at every boot"
+  - text: "Check that the hardware clock runs in UTC, because local time can cause a step at every boot"
     on: "{node}"
     command: "timedatectl"
     expect: "`RTC in local TZ: no`."
 hold:
-  - text: "Do not set the clock by hand on a node that runs guests under HA: a step of a minute resets it"
+  - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
 press: []
 later:
-  - text: "Let chrony step the clock at its start only (`makestep 1 3` in /etc/chrony/chrony.conf)"
+  - text: "Allow chrony to step the clock only at startup (`makestep 1 3` in /etc/chrony/chrony.conf)"
 why: |
-  The watchdog multiplexer compares wall clocks: a client whose last update seems over 60 seconds old is dropped and the node
-  resets, although nothing else failed. Lock lifetimes, tickets and logs are misled the same way.
+  watchdog-mux uses the wall clock. After a forward step, the last update of a client can appear more than 60 seconds
+  old, which resets the node. Lock lifetimes, tickets and log timestamps are also affected.
 not_to_confuse:
-  - "A zone or summer time change: the clock counts on, only its display moves."
-  - "A node whose clock is off but steady: nothing stepped."
-  - "A machine that was paused: its clock is set right afterwards, but the pause was the fault."
+  - "A change of time zone or daylight saving time, which only changes how the time is displayed."
+  - "A clock with a constant offset."
+  - "A paused virtual machine, whose clock is corrected when it resumes."
 references:
   - https://git.proxmox.com/?p=pve-ha-manager.git;a=blob;f=src/watchdog-mux.c
   - https://chrony-project.org/doc/latest/chrony.conf.html#makestep

@@ -1,7 +1,7 @@
 id: boot-end-unknown
 class: evidence_gap
-title: "The logs do not show how a boot of {node} ended"
-summary: "The logs do not show whether {node} shut down cleanly[[ before it started again at {end.end}]], because {end.fields.why}.[[ The last line before that is from {end.start}.]]"
+title: "It is unknown how a boot of {node} ended"
+summary: "It is unknown whether {node} shut down cleanly[[ before it started again at {end.end}]], because {end.fields.why}.[[ The last line before that is from {end.start}.]]"
 headline:
   says: "may have gone down unexpectedly"
 course: event
@@ -16,13 +16,13 @@ find:
 start: end.start
 end: end.end
 look:
-  - text: "Save what the journal of {node} still has of that boot, and see the list of its boots"
+  - text: "Save the journal of the previous boot of {node}, and list its boots"
     on: "{node}"
     command: "journalctl --until {end.end} -n 5000 -o short-iso-precise | gzip > /root/before-the-boot.txt.gz; journalctl --list-boots"
 hold: []
 press: []
 why: |
-  A boot without shutdown lines in a filtered log proves nothing: the lines may have been filtered out.
+  A filtered or incomplete log can lack the shutdown messages even if the shutdown was clean.
 not_to_confuse: []
 references: []
 examples:

@@ -12,15 +12,15 @@ merge: 1h
 find:
   - {as: drop, event: [log_rate_limited, log_lost], on: same}
 look:
-  - text: "See which unit was so loud, and how much was dropped"
+  - text: "Check which unit exceeded the rate limit, and how many messages were dropped"
     on: "{node}"
     command: "journalctl -t systemd-journald --since {drop.at} --no-pager | head"
 hold: []
 press: []
 later:
-  - text: "Quiet that unit, or raise RateLimitBurst in /etc/systemd/journald.conf"
+  - text: "Reduce the log volume of the affected unit, or raise `RateLimitBurst` in /etc/systemd/journald.conf"
 why: |
-  Where lines were dropped, the absence of a line proves nothing.
+  While messages are being dropped, an event can occur without leaving a log line.
 not_to_confuse: []
 references: []
 examples:

@@ -1,7 +1,7 @@
 id: node-without-log
 class: evidence_gap
-title: "The bundle has no log of {node}"
-summary: "{node} belongs to the cluster, but none of its logs is in the bundle. Only the other nodes' view of it is known."
+title: "The bundle has no system log of {node}"
+summary: "{node} is named as a cluster node, but no journal or syslog of it was found in the bundle."
 course: event
 criticality: info
 severity_reason: "this is a gap in the evidence, not a proven failure"
@@ -12,14 +12,14 @@ per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: none}, on: same}
 look:
-  - text: "Collect the logs of {node} and analyze them together with these; the script only reads, and leaves secrets out"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 hold: []
 press: []
 why: |
-  A node's own log is the only proof of how it ended. The others can only say that it was gone.
+  Only a node's own log shows why it left the cluster. The other nodes can only report that it was unreachable.
 not_to_confuse: []
 references: []
 examples:

@@ -15,24 +15,25 @@ merge: 10m
 find:
   - {as: dispute, state: node.quorum_contradiction, where: {by: [votes, dump, "its own votes"]}, on: same}
 look:
-  - text: "See whether all nodes have the same version of the configuration, and what {node} counts"
+  - text: "Check the votes on {node}, and compare the corosync configuration version on all nodes"
     on: "{node}"
     command: "pvecm status; grep config_version /etc/pve/corosync.conf /etc/corosync/corosync.conf"
-    expect: "The same `config_version` in both files, and on every node."
+    expect: "both files have the same `config_version` on every node."
 hold:
-  - text: "Change no votes before all nodes agree on members and version"
+  - text: "Do not change votes until all nodes agree on the members and the configuration version"
     forbids: ["pvecm expected"]
 press:
-  - text: "Collect fresh logs of {node} and analyze again"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  Quorum follows from votes. Where the log, a status dump and the votes of corosync.conf differ, a node ran with another
-  configuration, votes were forced, or a file of the bundle belongs to another day; conclusions from it may be wrong.
+  Quorum is determined by votes. If the log, command output and corosync.conf disagree, a node may have used another
+  configuration, the expected votes may have been overridden, or the files may be from different times. Conclusions
+  about quorum may then be wrong.
 not_to_confuse:
-  - "A node that has just started and waits for all others (wait_for_all) has the votes and is not quorate yet."
-  - "A quorum device, a tie breaker or last_man_standing makes a smaller group quorate: that is no contradiction."
+  - "A node that has just started with `wait_for_all`, which can have enough votes without being quorate."
+  - "A QDevice, a tie breaker or `last_man_standing`, which can make a smaller partition quorate."
 references:
   - https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html
 examples:

@@ -1,7 +1,7 @@
 id: replication-log-unfinished
 class: evidence_gap
 title: "The log of replication job {job.fields.jobid} on {node} is incomplete"
-summary: "The log of the last run of replication job {job.fields.jobid} on {node}[[, which began at {job.start},]] shows neither success nor failure. The log was truncated, the job was still running when it was collected, or the node went down."
+summary: "The log of the last run of replication job {job.fields.jobid} on {node}[[, which began at {job.start},]] shows neither success nor failure. The log may be truncated, or the job may have been interrupted or still running."
 headline:
   subject: "The log of replication job {job.fields.jobid}[[ on {node}]]"
   says: "ended without a result"
@@ -18,16 +18,16 @@ find:
   - {as: job, state: job.unfinished, on: same}
 jobs: "{job.fields.jobid}"
 look:
-  - text: "See whether the run still goes on, and save its log, which the next run overwrites"
+  - text: "Check whether the job is still running, and save its log before the next run overwrites it"
     on: "{node}"
     command: "pvesr status; cp /var/log/pve/replicate/{job.fields.jobid} /root/"
-    expect: "`SYNCING`: it still runs. `OK`: it succeeded since. `FailCount` above 0: it failed."
+    expect: "`OK` if the job has succeeded since. `SYNCING` means that it is still running, and a `FailCount` above 0 means that it failed."
 hold: []
 press: []
 why: |
-  A run that is cut in the middle can leave the disks of one guest on the target at different times.
+  An interrupted run can leave the replicas of a guest's disks at different points in time.
 not_to_confuse:
-  - "A failed run: its log ends with the error."
+  - "A failed run, whose log ends with an error."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvesr.html
 examples:

@@ -13,14 +13,14 @@ per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: [daemons, silent]}, on: same}
 look:
-  - text: "See whether the journal of {node} itself has lines of that time"
+  - text: "Check whether the journal on {node} has entries for that period"
     on: "{node}"
     command: "journalctl --since {gap.start} --until {gap.end} --no-pager | head"
-    expect: "Lines: collect them and analyze again. None: nothing was logged, or it was deleted."
+    expect: "entries from that period. Collect them and run the analysis again. Empty output means that nothing was logged or the entries were deleted."
 hold: []
 press: []
 why: |
-  Rules that need the absence of a line cannot decide inside a hole.
+  Checks that depend on the absence of a message cannot be evaluated for a gap in the log.
 not_to_confuse: []
 references: []
 examples:

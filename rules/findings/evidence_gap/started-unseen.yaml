@@ -1,7 +1,7 @@
 id: started-unseen
 class: evidence_gap
 title: "{nodes} booted at {run.start} for an unknown reason"
-summary: "The uptime of {nodes} was only {run.duration} when the status was saved. The bundle has no log of that boot or of the time before it, so it may have been a planned reboot or a reset."
+summary: "The uptime of {nodes} was only {run.duration} when the status was saved. No log of that boot was found, so it may have been a planned reboot or a reset."
 headline:
   says: "booted for an unknown reason"
 course: event
@@ -17,15 +17,15 @@ find:
   - {as: unheard, absence: {state: node.unreachable, where: {meanwhile: restarted}, on: same, between: [run.start, run.start]}, coverage: best_effort}
 end: run.start
 look:
-  - text: "Save what the journal of {node} has of the boot before: its last lines tell a reboot from a reset"
+  - text: "Save the journal of the previous boot of {node}, whose last lines distinguish a reboot from a reset"
     on: "{node}"
     command: "journalctl --until {run.start} -n 5000 -o short-iso-precise | gzip > /root/before-the-boot.txt.gz; journalctl --list-boots"
 hold: []
 press: []
 why: |
-  A status shows one moment. How long a node has run tells that it was started, and not why.
+  The uptime shows when a node booted, but not why.
 not_to_confuse:
-  - "A node whose log shows the shutdown, or whose peers saw it leave or vanish: that is told as its shutdown or its loss."
+  - "A shutdown or node failure that appears in the logs, which is reported as a separate finding."
 references: []
 examples:
   - name: one of two nodes runs for five hours

@@ -1,7 +1,7 @@
 id: expiry-quoted
 class: fencing
 title: "{node} was reset by its watchdog at an unknown time"
-summary: "The watchdog of {node} expired or was no longer updated (\"{expiry.quote}\"). Without updates, it resets the node within 10 s. The line has no timestamp."
+summary: "The watchdog of {node} expired or was no longer updated (\"{expiry.quote}\"). Without updates, a watchdog resets the node within 10 s. The line has no timestamp."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
@@ -22,16 +22,17 @@ look:
     on: "{node}"
     command: "journalctl --list-boots"
 hold:
-  - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
+  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
 press:
-  - text: "Collect the logs of {node}, which tell when it was and what came before, and analyze them"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  Once the multiplexer disables the updates there is no way back. What made HA lose its lock a minute before stands in the lines around the quoted one.
+  After watchdog-mux stops updating the watchdog, the reset cannot be averted. The preceding minute of the log usually
+  shows why the updates stopped.
 not_to_confuse:
-  - "`watchdog is about to expire` alone: that may still be averted."
+  - "`watchdog is about to expire` alone, because the reset can still be averted at that point."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -1,19 +1,16 @@
 id: fenced-by-peers-word
 class: fencing
-title: "{node} was fenced, according to the other nodes"
-summary: "The HA manager fenced {node}[[ at {claim.start}]][[ and acquired its lock at {claim.end}]]. The log of {node} for that time is not in the bundle, and a watchdog reset and a power loss look the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ The logs do not show it rejoining, or these of its guests starting elsewhere: {left.fields.guests}.]]"
+title: "{node} became unreachable and was fenced by the HA manager"
+summary: "The HA manager fenced {node}.[[ The other nodes had lost contact with it at {gone.start}.]][[ The fence was confirmed at {claim.end}.]] The node's own log of that time is not in the bundle, so a watchdog reset is not confirmed. A crash or power loss looks the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ No restart on another node was detected for {left.fields.guests}.]]"
 headline:
-  says: "was fenced"
-  many: "were fenced"
-  reason: "the node[[ {elsewhere}]] was fenced"
+  says: "was fenced after becoming unreachable"
+  many: "were fenced after becoming unreachable"
+  reason: "the node[[ {elsewhere}]] became unreachable"
 course: event
 criticality: catastrophic
 severity_reason: "HA declared a node dead, which interrupts every guest on it"
-confidence: 0.6
-confidence_when:
-  - {add: 0.17, because: "the last LRM status shows that HA was active on the node", when: {state: node.last_word, where: {lrm: active}, on: same, between: [claim.start - 3m, claim.start + 1m]}}
-check: "Fencing reported by the HA manager"
-component: ha
+# The HA manager logs the fence as a fact. Only the watchdog reset is unconfirmed, and the rule does not claim it.
+confidence: 0.95
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes", planned: "no", own_log: "no"}, on: same}
@@ -30,7 +27,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 1.5, because: "the other nodes lost their corosync links to the node before it was fenced", state: link.down, on: other, where: {to: "{node}"}, between: [claim.start - 2m, claim.start]}
-    decided_by: "the node's own journal, which shows whether it lost its links and quorum"
+    decided_by: "the node's own journal for a loss of links or quorum"
   - name: power-loss
     cause: power_loss
     prior: -0.5
@@ -42,24 +39,24 @@ causes:
     prior: 0.5
     decided_by: "the node's own journal of that boot and the BMC's event log"
 look:
-  - text: "Check the power state, the console and the event log of {node} on its BMC"
-  - text: "Read the last lines of {node} before it was reset"
+  - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
+  - text: "Review the journal of {node} up to the time of the fence"
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
 hold:
-  - text: "Do not let {node} join again before its network is known to work"
+  - text: "Do not let {node} rejoin the cluster until you have verified its network"
 press:
   - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"
     haste: off
-  - text: "Collect the logs of {node} and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  `fencing: acknowledged` says that the manager got the dead node's lock, two minutes after its last renewal. It proves that the
-  node was gone, not what ended it.
+  `fencing: acknowledged` means that the HA manager acquired the lock of the node, which expires two minutes after its
+  last renewal. It does not show why the node stopped renewing the lock.
 not_to_confuse:
-  - "A planned power-off prints the same words, in the same second as the fence line, because a clean LRM releases its lock."
+  - "A planned power-off, which produces the same messages within one second because the LRM releases its lock."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

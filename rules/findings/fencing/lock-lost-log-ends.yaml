@@ -1,10 +1,10 @@
 id: lock-lost-log-ends
 class: fencing
 title: "{node} lost its HA lock and was fenced"
-summary: "The LRM of {node} lost its lock[[ at {lock.start}]], and the node's log ends soon afterward. The HA manager then acquired the lock. This pattern is typical of a watchdog reset whose last messages did not reach the disk."
+summary: "The LRM of {node} reported the loss of its lock[[ at {lock.start}]], and the node's log ends soon afterward. The HA manager then fenced the node. This pattern is typical of a watchdog reset whose last messages did not reach the disk."
 headline:
-  says: "was fenced"
-  many: "were fenced"
+  says: "was fenced after losing its HA lock"
+  many: "were fenced after losing their HA locks"
   reason: "the node[[ {elsewhere}]] was fenced"
 course: event
 criticality: catastrophic
@@ -23,22 +23,22 @@ start: lock.start
 end: claim.end
 causes: lock-loss
 look:
-  - text: "See whether {node} is up again, and since when"
+  - text: "Check whether {node} has booted again"
     on: "{node}"
     command: "journalctl --list-boots"
-    expect: "A boot that began after {end.start}: it came back. None, or no answer: switch it on and watch its console."
+    expect: "a boot that began after {end.start}. If the node does not respond, power it on and watch its console."
 hold:
-  - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
+  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
 press:
-  - text: "Collect the logs of {node} once it is running again, and analyze again"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  An armed LRM without its lock cannot feed the watchdog; 60 seconds after the last renewal the node resets. Before PVE 9 the
-  watchdog's own lines rarely reach the disk, so the lost lock and the acknowledged fence are the proof that remains.
+  An active LRM that has lost its lock stops updating the watchdog, which expires 60 seconds after the last update.
+  Before Proxmox VE 9, the messages of watchdog-mux rarely reach the disk.
 not_to_confuse:
-  - "An LRM that got its lock back in time: then the log goes on."
+  - "An LRM that regained its lock in time, in which case the log continues."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

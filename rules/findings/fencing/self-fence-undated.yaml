@@ -19,20 +19,20 @@ start: reset.start
 end: reset.end
 causes: lock-loss
 look:
-  - text: "Get the same log with dates"
+  - text: "Export the journal of {node} with full timestamps"
     on: "{node}"
     command: "journalctl --since '30 days ago' -o short-iso --no-pager"
-  - text: "See whether all cluster links work now"
+  - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of every node."
+    expect: "every link shows `connected`. Any other state means the fault persists."
 hold: []
 press: []
 why: |
-  A node with running HA services must renew its lock in the cluster file system. If it cannot for 60 seconds, its watchdog resets
-  it. The order of the lines shows that, even where none of them has a date.
+  A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60
+  seconds, its watchdog resets it.
 not_to_confuse:
-  - "A planned reboot, before which the log names the targets of a shutdown."
+  - "A planned reboot, which is preceded by shutdown messages."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -1,7 +1,7 @@
 id: self-fence
 class: fencing
 title: "{node} was reset by its watchdog"
-summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line is from {end.start}.]][[ It remained a cluster member until {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ It booted again at {end.end}.]][[ The node was not overloaded: its last recorded load was {burden.fields.load}, with {burden.fields.memory} percent of its memory in use.]]"
+summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ The other nodes reported it missing at {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The next boot was logged at {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
@@ -28,29 +28,30 @@ start: member.end
 proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
 look:
-  - text: "Read the last lines before the reset: which came first, link, quorum, lock or load"
+  - text: "Review the journal of {node} just before the reset to see whether links, quorum, the HA lock or load failed first"
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager"
-    expect: "`link: ... is down` or `Retransmit List` first: the network. `blocked for more than` or `page allocation` first: the node itself."
-  - text: "See whether all cluster links work now"
+    expect: "the first error points to the cause. `link: ... is down` or `Retransmit List` indicates the network. `blocked for more than` or `page allocation` indicates the node itself."
+  - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of every node. A link that is not connected gets the node fenced again."
+    expect: "every link shows `connected`. Any other state means the fault persists."
 hold:
-  - text: "Do not start the guests of {node} by hand elsewhere while HA recovers them: a guest that runs twice destroys its disk"
-    caution: "`ha-manager status` shows what HA is doing with each of them."
+  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+    caution: "Run `ha-manager status` to see the recovery state of each guest."
 press:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
   - text: "Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {node}"
     follows_check: true
 later:
-  - text: "Give corosync a second link on other hardware, so that one switch or card cannot take the lock away"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
 why: |
-  A node with running HA services must renew its lock in the cluster file system. If it cannot for 60 seconds, its watchdog resets
-  it, so that the others may safely start its guests. The reset is the protection working; its cause is what has to be mended.
+  A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60
+  seconds, its watchdog resets it, so that the other nodes can safely start its guests. The reset is a protective
+  measure, and the fault is whatever prevented the renewal.
 not_to_confuse:
-  - "A planned reboot: the CRM of the others prints the same words (fence, acknowledged) for a node that was shut down in good order."
-  - "A power cut: the log ends in ordinary traffic, without a loss of links, quorum or lock before."
+  - "A planned shutdown, after which the HA manager can also log `fence` and `acknowledged`."
+  - "A power loss, where the log ends without a preceding loss of links, quorum or the HA lock."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -1,7 +1,7 @@
 id: watchdog-expired-log-ends
 class: fencing
 title: "The watchdog of {node} expired at the end of its log"
-summary: "The watchdog of {node} expired or was no longer updated[[ at {expiry.at}]]. Without updates, it resets the node within 10 s. The logs do not show the reset itself."
+summary: "{node} logged[[ at {expiry.at}]] that its watchdog had expired or was no longer updated. Without updates, a watchdog resets the node within 10 s. The node's log ends at that point."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
@@ -25,21 +25,21 @@ start: expiry.at
 end: end.start
 causes: lock-loss
 look:
-  - text: "See whether {node} is up again, and since when"
+  - text: "Check whether {node} has booted again"
     on: "{node}"
     command: "journalctl --list-boots"
-    expect: "A boot that began after {expiry.at}: it came back. None, or no answer: switch it on and watch its console."
+    expect: "a boot that began after {expiry.at}. If the node does not respond, power it on and watch its console."
 hold:
-  - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
+  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
 press:
-  - text: "Collect the logs of {node} once it is running again, and analyze again"
+  - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  Once the multiplexer disables the updates there is no way back: the device resets the machine within 10 seconds.
+  After watchdog-mux stops updating the watchdog, the reset cannot be averted and follows within 10 seconds.
 not_to_confuse:
-  - "`watchdog did not stop!` alone, which also ends ordinary shutdowns."
+  - "`watchdog did not stop!` alone, which is also logged at the end of a normal shutdown."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

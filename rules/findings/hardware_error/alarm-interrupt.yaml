@@ -1,7 +1,7 @@
 id: alarm-interrupt
 class: hardware_error
 title: "{node} received an NMI of unknown origin"
-summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first at {alarm.start}]] ({times} times): \"{alarm.quote}\"."
+summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first logged at {alarm.start}]]: \"{alarm.quote}\"."
 headline:
   says: "received a non-maskable interrupt (NMI) of unknown origin"
   reason: "the hardware[[ of {elsewhere}]] raised an NMI"
@@ -18,15 +18,16 @@ causes:
   - {name: hardware, cause: hardware, prior: 0.5, decided_by: "the BMC's event log for that minute"}
   - {name: operator, cause: operator, prior: -0.5, decided_by: "whether the NMI button was pressed or an NMI was sent from the BMC"}
 look:
-  - text: "Read the event log of the management controller (BMC) of {node}, on its own web page"
+  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
 hold: []
 press: []
 later:
-  - text: "Update the firmware of {node} and of its cards"
+  - text: "Update the firmware of {node} and its expansion cards"
 why: |
-  Such an alarm comes from memory, a card on the bus, or somebody at the management controller. The kernel goes on, but the fault may come back.
+  An NMI can come from memory, a PCIe device or a command sent through the BMC. The kernel usually continues, but the
+  fault can recur.
 not_to_confuse:
-  - "`perf: interrupt took too long`, which is no alarm."
+  - "`perf: interrupt took too long`, which is harmless."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_firmware_cpu
 examples:

@@ -10,7 +10,7 @@ headline:
   detail: "{record.fields.record}"
   reason: "the node[[ {elsewhere}]] had {record.fields.part}"
 phrases:
-  record.fields.part: {memory: "a memory error", processor: "a CPU error", "": "a hardware fault"}
+  record.fields.part: {temperature: "a critical temperature", memory: "a memory error", processor: "a CPU error", "": "a hardware fault"}
 course: fault
 criticality: high
 severity_reason: "a hardware or temperature fault can crash the node"
@@ -22,14 +22,15 @@ merge: 1h
 find:
   - {as: record, state: node.bmc_record, where: {what: [hardware, thermal]}, on: same}
 look:
-  - text: "Read the whole event log of the management controller (BMC) of {node}, on its own web page"
+  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
 hold: []
 press:
-  - text: "Move the guests of {node} away before its memory, processors and fans are tested"
+  - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
 why: |
-  The management controller sees what the operating system cannot log any more: its record is often the only trace of a fatal hardware error.
+  The BMC records events that the operating system can no longer log. Its event log is often the only trace of a fatal
+  hardware error.
 not_to_confuse:
-  - "Records of a reset, of lost power or of a pressed button."
+  - "Records of a reset, a power loss or a button press."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -20,14 +20,14 @@ merge: 1h
 find:
   - {as: record, event: bmc_event, where: {event: {contains: [power supply, fan, redundancy, temperature, voltage, memory, processor, drive]}}, on: same}
 look:
-  - text: "Read the event log and the sensors of the management controller (BMC) of {node}, on its own web page"
+  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
 hold: []
 press:
-  - text: "Replace the part that it names; power supplies and fans can mostly be changed while the node runs"
+  - text: "Check the sensor of the component that the BMC names, and replace the component if it has failed. Power supplies and fans are usually hot-swappable"
 why: |
-  With one power supply or fan gone the node runs on the other. The next fault takes it down.
+  A server with redundant power supplies or fans keeps running after one fails, but a second failure can take it down.
 not_to_confuse:
-  - "Records of a reset or of a pressed button."
+  - "Records of a reset or a button press."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

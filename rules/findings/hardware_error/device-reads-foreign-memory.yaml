@@ -1,7 +1,7 @@
 id: device-reads-foreign-memory
 class: hardware_error
 title: "PCI device[[ {part.fields.device}]] on {node} caused IOMMU faults"
-summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.fields.device})]][[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]]. The usual causes are its driver, its firmware or its passthrough configuration.'
+summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.fields.device})]][[, first logged at {part.start}]][[: "{part.quote}"]]. The usual causes are its driver, its firmware or its passthrough configuration.'
 headline:
   subject: "PCI device[[ {part.fields.device}]][[ on {node}]]"
   says: "caused IOMMU faults"
@@ -19,17 +19,17 @@ merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: iommu, phase: ""}, on: same}
 look:
-  - text: "See what the device is"
+  - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
     allow: {program: "pciutils comes with Proxmox VE"}
 hold: []
 press:
-  - text: "Update the firmware of the node and of the device; if it is passed through, see that all devices of its group go to the same guest"
+  - text: "Update the firmware of the node and the device. For a passthrough device, assign all devices in its IOMMU group to the same guest"
 why: |
-  The device does not get what it asked for: its disks or network may stand still.
+  A device whose memory accesses are blocked can malfunction, which may stall its disks or network traffic.
 not_to_confuse:
-  - "One such line while the node starts, by the firmware's own use of a device."
+  - "A single fault during boot, caused by the firmware's own use of a device."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_pci_passthrough
 examples:

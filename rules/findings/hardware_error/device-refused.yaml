@@ -18,18 +18,19 @@ merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: refused}, on: same}
 look:
-  - text: "See what the device is"
+  - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
     allow: {program: "pciutils comes with Proxmox VE"}
 hold: []
 press:
-  - text: "If it came with an update, start the kernel before it from the boot menu; else update the firmware of the device"
+  - text: "If the fault began with an update, select the previous kernel in the boot menu. Otherwise, update the firmware of the device"
     follows_check: true
 why: |
-  The kernel found the device but cannot use it: the fault is in its firmware, the driver, or a setting of the BIOS.
+  The kernel cannot use a device whose driver fails to initialize it. The usual causes are the device firmware, the
+  driver or a BIOS setting.
 not_to_confuse:
-  - "Devices that are meant for a guest and have no driver on purpose."
+  - "Passthrough devices that intentionally have no host driver."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

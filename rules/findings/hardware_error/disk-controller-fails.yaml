@@ -1,7 +1,7 @@
 id: disk-controller-fails
 class: hardware_error
 title: "Disk controller[[ {part.fields.device}]] on {node} failed"
-summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors, was reset or stopped responding[[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
+summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors, was reset or stopped responding[[, first logged at {part.start}]][[: "{part.quote}"]].'
 headline:
   subject: "Disk controller[[ {part.fields.device}]][[ on {node}]]"
   says: "failed"
@@ -19,17 +19,18 @@ merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: controller, phase: "", how: {not: few}}, on: same}
 look:
-  - text: "See whether its disks are all there"
+  - text: "Check that all disks on the controller are present"
     on: "{node}"
     command: "lsblk -o NAME,HCTL,TRAN,MODEL,SERIAL; journalctl _TRANSPORT=kernel --since {part.start} --no-pager | head -n 100"
 hold:
-  - text: "Replace no disk before the controller is trusted again"
+  - text: "Do not replace any disk until you have checked the controller"
 press:
-  - text: "Cool the controller, seat it and its cables anew, and update its firmware; if it goes on, replace it"
+  - text: "Check the cooling of the controller, reseat it and its cables, and update its firmware. Replace it if the errors continue"
 why: |
-  All disks behind it stand still at once: pools are suspended, guests hang, and an armed node may be reset.
+  A controller failure can stall all attached disks at once. Pools may be suspended, guests may hang, and a node with
+  active HA may be reset.
 not_to_confuse:
-  - "A controller that is reset once while the node starts."
+  - "A single controller reset during boot."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -1,7 +1,7 @@
 id: disk-errors
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} had I/O errors"
-summary: '{node} logged errors for disk {disk.fields.dev}[[, first at {disk.start}]] ({disk.fields.count} lines)[[: "{disk.quote}"]].'
+summary: '{node} logged errors for disk {disk.fields.dev}[[, first logged at {disk.start}]][[: "{disk.quote}"]].'
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "had I/O errors"
@@ -14,34 +14,34 @@ criticality: high
 severity_reason: "I/O errors can lose data and often precede a disk failure"
 confidence: 0.9
 confidence_when:
-  - {add: -0.15, because: "only one error was logged", when: {all: [{state: disk.failing, where: {dev: "{disk.fields.dev}", count: {below: 2}}, on: same, between: [disk.start, disk.start]}]}}
+  - {add: -0.15, because: "the error was isolated", when: {all: [{state: disk.failing, where: {dev: "{disk.fields.dev}", count: {below: 2}}, on: same, between: [disk.start, disk.start]}]}}
 check: "Disk I/O errors"
 per: node
 merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: ""}, on: same}
 look:
-  - text: "See how healthy the disk is"
+  - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
     command: "smartctl -x /dev/{disk.fields.dev}"
     where: {dev: {contains: [sd, nvme, hd]}}
-    expect: "Reallocated, pending or uncorrectable sectors: the disk is failing. Only CRC errors: the cable or the slot."
-  - text: "Find the disk behind {disk.fields.dev}"
+    expect: "no reallocated, pending or uncorrectable sectors. These indicate a failing disk, while CRC errors alone indicate the cable or slot."
+  - text: "Identify the disk on port {disk.fields.dev}"
     on: "{node}"
     command: "ls -l /sys/block | grep {disk.fields.dev}/"
     where: {dev: {contains: ata}}
-    expect: "The last word of the line is its name; `smartctl -x` then shows its health."
+    expect: "a line that ends with the device name. Run `smartctl -x` on that device to check its health."
 hold:
-  - text: "On a pool without redundancy start no scrub and no full backup before the most important data is copied"
+  - text: "Do not start a scrub or a full backup on a pool without redundancy until you have copied the most important data"
 press:
-  - text: "Copy what matters, then replace the disk, its cable or its slot, whichever the counters point to"
+  - text: "Copy the important data, then replace the disk, cable or slot, depending on the SMART counters"
     follows_check: true
 why: |
-  A dying disk slows its whole pool down first; without redundancy it takes data with it.
+  A failing disk can slow down its entire pool. Without redundancy, its failure loses data.
 not_to_confuse:
-  - "Errors of disks that lie behind a lost iSCSI or multipath storage: there the path failed."
-  - "A DVD drive without a disc, an empty SATA port."
-  - "Several disks at once: then what they share is at fault."
+  - "Errors on iSCSI or multipath disks, which indicate a failed path."
+  - "An optical drive without a disc, or an empty SATA port."
+  - "Errors on several disks at once, which suggest a shared component."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
 examples:

@@ -1,7 +1,7 @@
 id: disk-unhealthy
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} reported {disk.fields.how}"
-summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] on {node} reported {disk.fields.how}[[: {disk.fields.detail}]].[[ The first warning is from {disk.start}.]]"
+summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] on {node} reported {disk.fields.how}[[: {disk.fields.detail}]].[[ The first warning in these logs is from {disk.start}.]]"
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "reported {disk.fields.how} (SMART)"
@@ -18,7 +18,7 @@ phrases:
     silent: "no readable health data"
 course: fault
 criticality: high
-severity_reason: "SMART predicts that the disk will fail"
+severity_reason: "SMART reports a sign of disk failure"
 criticality_when:
   - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, worn, hot, silent]}, on: same}}
   - {to: low, because: "only error counters have risen", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
@@ -29,21 +29,22 @@ merge: 1d
 find:
   - {as: disk, state: disk.unhealthy, on: same}
 look:
-  - text: "Read the disk's own report"
+  - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
     command: "smartctl -x /dev/{disk.fields.dev}"
     where: {dev: {contains: [sd, nvme, hd]}}
-    expect: "Pending, reallocated or uncorrectable sectors that grow, or `Percentage Used` above 100: it has to go."
+    expect: "no rising counts of pending, reallocated or uncorrectable sectors, and `Percentage Used` below 100. Otherwise, replace the disk."
 hold:
-  - text: "Pull no disk before its serial number says that it is this one"
+  - text: "Do not unplug a disk until you have identified it by its serial number"
 press:
-  - text: "Copy what lies on {disk.fields.dev} alone, then replace the disk; in a pool with redundancy replace it there"
+  - text: "Copy any data that is stored only on {disk.fields.dev}, then replace the disk. In a redundant pool, use the pool's replacement procedure"
     haste: unprotected
 why: |
-  A disk that reports this may work for months or fail tonight. While its pool has another copy, replacing it costs nothing but the disk.
+  A disk with SMART warnings can work for months or fail at any time. Replacing it is safest while its pool still has
+  redundancy.
 not_to_confuse:
   - "Changes of normal attributes, such as the temperature, which smartd also logs."
-  - "CRC errors: they come from the cable or the slot."
+  - "CRC errors, which are caused by the cable or slot."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
 examples:

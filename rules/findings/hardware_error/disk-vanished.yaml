@@ -1,7 +1,7 @@
 id: disk-vanished
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} disappeared"
-summary: 'The kernel of {node} lost disk {disk.fields.dev}[[ at {disk.start}]] without logging an I/O error first[[: "{disk.quote}"]]. The disk was probably removed, or its cable, slot or power failed.'
+summary: 'The kernel of {node} lost disk {disk.fields.dev}[[ at {disk.start}]][[: "{disk.quote}"]]. The disk may have been removed, or its cable, slot or power may have failed.'
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "disappeared"
@@ -18,19 +18,20 @@ merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: "yes"}, on: same}
 look:
-  - text: "See which disks are there, by their serial numbers"
+  - text: "List the disks on {node} with their serial numbers"
     on: "{node}"
     command: "lsblk -o NAME,SIZE,MODEL,SERIAL"
-    expect: "One is missing: somebody pulled it, or it has no contact or no power. All are there: it came back, maybe under another name."
+    expect: "all disks are listed, possibly under new names. A missing disk was removed or has lost its connection or power."
 hold:
-  - text: "Do not throw the disk away before its own report (`smartctl -x`) says that it is at fault"
+  - text: "Do not discard the disk unless its SMART data (`smartctl -x`) shows a fault"
 press:
-  - text: "If nobody pulled it on purpose, put it back or change its cable or slot, and see that its pool takes it again"
+  - text: "If the disk was not removed intentionally, reconnect it or change its cable or slot, and check that it rejoins its pool"
     follows_check: true
 why: |
-  A disk that dies mostly says so first, with errors and resets. One that goes without a word was pulled, perhaps in place of its neighbour, or lost its contact.
+  A failing disk usually logs errors and resets first. A disk that disappears without them was often unplugged,
+  possibly by mistake, or lost its connection.
 not_to_confuse:
-  - "A disk that was taken out of its pool first and then pulled: that is an exchange."
+  - "A planned replacement, where the disk is removed from its pool before it is unplugged."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs
 examples:

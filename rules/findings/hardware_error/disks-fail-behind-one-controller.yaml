@@ -1,13 +1,13 @@
 id: disks-fail-behind-one-controller
 class: hardware_error
 title: "All failing disks on {node} share one controller"
-summary: "{part.fields.number} disks on {node} ({part.fields.disks}) had errors in {part.fields.count} episodes[[, the first at {part.start}]]. They share controller {part.fields.device}, while {part.fields.well} disks on other controllers had none. Suspect that controller, its cables or its power supply rather than the disks."
+summary: "{part.fields.number} disks on {node} ({part.fields.disks}) had repeated errors[[, first logged at {part.start}]]. They share controller {part.fields.device}, and no errors were detected on {part.fields.well} disks on other controllers. Suspect that controller, its cables or its power supply rather than the disks."
 headline:
   subject: "{part.fields.number} disks on controller {part.fields.device}[[ of {node}]]"
   says: "had I/O errors"
   since: "have had I/O errors"
   now: "have I/O errors"
-  consequence: "Suspect the controller, because no other disk had errors."
+  consequence: "Suspect the controller, because no errors were detected on other disks."
   reason: "the disks on controller {part.fields.device}[[ of {elsewhere}]] had I/O errors"
   weight: 10
 course: fault
@@ -20,17 +20,18 @@ per: node
 find:
   - {as: part, state: controller.suspect, on: same}
 look:
-  - text: "See which disk hangs on which controller, and the errors of the links"
+  - text: "List the disks by controller, and review the link errors"
     on: "{node}"
     command: "ls -l /dev/disk/by-path/; journalctl _TRANSPORT=kernel --no-pager | grep -E 'ata[0-9]+.*(exception|SError)' | tail -n 50"
 hold:
-  - text: "Replace no disk before the controller is checked: a new disk would fail the same way"
+  - text: "Do not replace any disk until you have checked the controller"
 press:
-  - text: "Check the cables, the cooling and the power of that controller, or hang the disks on another one; then see whether errors go on"
+  - text: "Check the cables, cooling and power of the controller, or move the disks to another controller. Then check whether the errors continue"
 why: |
-  Disks of different makers and age do not fail together. Whoever replaces them one by one risks the pool at each rebuild.
+  Independent disks rarely fail together. Replacing them one by one does not fix a controller fault and puts the pool
+  at risk during each rebuild.
 not_to_confuse:
-  - "One disk that fails: its own health tells."
+  - "A single failing disk, which its SMART data identifies."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
 examples:

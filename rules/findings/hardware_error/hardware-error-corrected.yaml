@@ -18,16 +18,16 @@ find:
   - {as: part, event: hardware.error_part, on: same, between: [error.start - 2s, error.start + 2s], optional: true}
   - {as: seldom, absence: {event: memory_error, where: {kind: CE}, count: 5, on: same, between: [error.start - 1d, error.start + 1d]}, coverage: best_effort}
 look:
-  - text: "Find the module that has the errors, and how many"
+  - text: "Check the error counts of the memory modules"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_ce_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
-    expect: "One module with a rising number is failing; a single error means nothing."
+    expect: "counts that do not rise. A module with a rising count is failing, while a single corrected error is harmless."
 hold: []
 press: []
 later:
-  - text: "Replace the module if its errors go on"
+  - text: "Replace the memory module if its errors continue"
 why: |
-  Memory with ECC repairs single bits by itself. Only many errors of one module announce a failure.
+  ECC memory corrects single-bit errors automatically. Repeated errors in one module indicate that it is failing.
 not_to_confuse:
   - "Errors that could not be corrected."
 references:

@@ -19,16 +19,16 @@ merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: interrupt}, on: same}
 look:
-  - text: "See which devices share the interrupt"
+  - text: "Check which devices share the interrupt"
     on: "{node}"
     command: "grep -w {part.fields.device} /proc/interrupts"
-    expect: "The names at the end of the line: these devices are slow or dead."
+    expect: "the affected devices are listed at the end of the line."
 hold: []
 press:
-  - text: "If a guest has one of these devices passed through, take it away from the guest or move the card to another slot, then restart {node} when it suits"
+  - text: "If a device on this interrupt is passed through, remove it from the guest or move it to another slot. Then reboot {node} in a maintenance window"
     follows_check: true
 why: |
-  A disk controller or network card without its interrupt answers after seconds or never.
+  A disk controller or NIC whose interrupt is disabled responds very slowly or not at all.
 not_to_confuse:
   - "Spurious interrupts that the kernel only counts."
 references:

@@ -1,7 +1,7 @@
 id: machine-check
 class: hardware_error
 title: "{node} reported a hardware error (machine check)"
-summary: "The CPU, memory or chipset of {node} reported a machine check[[, first at {error.start}]] ({times} times)."
+summary: "The CPU, memory or chipset of {node} reported a machine check[[, first logged at {error.start}]]."
 headline:
   says: "reported a hardware error (machine check)"
   since: "has reported hardware errors (machine checks)"
@@ -20,19 +20,20 @@ find:
   - {as: error, event: [hardware_error, hardware.machine_check], on: same}
   - {as: grave, absence: {any: [{event: hardware.error_corrected, on: same, between: [error.start - 2s, error.start + 2s]}, {event: memory_error, where: {kind: CE}, on: same, between: [error.start - 2s, error.start + 2s]}]}, coverage: best_effort}
 look:
-  - text: "Read what the processor reported, and for which part"
+  - text: "Review the machine check messages to identify the component"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {error.start} --no-pager | grep -i 'hardware error' | head -n 100"
-  - text: "Read the event log of the management controller (BMC) of {node}, on its own web page"
+  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
 hold: []
 press:
-  - text: "Move the guests of {node} away before its memory and processor are tested"
+  - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
 later:
-  - text: "Update firmware and microcode of {node}; many machine checks are known faults"
+  - text: "Update the firmware and CPU microcode of {node}, which can fix known causes of machine checks"
 why: |
-  Errors that are corrected come before those that are not: then the kernel panics or data is wrong.
+  A machine check reports an error that the hardware detected. An uncorrected error can cause a kernel panic or
+  corrupt data.
 not_to_confuse:
-  - "Lines of the kernel that only announce its machine-check support at boot."
+  - "Boot messages that only announce machine check support."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_firmware_cpu
 examples:

@@ -1,7 +1,7 @@
 id: memory-corrected-often
 class: hardware_error
 title: "The memory of {node} had repeated corrected errors"
-summary: "The memory controller of {node} repeatedly corrected errors[[ from {error.start} to {error.end}]] ({error.count} reports)[[: {error.fields.label}]]."
+summary: "The memory controller of {node} repeatedly reported corrected errors[[ from {error.start} to {error.end}]] (at least {error.count} reports)[[: {error.fields.label}]]."
 headline:
   subject: "The memory[[ of {node}]]"
   says: "had repeated corrected ECC errors"
@@ -23,16 +23,16 @@ find:
     count: 5
     within: 1d
 look:
-  - text: "Find the module that has the errors, and what it is"
+  - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_[clu]*; dmidecode -t memory"
-    expect: "`ce` counts corrected errors, `ue` those that could not be corrected. One module with a rising number is failing."
+    expect: "all `ce` (corrected) and `ue` (uncorrected) counts are 0. A module with a rising count is failing."
 hold: []
 press: []
 later:
-  - text: "Replace the module before its errors can no longer be corrected"
+  - text: "Replace the memory module before its errors become uncorrectable"
 why: |
-  A module that corrects many errors is the one that fails next.
+  Frequent corrected errors in one module often precede its failure.
 not_to_confuse:
   - "A single corrected error."
 references:

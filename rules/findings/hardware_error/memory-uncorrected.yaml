@@ -19,16 +19,17 @@ merge: 1h
 find:
   - {as: error, event: [memory_error, hardware.memory_failure], where: {kind: {not: CE}}, on: same}
 look:
-  - text: "Find the module that has the errors, and what it is"
+  - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_{ce,ue}_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
-    expect: "The module whose `ue_count` is above 0."
+    expect: "every `ue_count` is 0. A module with a higher count is faulty."
 hold:
-  - text: "Start no further guests on {node}: what they write may be wrong"
+  - text: "Do not start more guests on {node}, because they may write corrupted data"
 press:
-  - text: "Move the guests of {node} away, then replace the module"
+  - text: "Migrate the guests away from {node}, then replace the memory module"
 why: |
-  What stood in that memory is wrong; the kernel kills whoever uses it, or panics.
+  An uncorrected error corrupts the contents of the affected memory. The kernel kills the process that uses it, or
+  panics.
 not_to_confuse:
   - "Single corrected errors (CE)."
 references:

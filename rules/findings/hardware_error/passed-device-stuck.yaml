@@ -18,17 +18,17 @@ merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: passed}, on: same}
 look:
-  - text: "See what the device is and which guest has it"
+  - text: "Identify the device and the guest that it is assigned to"
     on: "{node}"
     command: "lspci -nnk; grep -r hostpci /etc/pve/qemu-server"
     allow: {program: "pciutils comes with Proxmox VE"}
 hold: []
 press:
-  - text: "Shut the guests of {node} down or move them away, switch the node off for a moment and on again"
+  - text: "Shut down or migrate the guests of {node}, then power-cycle the node"
 why: |
-  Many graphics cards cannot be reset by software. Each stop or restart of the guest can leave them like this.
+  Many GPUs cannot be reset by software. Stopping or restarting the guest can leave such a device unresponsive.
 not_to_confuse:
-  - "A device that is ready after some seconds of waiting."
+  - "A device that becomes ready after a few seconds."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_pci_passthrough
 examples:

@@ -1,7 +1,7 @@
 id: pcie-errors
 class: hardware_error
 title: "PCIe device[[ {part.fields.device}]] on {node} reported bus errors"
-summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for device {part.fields.device}]][[, first at {part.start}]] ({part.fields.count} lines)[[: "{part.quote}"]].'
+summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for device {part.fields.device}]][[, first logged at {part.start}]][[: "{part.quote}"]].'
 headline:
   subject: "PCIe device[[ {part.fields.device}]][[ on {node}]]"
   says: "reported {part.fields.how} bus errors"
@@ -21,17 +21,17 @@ criticality_when:
 find:
   - {as: part, state: device.failing, where: {kind: pcie, how: {not: few}}, on: same}
 look:
-  - text: "See what the device is, and what hangs below it"
+  - text: "Identify the PCIe device and any devices connected through it"
     on: "{node}"
     command: "lspci -tv; lspci -s {part.fields.device} -v"
     allow: {program: "pciutils comes with Proxmox VE"}
 hold: []
 press:
-  - text: "Seat the card and its riser anew, try another slot, and update firmware; if power saving is the reason, the kernel option `pcie_aspm=off` ends it"
+  - text: "Reseat the device and its riser, try another slot, and update the firmware. If power management causes the errors, set the kernel option `pcie_aspm=off`"
 why: |
-  A card whose errors cannot be corrected drops out: a network card, a controller or an NVMe drive with all that hangs on it.
+  Uncorrected PCIe errors can take a NIC, controller or NVMe drive offline, along with everything that depends on it.
 not_to_confuse:
-  - "A few corrected errors: the bus repeats what was damaged."
+  - "A few corrected errors, which the bus handles by retransmitting."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

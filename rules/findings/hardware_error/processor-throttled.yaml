@@ -1,7 +1,7 @@
 id: processor-throttled
 class: hardware_error
 title: "The CPUs of {node} were thermally throttled"
-summary: "The CPUs of {node} repeatedly reduced their clock speed because of high temperature[[ from {heat.start} to {heat.end}]] ({heat.count} reports)."
+summary: "The CPUs of {node} repeatedly reported thermal throttling[[ from {heat.start} to {heat.end}]]."
 headline:
   subject: "The CPUs[[ of {node}]]"
   says: "overheated and were throttled"
@@ -22,19 +22,19 @@ find:
     count: 20
     within: 1h
 causes:
-  - {name: heat, cause: thermal, prior: 1.0, decided_by: "fans, dust, the room's temperature, and the firmware's power limits"}
+  - {name: heat, cause: thermal, prior: 1.0, decided_by: "the fans, air filters, room temperature and firmware power limits"}
 look:
-  - text: "See how warm {node} is now; the management controller's web page shows the fans"
+  - text: "Check the temperatures of {node}, and check its fans in the BMC"
     on: "{node}"
     command: "grep . /sys/class/thermal/thermal_zone*/temp"
-    expect: "Thousandths of a degree: above 90000 the processor slows down."
+    expect: "values below 90000 (90 °C). CPUs are typically throttled above that."
 hold: []
 press: []
 later:
-  - text: "Clean the fans and filters of {node}, and look at the temperature of the room"
+  - text: "Clean the fans and air filters of {node}, and check the room temperature"
 why: |
-  A throttled host is slow at the moment of its highest load: corosync and the HA daemons get their turn late, and the next step is a shutdown for
-  heat.
+  Throttling slows a node down under load, which can delay corosync and the HA services. If the temperature keeps
+  rising, the node shuts down.
 not_to_confuse:
   - "A few reports under full load."
 references:

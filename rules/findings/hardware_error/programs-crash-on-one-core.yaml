@@ -1,13 +1,13 @@
 id: programs-crash-on-one-core
 class: hardware_error
 title: "Processes on {node} crashed on the same CPU core"
-summary: "Different processes on {node} ({core.fields.programs}) crashed {core.fields.count} times[[ from {core.start} to {core.end}]] on the same core: core {core.fields.core}, CPU {core.fields.cpu}. A software bug would crash on any core, so suspect the processor."
+summary: "Different processes on {node} ({core.fields.programs}) crashed at least {core.fields.count} times[[ from {core.start} to {core.end}]] on the same core (core {core.fields.core}, CPU {core.fields.cpu}). A software bug would affect any core, so suspect the CPU."
 headline:
   subject: "Processes[[ on {node}]]"
   says: "crashed repeatedly on one core (CPU {core.fields.cpu})"
   since: "have been crashing on one core (CPU {core.fields.cpu})"
   now: "are crashing on one core (CPU {core.fields.cpu})"
-  consequence: "The processor is probably faulty."
+  consequence: "The CPU is probably faulty."
   reason: "a CPU core[[ of {elsewhere}]] malfunctioned"
   weight: 12
 course: fault
@@ -20,18 +20,18 @@ per: node
 find:
   - {as: core, state: processor.suspect, on: same}
 look:
-  - text: "See which programs crashed, and on which CPU"
+  - text: "List the crashed processes and the CPUs that they ran on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep 'likely on CPU'"
-    expect: "Nearly all lines name one core: it is the processor."
+    expect: "no single core stands out. If nearly all lines name one core, suspect the CPU."
 hold:
-  - text: "Do not trust what {node} computed or wrote since then: check file systems and backups"
+  - text: "Do not trust data that {node} has written since the first crash until you have checked its file systems and backups"
 press:
-  - text: "Move the guests of {node} to other nodes, then update its firmware and microcode and test the processor; if programs go on crashing there, replace it"
+  - text: "Migrate the guests away from {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
 why: |
-  A core that computes wrongly damages data long before it stops the node, and no log says so directly.
+  A faulty core can silently corrupt data long before it crashes the node.
 not_to_confuse:
-  - "One program that crashes again and again: there its own fault is likelier."
+  - "A single process that crashes repeatedly, which suggests a software bug."
 references:
   - https://docs.kernel.org/arch/x86/index.html
 examples:

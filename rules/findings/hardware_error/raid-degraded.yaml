@@ -1,7 +1,7 @@
 id: raid-degraded
 class: hardware_error
 title: "{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}"
-summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}[[, first at {store.start}]][[ ({store.fields.devices})]][[: "{store.quote}"]].'
+summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}[[, first logged at {store.start}]][[ ({store.fields.devices})]][[: "{store.quote}"]].'
 headline:
   subject: "{store.fields.kind} {store.fields.storage}[[ on {node}]]"
   says: "reported {store.fields.how}"
@@ -23,19 +23,19 @@ merge: 1h
 find:
   - {as: store, state: storage.degraded, where: {kind: [raid, btrfs]}, on: same}
 look:
-  - text: "See which disk is missing, and whether the array is being rebuilt"
+  - text: "Check which disk is missing and whether the array is rebuilding"
     on: "{node}"
     command: "cat /proc/mdstat; lsblk -o NAME,MODEL,SERIAL,SIZE"
-    expect: "`[UU]`: whole. `[U_]`: a disk is missing. `recovery`: wait for its end."
+    expect: "`[UU]` for a complete array. `[U_]` means that a disk is missing, and `recovery` means that a rebuild is in progress."
 hold:
-  - text: "Pull no disk before its serial number says that it is the broken one"
+  - text: "Do not unplug a disk until you have identified it by its serial number"
 press:
-  - text: "Replace the disk; an array of a RAID controller is rebuilt by the controller's own program"
+  - text: "Replace the failed disk. For hardware RAID, rebuild the array with the controller's management tool"
     haste: unprotected
 why: |
-  The next disk that fails may take the array with it.
+  An array that has lost its redundancy does not survive another disk failure.
 not_to_confuse:
-  - "A check of the array, which is due every month."
+  - "The routine monthly check of an array."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -1,7 +1,7 @@
 id: several-disks-fail
 class: hardware_error
 title: "{disk.fields.number} disks on {node} had I/O errors at the same time"
-summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of each other[[, starting at {disk.start}]]. Disks rarely fail together, so suspect a shared controller, cable, backplane or power supply."
+summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of each other[[, first logged at {disk.start}]]. Disks rarely fail together, so suspect a shared controller, cable, backplane or power supply."
 headline:
   subject: "Disks {disk.fields.devs}[[ on {node}]]"
   says: "failed together"
@@ -20,21 +20,21 @@ merge: 1h
 find:
   - {as: disk, state: disk.failing_together, on: same}
 look:
-  - text: "See which controller each of them hangs on"
+  - text: "Check which controller each disk is attached to"
     on: "{node}"
     command: "ls -l /dev/disk/by-path/; lsblk -o NAME,HCTL,TRAN,MODEL,SERIAL"
-    expect: "One PCI address or host number for all of them: that controller, its cable or its backplane."
-  - text: "See what the kernel said first"
+    expect: "the same PCI address or host number for all affected disks if they share a controller, cable or backplane."
+  - text: "Review the first kernel messages about the errors"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {disk.start} --no-pager | head -n 100"
 hold:
-  - text: "Replace no disk, and start no rebuild, before the shared part is checked: the disks are probably good"
+  - text: "Do not replace any disk or start a rebuild until you have checked the shared components. The disks may be healthy"
 press:
-  - text: "Check cables, backplane, power supply and the controller's temperature and firmware"
+  - text: "Check the cables, backplane and power supply, and the temperature and firmware of the controller"
 why: |
-  A controller, cable or supply that fails takes all its disks along; a pool can lose more devices than it bears.
+  A failing controller, cable or power supply affects all of its disks, which can exceed the redundancy of a pool.
 not_to_confuse:
-  - "Disks behind one lost network storage."
+  - "Disks of a network storage that became unreachable."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
 examples:

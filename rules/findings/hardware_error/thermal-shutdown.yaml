@@ -17,17 +17,17 @@ find:
 causes:
   - {name: thermal, cause: thermal, prior: 1.0, decided_by: "the fans, the room temperature and the BMC's event log"}
 look:
-  - text: "Once {node} is on, see how warm it is; the management controller's web page shows the fans"
+  - text: "Check the temperatures of {node}, and check its fans in the BMC"
     on: "{node}"
     command: "grep . /sys/class/thermal/thermal_zone*/temp"
-    expect: "Thousandths of a degree: above 90000 it will soon go off again."
+    expect: "values below 90000 (90 °C). CPUs are typically throttled above that."
 hold: []
 press:
   - text: "Check the fans, air filters and room temperature of {node} before you start guests on it"
 why: |
-  The power-off is orderly for the hardware and not for the guests.
+  A thermal shutdown protects the hardware, but may not leave guests enough time to shut down cleanly.
 not_to_confuse:
-  - "A processor that is throttled for a moment."
+  - "Brief thermal throttling of a CPU."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:

@@ -1,7 +1,7 @@
 id: usb-hub-drops-devices
 class: hardware_error
 title: "USB devices on one hub of {node} disconnected repeatedly"
-summary: "{hub.fields.number} USB devices on {node} ({hub.fields.ports}) disconnected and reconnected {hub.fields.count} times[[ from {hub.start} to {hub.end}]]. All are attached to hub {hub.fields.hub}. Suspect that hub, its cable or its power supply rather than the devices."
+summary: "{hub.fields.number} USB devices on {node} ({hub.fields.ports}) repeatedly disconnected and reconnected[[ from {hub.start} to {hub.end}]]. All are attached to hub {hub.fields.hub}. Suspect that hub, its cable or its power supply rather than the devices."
 headline:
   subject: "USB hub {hub.fields.hub}[[ on {node}]]"
   says: "repeatedly disconnected {hub.fields.number} devices"
@@ -19,17 +19,17 @@ per: node
 find:
   - {as: hub, state: hub.suspect, on: same}
 look:
-  - text: "See what hangs on that hub"
+  - text: "List the devices on the hub"
     on: "{node}"
     command: "grep . /sys/bus/usb/devices/{hub.fields.hub}*/product"
 hold:
-  - text: "Replace no USB disk before the hub is checked: a new one would fall off the same way"
+  - text: "Do not replace any USB disk until you have checked the hub"
 press:
-  - text: "Plug the devices into ports of the machine itself, or give the hub a power supply of its own; then see whether they still fall off"
+  - text: "Connect the devices directly to the node, or use a powered hub. Then check whether the disconnects continue"
 why: |
-  A disk that falls off while it is written to loses what was on its way. Devices of several makers do not all fail by themselves.
+  A disk that disconnects during a write can lose data. Independent devices rarely fail together.
 not_to_confuse:
-  - "One device alone that falls off: then suspect it, its cable or its port."
+  - "A single device that disconnects, which suggests a fault in that device, its cable or its port."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_usb_passthrough
 examples:

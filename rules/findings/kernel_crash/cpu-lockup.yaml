@@ -1,7 +1,7 @@
 id: cpu-lockup
 class: kernel_crash
 title: "The kernel of {node} reported a CPU lockup or stall"
-summary: "The kernel of {node} reported a CPU lockup or RCU stall[[ from {stuck.start} to {stuck.end}]] ({times} times)."
+summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, first at {stuck.start}]]."
 headline:
   says: "reported a CPU lockup or stall"
   reason: "a CPU[[ of {elsewhere}]] stalled"
@@ -23,7 +23,7 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "the node is itself a virtual machine", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same}
-    decided_by: "load, steal time and memory pressure of that minute"
+    decided_by: "the load, steal time and memory pressure at that time"
   - name: kernel
     cause: unknown
     prior: 0.3
@@ -35,7 +35,7 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "storage stalled or failed at that time", state: [storage.slow, storage.offline, disk.failing], on: same, between: [stuck.start - 10m, stuck.start + 1m]}
-    decided_by: "latency of the disks at that time"
+    decided_by: "the disk latency at that time"
   - name: hardware
     cause: hardware
     prior: -0.5
@@ -43,19 +43,19 @@ causes:
       - {weight: 2.5, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check, thermal_throttle], on: same, between: [stuck.start - 1h, stuck.start + 10m]}
     decided_by: "the BMC's event log"
 look:
-  - text: "Read the call traces: they name what the processors were stuck in"
+  - text: "Review the call traces to see where the CPUs were stuck"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {stuck.start} --no-pager | grep -A30 -i -E 'lockup|stall' | head -n 200"
-    expect: "One driver or file system in all traces: look there. A different one in each: the node was starved, or its hardware is failing."
+    expect: "the same driver or file system in all traces if that component is at fault. Varying traces suggest an overloaded node or failing hardware."
 hold:
-  - text: "Put nothing important on {node} until the reason is known: with HA a lockup of a minute resets it"
+  - text: "Do not run important guests on {node} until the cause is known. With HA, a lockup of one minute resets the node"
 press:
-  - text: "Take load from {node}: move its guests away while it still answers"
+  - text: "Migrate guests away from {node} while it still responds"
     while: lasting
 why: |
-  While processors are stuck, corosync loses its token and HA's daemons do not feed the watchdog.
+  While CPUs are stuck, corosync can miss its token, and the HA services may fail to update the watchdog.
 not_to_confuse:
-  - "The HA watchdog (watchdog-mux): the kernel's lockup detector only shares its name."
+  - "The HA watchdog (watchdog-mux), which is unrelated to the kernel's lockup detector."
 references:
   - https://pve.proxmox.com/wiki/Proxmox_VE_Kernel
 examples:

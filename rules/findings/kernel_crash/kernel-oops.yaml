@@ -26,27 +26,27 @@ causes:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same}
     decided_by: "a memory test, and whether each oops is in a different place"
 look:
-  - text: "Read the fault: its first lines name the place, and the modules that were in it"
+  - text: "Review the oops, whose first lines name the function and the modules involved"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {oops.start} --no-pager | head -n 60"
-  - text: "See which kernel runs, and which others are installed"
+  - text: "Check which kernel is running and which kernels are installed"
     on: "{node}"
     command: "uname -r; proxmox-boot-tool kernel list"
 hold:
-  - text: "Do not give {node} more guests before it was rebooted: the fault may have left locks behind"
+  - text: "Do not start more guests on {node} until it has been rebooted, because an oops can leave kernel locks held"
     where: {rebooted: {not: "yes"}}
 press:
-  - text: "Move the guests of {node} away, then reboot it"
+  - text: "Migrate the guests away from {node}, then reboot it"
     where: {rebooted: {not: "yes"}}
 later:
-  - text: "If this began with a new kernel, boot the one before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`), and report the fault"
+  - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     where: {function: {not: sysrq_handle_crash}}
     follows_check: true
 why: |
-  After an oops parts of the kernel may hang for ever: storage, a guest, or `reboot` itself.
+  After an oops, storage I/O, guests or even a reboot can hang indefinitely.
 not_to_confuse:
-  - "`traps:` or `segfault` of a program: a crash in user space."
-  - "A WARNING with a call trace: the kernel goes on as before."
+  - "`traps:` or `segfault` messages, which report a crash in user space."
+  - "A WARNING with a call trace, after which the kernel continues normally."
 references:
   - https://pve.proxmox.com/wiki/Proxmox_VE_Kernel
 examples:

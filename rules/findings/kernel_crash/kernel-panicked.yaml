@@ -34,25 +34,25 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [panic.start - 1d, panic.start]}
-    decided_by: "the BMC's event log, a memory test"
+    decided_by: "the BMC's event log and the result of a memory test"
 look:
   - text: "Check who or what wrote to /proc/sysrq-trigger on {node}, or sent SysRq from its console"
     on: "{node}"
     where: {reason: {contains: sysrq}}
-  - text: "See what the firmware saved of the panic"
+  - text: "Check whether {node} saved a kernel crash record"
     on: "{node}"
     command: "ls -l /var/lib/systemd/pstore /sys/fs/pstore"
-    expect: "Files named `dmesg-...` hold the last kernel messages: add them to the bundle. Empty: nothing was saved."
+    expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
 hold: []
 press: []
 later:
-  - text: "If this began with a new kernel, boot the one before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`)"
+  - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     where: {reason: {not: "sysrq triggered crash"}}
     follows_check: true
 why: |
-  Nothing runs after a panic; with `kernel.panic` set the node reboots by itself, and all its guests were cut off.
+  A kernel panic stops the node and all of its guests. If `kernel.panic` is set, the node reboots automatically.
 not_to_confuse:
-  - "A reset by the watchdog, after which no panic line is found."
+  - "A watchdog reset, which leaves no panic message."
 references:
   - https://pve.proxmox.com/wiki/Proxmox_VE_Kernel
 examples:

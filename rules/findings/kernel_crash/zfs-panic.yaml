@@ -20,18 +20,19 @@ merge: 10m
 find:
   - {as: panic, event: zfs_panic, on: same}
 look:
-  - text: "Read the panic and the lines before it"
+  - text: "Review the panic message and the kernel messages before it"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --until {panic.end} -n 100 --no-pager"
 hold:
-  - text: "If the panic comes back when the pool is imported, import it read-only and copy the data off before anything else is tried"
+  - text: "Do not import the pool read-write if the panic recurs on import. Import it read-only and copy the data off first"
 press:
-  - text: "Move the guests of {node} to other nodes, then reboot it: threads that touched the pool hang until then"
+  - text: "Migrate the guests away from {node}, then reboot it to release any threads that hang on the pool"
 later:
-  - text: "If this began with an upgrade, boot the kernel before once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`)"
+  - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     follows_check: true
 why: |
-  The pool looks fine, but what hangs on it never ends; a clean shutdown hangs as well.
+  After a ZFS panic, the pool can appear healthy while I/O to it hangs indefinitely. A clean shutdown can hang as
+  well.
 not_to_confuse:
   - "A suspended pool, whose devices failed."
 references:

@@ -19,22 +19,22 @@ find:
 start: stop.start
 end: stop.end
 look:
-  - text: "See who stopped it"
+  - text: "Check who stopped corosync on {node}"
     on: "{node}"
     command: "journalctl --until {stop.start} -n 100 --no-pager"
 hold:
-  - text: "Before corosync is stopped on a node, make sure that HA is idle there: an armed node is reset 60 s later"
+  - text: "Do not stop corosync on a node where HA is active, because the watchdog resets that node after 60 s"
 press:
-  - text: "Start corosync on {node} again as soon as the work there is done"
+  - text: "Start corosync on {node} again as soon as the maintenance is complete"
     on: "{node}"
     command: "systemctl start corosync"
     while: lasting
     haste: unprotected
 why: |
-  A clean stop is announced to the others (`was shut down by sysadmin`) or at least leaves without a lost token. The links go down
-  about a second later; that is no link failure.
+  When corosync stops cleanly, it notifies the other nodes. They report its links as down about a second later, which
+  does not indicate a network failure.
 not_to_confuse:
-  - "A crash of corosync: then the token is lost first and systemd reports the exit."
+  - "A corosync crash, where the token is lost first and systemd reports the exit."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

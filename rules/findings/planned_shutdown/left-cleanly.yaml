@@ -1,7 +1,7 @@
 id: left-cleanly
 class: planned_shutdown
 title: "{node} left the cluster cleanly"
-summary: "{node} left the cluster cleanly[[ at {gone.start}]][[ (observed on: {gone.fields.seen_by})]]. No log of its own shows the stop. Link messages at that time are expected.[[ Its uptime shows that it has been running since {run.start}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]][[ It was removed from the cluster at {removed.at}.]]"
+summary: "{node} left the cluster cleanly[[ at {gone.start}]][[ (observed on {gone.fields.seen_by})]]. Link messages at that time are expected.[[ Its uptime shows that it has been running since {run.start}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]][[ It was removed from the cluster at {removed.at}.]]"
 headline:
   says: "{gone.fields.meanwhile}"
   reason: "the node[[ {elsewhere}]] {gone.fields.meanwhile}"
@@ -24,15 +24,16 @@ merge: 5s
 start: gone.start
 end: gone.end
 look:
-  - text: "See who stopped it"
+  - text: "Check who stopped corosync on {node}"
     on: "{node}"
     command: "journalctl -u corosync -u systemd-logind --until {gone.start} -n 100 --no-pager"
 hold: []
 press: []
 why: |
-  A node that is stopped or shut down in good order says so to the others; what they log afterwards is no fault.
+  A node that shuts down or stops corosync cleanly sends a leave message to the other nodes. The link messages that
+  follow do not indicate a fault.
 not_to_confuse:
-  - "A node that vanished: then the others log that they did not receive its leave message."
+  - "A node that failed, for which the other nodes log `Failed to receive the leave message`."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

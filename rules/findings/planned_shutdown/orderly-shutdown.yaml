@@ -1,7 +1,7 @@
 id: orderly-shutdown
 class: planned_shutdown
 title: "{node} was {end.fields.by} cleanly"
-summary: "{node} was {end.fields.by} cleanly.[[ The shutdown began at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The node's last log line is from {end.start}.]][[ It booted again at {end.end}.]] Link, quorum and fencing messages around that time are expected.[[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
+summary: "{node} was {end.fields.by} cleanly.[[ The shutdown was first logged at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The last log line of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
   says: "was {end.fields.by} {end.fields.trigger}"
   many: "were {end.fields.by} {end.fields.trigger}"
@@ -30,20 +30,21 @@ find:
 start: asked.start
 end: end.end
 look:
-  - text: "See who asked for it"
+  - text: "Check who requested the shutdown of {node}"
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager | grep -iE 'logind|shutdown|reboot|power'"
 hold: []
 press: []
 later:
-  - text: "Let the nodes of a cluster reboot one after the other: set `Unattended-Upgrade::Automatic-Reboot` to false, or another time on each of them"
+  - text: "Prevent simultaneous reboots by setting `Unattended-Upgrade::Automatic-Reboot` to false, or by using a different reboot time on each node"
     on: "{node}"
     command: "grep -rn Automatic-Reboot /etc/apt/apt.conf.d"
     where: {trigger: updates}
 why: |
-  A planned shutdown explains the noise around it; none of that noise is a fault.
+  In a cluster, a planned shutdown causes link, membership and HA messages about that node. These messages alone do
+  not indicate a fault.
 not_to_confuse:
-  - "A fence: the CRM prints `fence` and `acknowledged` after a planned power-off too."
+  - "A watchdog reset. The HA manager can also log `fence` and `acknowledged` after a planned power-off."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_shutdown_policy
 examples:

@@ -1,7 +1,7 @@
 id: removed-while-running
 class: planned_shutdown
 title: "{node} was removed from the cluster while it was running"
-summary: "`pvecm delnode` on {removed.node} removed {node} from the cluster[[ at {removed.at}]] while it was still running, and its corosync was told to exit. Without corosync, /etc/pve on {node} is read-only, and its guests cannot be started or managed."
+summary: "`pvecm delnode` on {removed.node} removed {node} from the cluster[[ at {removed.at}]] while it was still running, which terminated its corosync. Without corosync, /etc/pve is read-only, and guests cannot be started or managed."
 headline:
   says: "was removed from the cluster (pvecm delnode) while running"
   many: "were removed from the cluster (pvecm delnode) while running"
@@ -29,32 +29,33 @@ proof: [removed, killed]
 start: killed.at
 end: down.end
 causes:
-  - {name: operator, cause: operator, prior: 1.0, decided_by: "who was logged in on {removed.node} then"}
+  - {name: operator, cause: operator, prior: 1.0, decided_by: "the login records of {removed.node}"}
 look:
-  - text: "See who is a member now, and whether another node was meant that is away"
+  - text: "List the cluster members, and check whether a different node should have been removed"
     on: "{removed.node}"
     command: "pvecm nodes; ls /etc/pve/nodes"
-    expect: "A node that is gone for good but still has its vote: that one was probably meant."
+    expect: "only nodes that are in service are listed. A decommissioned node that is still listed was probably the intended one."
 hold:
-  - text: "Start no guest of {node} on another node: it still runs there, and both would write to its disks"
-  - text: "Remove no further node before {node} is a member again: each one costs a vote"
+  - text: "Do not start the guests of {node} on another node. They may still be running, and two instances would write to the same disks"
+  - text: "Do not remove another node until {node} has rejoined, because each removal costs a vote"
     forbids: ["pvecm delnode"]
 press:
-  - text: "If it was a mistake: on {removed.node}, put the entry of {node} back into the node list of /etc/pve/corosync.conf with its old `nodeid`, and raise `config_version` by one"
-    caution: "Edit a copy and move it over, as the handbook describes: a typo stops corosync on all nodes."
+  - text: "If the removal was a mistake, add {node} with its old `nodeid` to the node list in /etc/pve/corosync.conf on {removed.node}, and increment `config_version`"
+    caution: "Edit a copy and move it into place, as the Proxmox VE manual describes. A typo can stop corosync on all nodes."
     follows_check: true
     while: lasting
-  - text: "Then give {node} that file, and start its corosync"
+  - text: "Copy the corrected corosync.conf to {node} and start corosync there"
     on: "{node}"
     command: "ssh root@{removed.node} cat /etc/pve/corosync.conf > /etc/corosync/corosync.conf && systemctl start corosync"
-    caution: "Not before the entry is back: the others refuse a node that is not in their list."
+    caution: "Restore the node's entry first. The other nodes reject a node that is not in their list."
     follows_check: true
     reaches: "{removed.node}"
     while: lasting
 why: |
-  A node has to be shut down for good before it is removed. One that runs keeps its guests and its old list of members, and belongs to nobody.
+  A node must be powered off permanently before it is removed. A running node keeps its guests and its old member
+  list, but is no longer part of the cluster.
 not_to_confuse:
-  - "A node that was off when it was removed, as it should be."
+  - "A node that was powered off before it was removed, which is the correct procedure."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_remove_a_cluster_node
 examples:

@@ -1,7 +1,7 @@
 id: shut-down-by-ups
 class: planned_shutdown
 title: "{node} was shut down by its UPS monitor"
-summary: "The UPS monitor on {node} shut the node down[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The node's last log line is from {end.start}.]][[ It booted again at {end.end}.]]"
+summary: "[[The UPS reported a power failure at {battery.start}. ]]The UPS monitor on {node} requested a shutdown[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The last log line of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]]"
 headline:
   says: "was shut down by its UPS monitor"
   many: "were shut down by their UPS monitors"
@@ -17,21 +17,24 @@ per: node
 find:
   - {as: end, state: node.ended, where: {manner: clean, trigger: ups}, on: same}
   - {as: asked, state: node.stopping, on: same, between: [end.start, end.start], optional: true}
+  - {as: battery, event: ups_power_failure, on: same, between: [end.start - 1h, end.start], optional: true}
+proof: [asked, battery]
 start: asked.start
 end: end.end
 look:
-  - text: "Read what the UPS monitor saw before it gave the order"
+  - text: "Review the messages of the UPS monitor before the shutdown"
     on: "{node}"
     command: "journalctl --until {end.start} -n 2000 --no-pager | grep -iE 'ups|battery'"
-    expect: "`on battery`: the mains had failed. `Communications ... lost`: only the UPS or the network to it was gone."
+    expect: "`on battery` if utility power failed, and `Communications ... lost` if the UPS or its server became unreachable."
 hold: []
 press: []
 later:
-  - text: "Give the UPS's server and the switch on the way to it power from the same UPS: a monitor that loses contact while on battery takes the battery for empty"
+  - text: "Connect the UPS server and the switches on the path to it to the UPS. A monitor that loses contact during a power failure assumes that the battery is empty"
 why: |
-  A UPS monitor shuts a node down when the battery runs low, and also when it cannot ask a UPS that was last seen on battery.
+  A UPS monitor shuts a node down when the battery runs low, or when it loses contact with a UPS that was last seen on
+  battery.
 not_to_confuse:
-  - "A shutdown that somebody ordered."
+  - "A shutdown that an administrator requested."
 references:
   - https://networkupstools.org/docs/man/upsmon.html
 examples:

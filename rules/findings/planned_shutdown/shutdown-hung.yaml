@@ -1,7 +1,7 @@
 id: shutdown-hung
 class: planned_shutdown
 title: "{node} hung during a planned shutdown"
-summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The node's last log line is from {hung.start}[[, and {hung.fields.unit} had not stopped]]. {hung.fields.reset_by} at {hung.end}."
+summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The last log line of that boot is from {hung.start}[[, and {hung.fields.unit} had not stopped]]. {hung.fields.reset_by} at {hung.end}."
 headline:
   says: "hung during a planned {hung.fields.by}"
   consequence: "[[The unit {hung.fields.unit} did not stop.]]"
@@ -24,21 +24,22 @@ find:
 start: asked.start
 end: hung.end
 look:
-  - text: "See what had not stopped when the log ends"
+  - text: "Check which units had not stopped when the log of {node} ended"
     on: "{node}"
     command: "journalctl --until {hung.end} -n 100 --no-pager"
-    expect: "A unit that `timed out`, mostly a mount whose server does not answer."
+    expect: "a unit that `timed out`. This is usually a mount whose server does not respond."
 hold: []
 press: []
 later:
-  - text: "Let a share that may be away not hold up the shutdown: stop its guests and unmount it before its server goes down, or mount it with the option `soft`"
+  - text: "Prevent an unreachable share from blocking the shutdown. Stop its guests and unmount it before its server goes down, or mount it with the `soft` option"
     on: "{node}"
     where: {unit: {contains: ".mount"}}
 why: |
-  Guests and daemons had ended in order, so no data is at risk but those of the mount that did not end. A reset is the only way out of such a hang.
+  A shutdown waits for each unit to stop. If a unit hangs, the node may need a reset, and unwritten data on a hung
+  mount can be lost.
 not_to_confuse:
-  - "A fence: HA had let go of its watchdog before."
-  - "A node that is switched off for a while: its shutdown came to its end."
+  - "Fencing. In a planned shutdown, HA closes its watchdog first."
+  - "A node that completed its shutdown and stayed powered off for a while."
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/systemd-system.conf.html
 examples:

@@ -1,7 +1,7 @@
 id: ups-began-shutdown
 class: planned_shutdown
 title: "The UPS monitor of {node} requested a shutdown"
-summary: "The UPS monitor on {node} requested a shutdown[[ at {asked.start}]].[[ The UPS had switched to battery at {battery.start}.]] The log does not show whether the node completed it."
+summary: "The UPS monitor on {node} requested a shutdown[[ at {asked.start}]].[[ The UPS had reported a power failure at {battery.start}.]] A completed shutdown was not detected."
 headline:
   subject: "The UPS monitor[[ on {node}]]"
   says: "requested a shutdown"
@@ -21,15 +21,16 @@ find:
   - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], optional: true}
 proof: [asked, battery]
 look:
-  - text: "See whether {node} went down, and since when it is up again"
+  - text: "Check whether {node} went down, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots --no-pager | tail -n 3"
 hold: []
 press: []
 why: |
-  The order comes minutes before the battery is empty. What does not stop by then loses its power.
+  A UPS monitor usually requests a shutdown a few minutes before the battery is empty. Anything that is still running
+  then loses power.
 not_to_confuse:
-  - "A node whose log shows that it shut down: that is told as its own shutdown."
+  - "A completed shutdown, which is reported as a separate finding."
 references:
   - http://www.apcupsd.org/manual/manual.html
 examples:

@@ -1,7 +1,7 @@
 id: boot-without-shutdown
 class: unclean_boot
 title: "{node} went down {end.fields.cut}"
-summary: "{node} went down {end.fields.cut}.[[ Its last log line is from {end.start}.]][[ It remained a cluster member until {member.end}.]][[ Its last status update is from {word.start}.]][[ It booted again at {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start}, so it did not recover the node's guests.]]"
+summary: "{node} went down {end.fields.cut}.[[ Its last log line before that is from {end.start}.]][[ The other nodes reported it missing at {member.end}.]][[ Its last status update is from {word.start}.]][[ The next boot was logged at {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded this event at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start} and does not recover guests in that state.]]"
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
@@ -20,7 +20,7 @@ find:
   - {as: unheard, absence: {state: node.unreachable, where: {manner: clean}, on: same, between: [end.start + 30s, end.end]}, coverage: best_effort}
   - {as: marker, event: [journal_unclean, filesystem_recovery, syslog_nul_bytes, pstore_record, hardware_error_previous_boot, previous_reset_reason], on: same, between: [end.start, end.end + 10m], optional: true}
   - {as: word, state: node.last_word, on: same, between: [end.start - 1m, end.end], pick: last, optional: true}
-  - {as: bmc, state: node.bmc_record, on: same, between: [end.start - 10m, end.end + 10m], optional: true}
+  - {as: bmc, state: node.bmc_record, where: {what: {not: fan}}, on: same, between: [end.start - 10m, end.end + 10m], optional: true}
   - {as: burden, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: disarmed, state: ha.disarmed, on: any, between: [end.start, end.start], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
@@ -28,30 +28,30 @@ start: member.end
 proof: [end, bmc]
 causes: boot-end
 look:
-  - text: "[[Check what uses the memory of {node}, which began to fill up at {burden.start}]]"
+  - text: "[[Check which processes use the memory of {node}, where usage began to rise at {burden.start}]]"
     on: "{node}"
     command: "grep -e Mem -e Swap /proc/meminfo; ps -eo rss,pid,comm --sort=-rss | head -n 15"
-    expect: "Expected: `MemAvailable` is several GiB while all guests are running."
-  - text: "Read the last lines of {node} before it went down"
+    expect: "`MemAvailable` is several GiB while all guests are running."
+  - text: "Review the journal of {node} just before it went down"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
-  - text: "Read the event log of the management controller (BMC) of {node}, on its own web page: it knows of power, temperature and resets"
-  - text: "See what the firmware saved of a crash"
+  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
+  - text: "Check whether {node} saved a kernel crash record"
     on: "{node}"
     command: "ls -l /sys/fs/pstore /var/lib/systemd/pstore"
-    expect: "Files named `dmesg-...` hold the last kernel messages: add them to the bundle."
+    expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
 hold:
-  - text: "Keep the management controller as it is until its event log is saved: some drop the oldest events when new ones come"
+  - text: "Do not clear or reset the BMC until you have saved its event log. Some BMCs also overwrite their oldest events"
 press:
-  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them: its memory filled up from {burden.start}]]"
+  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them. Its memory usage began to rise at {burden.start}]]"
     haste: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
     haste: cause
 why: |
-  A node that stops without a shutdown takes its guests with it and may leave file systems and replicas behind. Without a trace the
-  cause must be decided by what lies outside the node: BMC, UPS, serial console.
+  An unclean shutdown stops all guests of a node at once and can leave file systems and replicas inconsistent. If the
+  node logged nothing, the BMC, the UPS or a serial console may show the cause.
 not_to_confuse:
-  - "A reset by the HA watchdog: then links, quorum or the HA lock failed a minute before."
+  - "A reset by the HA watchdog, which is usually preceded by a loss of links, quorum or the HA lock."
   - "A planned reboot whose shutdown lines were filtered out (`journalctl -p warning`)."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing

@@ -23,26 +23,26 @@ find:
   - {as: fallen, state: node.fallen_in_turn, on: same}
 guests: "{fallen.fields.guest}"
 look:
-  - text: "See what the guest uses of the node itself: passed devices, much memory, a processor type"
+  - text: "Check the guest's configuration for passthrough devices, memory size and CPU type"
     on: "any node"
     command: "grep -r -e ^hostpci -e ^usb -e ^memory -e ^cpu -e ^args /etc/pve/nodes/*/qemu-server/{vmid}.conf"
-    expect: "A passed device (`hostpci`) can take the whole node down, more memory than is free as well."
+    expect: "no passthrough device (`hostpci`), and a memory size that fits the node. Either can bring down a node."
 hold:
-  - text: "Do not let HA start {fallen.fields.guest} again: the next node may go down with it"
+  - text: "Do not let HA start {fallen.fields.guest} again, because the next node may also go down"
     haste: again
 press:
-  - text: "Keep {fallen.fields.guest} off until it is known how it takes a node down"
+  - text: "Keep {fallen.fields.guest} stopped until you know whether it causes the crashes"
     on: "any node"
     command: "ha-manager set {fallen.fields.guest} --state disabled"
-    caution: "It shuts the guest down if it runs."
+    caution: "This command shuts the guest down if it is running."
     haste: again
 later:
-  - text: "Tie the guest to one node with a strict rule of HA, where it can do no harm to the others"
+  - text: "Restrict the guest to one node with a strict HA node affinity rule or a restricted HA group"
 why: |
-  HA starts a guest of a lost node on the next one. If the guest itself brings nodes down, by a passed device, a fault of the kernel that
-  it sets off or its hunger for memory, HA carries that from node to node.
+  HA restarts the guests of a failed node on another node. If a guest crashes its host through a passthrough device, a
+  kernel bug or its memory usage, each recovery can crash the next node.
 not_to_confuse:
-  - "Nodes that lost the network or the power one after the other: there guests that did not move are hit too."
+  - "Nodes that lost network or power one after another, regardless of which guests they ran."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
 examples:

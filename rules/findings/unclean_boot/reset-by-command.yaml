@@ -1,7 +1,7 @@
 id: reset-by-command
 class: unclean_boot
 title: "{node} was reset by a forced reboot command"
-summary: "{typed.fields.user} ran `{typed.fields.command}` on {node}[[ at {typed.at}]]. This command resets the machine without shutting down its guests and services.[[ {node} booted again at {end.end}.]]"
+summary: "{typed.fields.user} ran `{typed.fields.command}` on {node}[[ at {typed.at}]]. This command resets the machine without shutting down its guests and services.[[ The next boot was logged at {end.end}.]]"
 headline:
   says: "was reset by a forced reboot command"
   many: "were reset by forced reboot commands"
@@ -16,22 +16,22 @@ find:
   - {as: typed, event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end], pick: last}
 proof: [typed, end]
 causes:
-  - {name: operator, cause: operator, prior: 3.0, decided_by: "who was logged in"}
+  - {name: operator, cause: operator, prior: 3.0, decided_by: "the login records of the node"}
   - {name: unknown, cause: unknown, prior: -1.0, decided_by: "the shell history of the node"}
 look:
-  - text: "See whether all pools of {node} came back whole"
+  - text: "Check the ZFS pools on {node}"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -x"
     expect: "`all pools are healthy`, or `no pools available` on a node without ZFS."
 press:
-  - text: "Check the file systems and databases of the guests on {node}, which were not shut down"
+  - text: "Check the file systems and databases of any guests that were running on {node}"
 later:
-  - text: "Reboot with `systemctl reboot`, which stops guests and services first; by force only if that hangs"
+  - text: "Reboot with `systemctl reboot`, which stops guests and services first. Force a reboot only if that hangs"
 why: |
-  `reboot -f` and its like ask nobody: guests, databases and file systems lose what they had not written yet. With HA the others take
-  the node for dead and start its guests, two minutes later than after an ordered reboot.
+  `reboot -f` and similar commands skip the shutdown, so guests, databases and file systems can lose unwritten data.
+  HA treats the node as failed and recovers its guests after about two minutes.
 not_to_confuse:
-  - "A fence: the other nodes print the same words (fence, acknowledged) for every node that they miss."
+  - "A watchdog reset. The HA manager logs `fence` and `acknowledged` in both cases."
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/systemctl.html
 examples:

@@ -75,8 +75,8 @@ def test_without_any_word_both_defaults_hold():
     ("nodes", "expected"), [(2, (43, 53)), (3, (42, 52)), (4, (41, 51)), (5, (39, 49)), (16, (23, 33)), (32, (0, 10))]
 )
 def test_the_time_to_expiry_shrinks_as_the_cluster_grows(nodes, expected):
-    measure = steps(fencing(), facts(nodes=nodes, token_ms=3000))["quorum lost to watchdog expired"]
-    assert measure.expected_s == pytest.approx(expected, abs=0.7)
+    measure = steps(fencing(), facts(nodes=nodes, token_ms=3000))["Quorum loss to watchdog expiry"]
+    assert measure.expected_s == pytest.approx(expected, abs=1)
     assert measure.measured_s is None
 
 
@@ -102,44 +102,38 @@ def story(acknowledged=125, expired=56, last=58, master="", fence=70):
 
 def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
     told = steps(fencing(), story())
-    assert told["network cut to new membership"].measured_s == 8.0
-    assert told["quorum lost to watchdog expired"].measured_s == 48.0
-    assert told["50 s warning to watchdog expired"].measured_s == 10.0
-    assert told["watchdog expired to reset"].measured_s == 2.0
-    assert told["node unknown to fence, as the master saw it"].measured_s == 52.0
-    assert told["network cut to fence acknowledged"].measured_s == 125.0
-    assert told["last lock renewal to watchdog expired"].measured_s is None
+    assert told["NIC link down to new membership"].measured_s == 8.0
+    assert told["Quorum loss to watchdog expiry"].measured_s == 48.0
+    assert told["Watchdog warning to expiry"].measured_s == 10.0
+    assert told["Watchdog expiry to last log line"].measured_s == 2.0
+    assert told["HA node state unknown to fence"].measured_s == 52.0
+    assert told["NIC link down to fence acknowledged"].measured_s == 125.0
     assert not any("clock" in measure.note for measure in told.values())
 
 
 def test_a_fenced_masters_own_lock_runs_out_first():
-    assert steps(fencing(), story(acknowledged=185, master="pve1"))["network cut to fence acknowledged"].expected_s == (
+    assert steps(fencing(), story(acknowledged=185, master="pve1"))[
+        "NIC link down to fence acknowledged"
+    ].expected_s == (
         180,
         190,
     )
-    assert steps(fencing(), story(master="pve2"))["network cut to fence acknowledged"].expected_s == (110, 130)
+    assert steps(fencing(), story(master="pve2"))["NIC link down to fence acknowledged"].expected_s == (110, 130)
 
 
-@pytest.mark.parametrize(
-    ("changed", "step", "word"),
-    [
-        ({"acknowledged": 300}, "network cut to fence acknowledged", "renewed"),
-        ({"acknowledged": 75}, "network cut to fence acknowledged", "released"),
-        ({"expired": 20, "last": 21}, "quorum lost to watchdog expired", "renewals failed before"),
-        ({"expired": 80, "last": 82}, "quorum lost to watchdog expired", "later"),
-        ({"last": 90}, "watchdog expired to reset", "wrote on"),
-        ({"fence": 140}, "node unknown to fence, as the master saw it", "master"),
-    ],
-)
-def test_a_deviation_is_explained(changed, step, word):
-    assert word in steps(fencing(), story(**changed))[step].note
+def test_a_deviation_is_measured_without_speculation():
+    step = steps(fencing(), story(acknowledged=75))["NIC link down to fence acknowledged"]
+    assert (step.measured_s, step.note) == (75.0, "")
 
 
-def test_a_deviation_within_the_clocks_error_says_so():
-    known = story(acknowledged=134)
-    doubtful = tuple(Event(e.kind, e.node, Instant(e.at.us, 5 * SECOND), e.fields) for e in known.events)
-    told = steps(fencing(), Facts(doubtful, known.history, nodes=known.nodes))["network cut to fence acknowledged"]
-    assert "doubt" in told.note
+def test_the_rejoin_of_another_node_is_not_taken_for_the_loss_of_the_fenced_one():
+    intervals = [
+        Interval("node:pve1", "unreachable", at(0), None, {"manner": "vanished"}),
+        Interval("node:pve1", "fence_claimed", at(500), at(580), {"acknowledged": "yes"}),
+    ]
+    rings = [event("totem_membership_changed", when, "pve2") for when in (0, 490)]
+    measured = steps(fencing(start=0), facts(*rings, intervals=intervals))
+    assert measured["Membership loss to fence acknowledged"].measured_s == 580.0
 
 
 def test_other_findings_and_findings_without_a_time_keep_their_peace():
