@@ -80,6 +80,7 @@ class _Stopwatch:
         quorum = lost.start if lost and lost.fields.get("opened_by") in ("lost", "ha") else None
 
         # The peers' membership changes may concern any node, so only the one in which this node left counts.
+        formed: Instant | None
         if quorum is not None:
             formed, witnesses = _last_before(quorum, own, "totem_membership_changed") or quorum, own
         else:

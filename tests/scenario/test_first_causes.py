@@ -60,6 +60,12 @@ def test_a_management_controller_that_runs_in_utc_tells_that_the_node_was_too_ho
 """
     sentence, doc = told(tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/hardware/sel_list.txt": records})
     assert "overheated" in sentence
+    rules = {finding.id: finding.rule for finding in doc.findings}
+    assert {rules[key] for key in doc.incidents[0].findings} >= {
+        "bmc-fan-failed",
+        "bmc-names-hardware",
+        "boot-without-shutdown",
+    }
     assert [node.name for node in doc.nodes] == ["alpha"]
 
 
@@ -71,7 +77,8 @@ Mar 14 02:07:40 alpha nut-monitor[940]: Executing automatic power-fail shutdown
 Mar 14 02:07:45 alpha systemd-logind[702]: System is powering down.
 Mar 14 02:08:20 alpha systemd-journald[301]: Journal stopped
 """
-    sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": log})
+    sentence, doc = told(tmp_path, pack, {"alpha/var/log/syslog": log})
+    assert any("The UPS reported a power failure" in finding.summary for finding in doc.findings)
     assert "UPS monitor" in sentence
     assert "eaton@198.51.100.7" in sentence
     assert "purpose" not in sentence
@@ -96,7 +103,7 @@ def test_metrics_show_that_a_node_without_a_word_ran_out_of_memory(tmp_path, pac
     sentence, _ = told(
         tmp_path, pack, {"alpha/var/log/syslog": ENDS, "alpha/rrd/pve2-node/alpha": metrics(END, samples)}
     )
-    assert "ran out of memory" in sentence
+    assert "likely because the node ran out of memory" in sentence
 
 
 @pytest.mark.parametrize("samples", [[(96.0, 0.0, 1.0)] * 50, [(50.0, 90.0, 1.0)] * 50])

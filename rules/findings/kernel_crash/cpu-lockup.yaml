@@ -1,7 +1,7 @@
 id: cpu-lockup
 class: kernel_crash
 title: "The kernel of {node} reported a CPU lockup or stall"
-summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, first at {stuck.start}]]."
+summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, first logged at {stuck.start}]]."
 headline:
   says: "reported a CPU lockup or stall"
   reason: "a CPU[[ of {elsewhere}]] stalled"

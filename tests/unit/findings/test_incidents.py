@@ -455,3 +455,11 @@ def test_undated_findings_about_one_storage_of_one_node_are_one_incident_without
         frozenset({elsewhere.id}),
     }
     assert not any(each.links for each in incidents)
+
+
+def test_a_planned_reboot_whose_vote_was_missing_belongs_to_the_quorum_loss():
+    lost = finding("quorum_loss", 300, 600, ruled_out=(RuledOut("planned", "a node vanished", ()),))
+    during = finding("planned_shutdown", 100, 590, nodes=("beta",))
+    before = finding("planned_shutdown", 10, 280, nodes=("gamma",))
+    (incident,) = order_incidents([before, during, lost], NOTHING_HAPPENED)
+    assert set(incident.findings) == {lost.id, during.id}

@@ -65,7 +65,7 @@ def test_daemons_that_an_upgrade_restarted_are_no_shutdown():
 def test_a_filtered_log_proves_nothing():
     _, _, fields = one((900, "line"), whole=False)
     assert fields["manner"] == "unknown"
-    assert "only some daemons or priorities" in fields["why"]
+    assert "only some services or priorities" in fields["why"]
 
 
 def test_a_filtered_log_with_a_positive_marker_is_unclean():
