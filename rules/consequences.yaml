@@ -351,6 +351,15 @@
   within: 10m
   because: hardware errors can crash a node or make its storage fail
 
+# An unclean boot is dated by its last log line, which can be minutes before the fault that the BMC records.
+- causes: hardware_error
+  effects: unclean_boot
+  cause_rules: bmc-names
+  shared: same
+  within: 10m
+  logged_late: 10m
+  because: a hardware or temperature fault can stop a node without a clean shutdown
+
 - causes: kernel_crash
   effects: [unclean_boot, node_lost, fencing]
   shared: same

@@ -6,7 +6,6 @@ headline:
   subject: "The BMC[[ of {node}]]"
   says: "recorded a fan failure"
   detail: "{record.fields.record}"
-  reason: "a fan[[ of {elsewhere}]] failed"
 course: event
 criticality: medium
 severity_reason: "a node with a failed fan can overheat"
