@@ -14,6 +14,14 @@
 
 - causes: quorum_loss
   effects: quorum_loss
+  cause_rules: lost-quorum
+  effect_rules: [quorum-forced, both-halves]
+  shared: same
+  within: 1m
+  because: quorum was forced on a node that had lost it
+
+- causes: quorum_loss
+  effects: quorum_loss
   cause_rules: [quorum-forced, both-halves]
   effect_rules: [quorate-apart, quorum-forced]
   shared: any
@@ -415,8 +423,17 @@
   logged_late: 1d
   because: incremental replication needs a snapshot that source and target have in common
 
+# HA fences a node after it has dropped out. Only the node's own log can show a reset that came before the dropout.
+- causes: node_lost
+  effects: fencing
+  effect_rules: fenced-by
+  shared: same
+  within: 3m
+  because: the HA manager fences a node that has dropped out of the cluster
+
 - causes: fencing
   effects: node_lost
+  cause_rules: [self-fence, watchdog-expired, lock-lost, expiry-quoted]
   shared: same
   within: 3m
   because: a node is unreachable for its peers after its watchdog resets it

@@ -5,23 +5,24 @@ hypotheses:
   - name: network
     cause: network
     prior: 0.0
+    # A loss of quorum follows from the same corosync errors, so together they make the cause likely, not confirmed.
     for:
-      - {weight: 3.0, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
-      - {weight: 1.0, because: "the node had no quorum", state: node.inquorate, on: same, between: [close.start - 2m, close.end]}
-    decided_by: "switch logs and the corosync log of that minute"
+      - {weight: 2.5, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
+      - {weight: 0.5, because: "the node had no quorum", state: node.inquorate, on: same, between: [close.start - 2m, close.end]}
+    decided_by: "the switch logs and the corosync log for that time"
   - name: storage-stall
     cause: storage_stall
     prior: -0.5
     for:
       - {weight: 3.0, because: "tasks hung, storage failed, or the HA loop took too long", event: [hung_task, disk_io_error, zfs_pool_suspended, ha_loop_too_long], on: same, between: [close.start - 5m, close.end]}
-    decided_by: "the kernel log of the minutes before"
+    decided_by: "the kernel log for the preceding minutes"
   - name: starved-host
     cause: starved_host
     prior: -0.5
     for:
       - {weight: 3.0, because: "corosync or the kernel reported that the node stalled", event: [corosync_sched_miss, totem_process_pause, soft_lockup, rcu_stall], on: same, between: [close.start - 5m, close.end]}
-    decided_by: "load and memory history of the node"
+    decided_by: "the load and memory history of the node"
   - name: unknown
     cause: unknown
     prior: 0.5
-    decided_by: "the journal of the two minutes before"
+    decided_by: "the journal for the preceding two minutes"

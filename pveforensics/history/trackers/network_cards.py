@@ -113,7 +113,8 @@ def _hung(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Inte
             and (unplugged.any_between(at.us - 10 * SECOND, at.us) or is_starting(view, node, at))
         ):
             continue
-        episode = episodes.add(at, event, *key, {**card, "how": HANGS[event.kind]})
+        interface = "" if card["card"] == event.fields.get("pci") else card["card"]
+        episode = episodes.add(at, event, *key, {**card, "interface": interface, "how": HANGS[event.kind]})
         fields = episode.fields
         fields["how"] = max(fields["how"], HANGS[event.kind], key=ranks.index)
         fields["driver"] = fields["driver"] or card["driver"]

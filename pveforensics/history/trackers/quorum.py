@@ -263,37 +263,58 @@ def _from_pmxcfs(view: TimelineIndex, node: str, stops: SortedTimes) -> Iterator
 
 
 def _add_dumps(view: TimelineIndex, node: str, windows: list[Interval], changes: list[_QuorumChange]) -> list[Interval]:
-    """Status dumps: evidence for a window they lie in, and a window of their own where the log knows nothing."""
+    """Add status dumps as evidence for the window they lie in, or as a window of their own where the log is silent."""
     found = list(windows)
-    for dump in view.snapshots_of(node):
-        quorate, at = quorum_in_dump(dump), dump.at
+    for dump in _usable_dumps(view, node):
+        at = dump.at
         index = next((k for k, window in enumerate(found) if at is not None and _is_inside(window, at)), None)
-        window = found[index] if index is not None else None
-        if quorate is False and index is not None and window is not None:
-            found[index] = replace(window, evidence=window.evidence + dump.evidence[:1])
-        elif quorate is True and index is not None and window is not None and window.end is None:
-            found[index] = replace(
-                window, end=at if window.start is not None else None, fields={**window.fields, "closed_by": "dump"}
-            )
-        elif (
-            quorate is False
-            and not _log_tells_state(view, node, changes, at)
-            and not any(each.fields["opened_by"] == "dump" for each in found)
-        ):
-            members = {
-                view.resolve(who)
-                for row in (dump.rows if dump.kind != "ha_status" else ())  # which lists agents and guests
-                if (who := row.get("nodeid") or row.get("name")) and who not in _NO_NODE and row.get("online") != "no"
-            }
-            fields = {
-                "opened_by": "dump",
-                "closed_by": "",
-                "members": " ".join(sorted(members)),
-                **_votes_in_dump(dump),
-            }
-            start = at if any(change.what in GAINED for change in changes) else None
-            found.append(Interval(f"node:{node}", "inquorate", start, None, fields, dump.evidence[:1]))
+        if index is not None:
+            found[index] = _apply_dump(found[index], dump)
+            continue
+        if quorum_in_dump(dump) or _log_tells_state(view, node, changes, at):
+            continue
+        by_dumps = [window for window in found if window.fields["opened_by"] == "dump"]
+        if any(window.end is None for window in by_dumps):
+            continue
+        had_quorum = bool(by_dumps) or any(change.what in GAINED for change in changes)
+        found.append(_window_of_dump(view, dump, at if had_quorum else None))
     return found
+
+
+def _usable_dumps(view: TimelineIndex, node: str) -> list[Snapshot]:
+    """Return the node's dumps that state its quorum, by time, with the undated ones last.
+
+    A dump without quorum is left out if another one shows quorum and the two cannot be ordered, because either may be
+    the present state.
+    """
+    dumps = [dump for dump in view.snapshots_of(node) if quorum_in_dump(dump) is not None]
+    quorate = [dump for dump in dumps if quorum_in_dump(dump)]
+    if quorate:
+        dumps = [dump for dump in dumps if dump.at is not None]
+    if any(dump.at is None for dump in quorate):
+        dumps = [dump for dump in dumps if quorum_in_dump(dump)]
+    return sorted(dumps, key=lambda dump: dump.at.us if dump.at is not None else _LAST)
+
+
+def _apply_dump(window: Interval, dump: Snapshot) -> Interval:
+    """Return the window as a dump from within it confirms or ends it."""
+    if not quorum_in_dump(dump):
+        return replace(window, evidence=window.evidence + dump.evidence[:1])
+    if window.end is not None:
+        return window
+    return replace(window, end=dump.at, fields={**window.fields, "closed_by": "dump"})
+
+
+def _window_of_dump(view: TimelineIndex, dump: Snapshot, start: Instant | None) -> Interval:
+    """Return the open window that a dump without quorum shows."""
+    rows = dump.rows if dump.kind != "ha_status" else ()  # The HA status lists agents and guests, not members.
+    members = {
+        view.resolve(who)
+        for row in rows
+        if (who := row.get("nodeid") or row.get("name")) and who not in _NO_NODE and row.get("online") != "no"
+    }
+    fields = {"opened_by": "dump", "closed_by": "", "members": " ".join(sorted(members)), **_votes_in_dump(dump)}
+    return Interval(f"node:{dump.node}", "inquorate", start, None, fields, dump.evidence[:1])
 
 
 def _votes_in_dump(dump: Snapshot) -> dict[str, str]:

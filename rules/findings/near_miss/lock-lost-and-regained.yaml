@@ -3,14 +3,14 @@ class: near_miss
 check: "HA agent locks lost and regained"
 component: ha
 title: "{node} lost its HA lock[[ for {close.duration}]] and regained it"
-summary: "The LRM[[ on {node}]] was without its agent lock[[ from {close.start} to {close.end}]]. An armed watchdog resets the node 60 s after the last lock renewal."
+summary: "The LRM[[ on {node}]] reported the loss of its agent lock[[ at {close.start}]] and regained the lock[[ at {close.end}]]."
 headline:
   says: "lost its HA lock"
   many: "lost their HA locks"
   since: "has been without its HA lock"
   now: "is without its HA lock"
   recovered: "regained the HA lock"
-  consequence: "The lock was regained before the watchdog expired."
+  consequence: "The lock was regained without a reset."
 criticality: medium
 severity_reason: "a longer loss of the lock makes the watchdog reset the node"
 confidence: 0.9
@@ -20,17 +20,18 @@ find:
   - {as: close, state: ha.lost_agent_lock, where: {regained: "yes"}, on: same}
 causes: lock-held-up
 look:
-  - text: "Read what held the renewal of the lock up"
+  - text: "Review the journal of {node} for the cause of the delayed lock renewal"
     on: "{node}"
     command: "journalctl -u pve-ha-lrm -u pve-cluster -u corosync --until {close.end} -n 200 --no-pager"
-    expect: "`Retransmit List` or a link that is down: the network. `status update error` or long gaps: the disk or the load of the node."
+    expect: "no errors appear. `Retransmit List` or a link that is down points to the network. `status update error` or long gaps point to the disk or the load of the node."
 hold:
-  - text: "Add no backup or migration to {node} until the reason is known: a few seconds more, and it is reset"
+  - text: "Do not start additional backups or migrations on {node} until the cause is known, because a longer delay resets the node"
 press: []
 why: |
-  Between the loss of the lock and the reset lie at most 60 seconds.
+  An LRM without its lock stops updating the watchdog. An armed watchdog expires 60 s after its last update and then
+  resets the node.
 not_to_confuse:
-  - "A planned restart of the HA daemons."
+  - "A planned restart of the HA services."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

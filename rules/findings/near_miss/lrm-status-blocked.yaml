@@ -3,7 +3,7 @@ class: near_miss
 check: "LRM status updates"
 component: ha
 title: "The LRM[[ on {node}]] could not write its status"
-summary: "The LRM[[ on {node}]] could not write its status to /etc/pve[[ at {block.at}]]. The same fault can block the renewal of the HA lock. The logs show no reset in the following 3 minutes."
+summary: "The LRM[[ on {node}]] reported[[ at {block.at}]] that it could not write its status to /etc/pve. The same fault can block the renewal of the HA lock."
 headline:
   subject: "The HA LRM[[ on {node}]]"
   says: "could not write its status"
@@ -17,11 +17,11 @@ find:
   - {as: block, event: lrm_status_write_failed, on: same}
   - {as: alive, absence: {any: [{state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [block.at - 30s, block.at + 3m]}, {event: [watchdog_expired, watchdog_client_died], on: same, between: [block.at - 1m, block.at + 3m]}, {event: [ha_daemon_stopping, node_shutdown_requested, clean_reboot_requested, clean_poweroff_requested, pmxcfs_stopping], on: same, between: [block.at - 2m, block.at + 30s]}]}, coverage: best_effort}
 causes:
-  - {name: network, cause: network, prior: 0.3, for: [{weight: 2.0, because: "the node had no quorum around that time", state: node.inquorate, on: same, between: [block.at - 2m, block.at + 30s]}], decided_by: "the corosync log of the minute before"}
-  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "tasks hung or storage failed", event: [hung_task, disk_io_error, zfs_pool_suspended], on: same, between: [block.at - 5m, block.at + 30s]}], decided_by: "the kernel log of the minutes before"}
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster and corosync from five minutes before"}
+  - {name: network, cause: network, prior: 0.3, for: [{weight: 2.0, because: "the node had no quorum around that time", state: node.inquorate, on: same, between: [block.at - 2m, block.at + 30s]}], decided_by: "the corosync log for the preceding minutes"}
+  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended], on: same, between: [block.at - 5m, block.at + 30s]}], decided_by: "the kernel log for the preceding minutes"}
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster and corosync for the preceding five minutes"}
 look:
-  - text: "Read what the cluster file system did at that time"
+  - text: "Review the pmxcfs, corosync and LRM messages from the time of the failed write"
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync -u pve-ha-lrm --since {block.at} --no-pager | head -n 200"
 hold: []
@@ -29,9 +29,10 @@ press: []
 later:
   - text: "Check quorum, the corosync links and the root disk of {node}, and fix the one that blocked the write"
 why: |
-  The status is written in every round of 10 seconds. A failed write is the earliest word of a node that is on its way to a reset.
+  The LRM writes its status in every loop, about every 10 s. A failed write can be an early sign of a fault that leads
+  to fencing.
 not_to_confuse:
-  - "The moments in which the node itself is being shut down."
+  - "Failed writes while the node is shutting down."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -3,7 +3,7 @@ class: near_miss
 check: "Duration of HA loops"
 component: ha
 title: "An HA loop[[ on {node}]] took {slow.fields.seconds} s"
-summary: "HA[[ on {node}]] reported[[ at {slow.at}]] that one loop took {slow.fields.seconds} s. The watchdog is updated once per loop and expires after 60 s. The logs show no reset in the following 3 minutes."
+summary: "HA[[ on {node}]] reported[[ at {slow.at}]] that one loop took {slow.fields.seconds} s. The watchdog is updated once per loop and expires after 60 s."
 headline:
   subject: "An HA loop[[ on {node}]]"
   says: "took {slow.fields.seconds} s"
@@ -19,26 +19,26 @@ find:
   - {as: armed, state: ha.armed, on: same, between: [slow.at - 60s, slow.at]}
   - {as: alive, absence: {any: [{state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [slow.at - 2m, slow.at + 3m]}, {event: [watchdog_expired, watchdog_client_died], on: same, between: [slow.at - 2m, slow.at + 2m]}]}, coverage: best_effort}
 causes:
-  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "tasks hung or storage failed before", event: [hung_task, disk_io_error, zfs_pool_suspended, zfs_deadman], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the kernel log of the minutes before"}
-  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "the cluster network had errors, which can block pmxcfs", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], decided_by: "the corosync log of the minutes before"}
-  - {name: starved-host, cause: starved_host, prior: -0.5, for: [{weight: 2.5, because: "the kernel or corosync reports that the host was starved", event: [soft_lockup, rcu_stall, corosync_sched_miss, totem_process_pause], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "load and memory history of the node"}
-  - {name: clock-step, cause: clock_step, prior: -1.0, for: [{weight: 5.0, because: "the clock was stepped forward, and the length is measured by the clock", event: [clock_stepped, clock_jump], on: same, between: [slow.at - 2m, slow.at + 10s]}], decided_by: "the log of chrony or systemd-timesyncd"}
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster, corosync and the kernel from five minutes before"}
+  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended, zfs_deadman], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the kernel log for the preceding minutes"}
+  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "the cluster network had errors, which can block pmxcfs", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], decided_by: "the corosync log for the preceding minutes"}
+  - {name: starved-host, cause: starved_host, prior: -0.5, for: [{weight: 2.5, because: "the kernel or corosync reported that the node stalled", event: [soft_lockup, rcu_stall, corosync_sched_miss, totem_process_pause], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the load and memory history of the node"}
+  - {name: clock-step, cause: clock_step, prior: -1.0, for: [{weight: 5.0, because: "the clock was stepped, and HA measures the loop time with that clock", event: [clock_stepped, clock_jump], on: same, between: [slow.at - 2m, slow.at + 10s]}], decided_by: "the log of chrony or systemd-timesyncd"}
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster, corosync and the kernel for the preceding five minutes"}
 look:
-  - text: "Read what else was slow in that minute"
+  - text: "Review the journal of {node} for other delays just before the slow loop"
     on: "{node}"
     command: "journalctl --until {slow.at} -n 300 --no-pager"
-    expect: "Storage commands that time out, or tasks that hang: the round waited for them."
+    expect: "no storage timeouts or hung tasks appear. Either can delay an HA loop."
 hold: []
 press: []
 later:
   - text: "Fix the slow storage or reduce the load on {node}, because a loop of more than 60 s resets the node"
 why: |
-  A round of HA takes 5 to 10 seconds. One that takes more than 60 ends in a reset of the node although nothing is wrong with its
-  network.
+  An HA loop normally takes 5 to 10 s. A loop of more than 60 s lets the watchdog expire, even if the network is
+  healthy.
 not_to_confuse:
-  - "A round of 30 to 40 seconds now and then, behind a slow disk: a warning, but far from the limit."
-  - "A clock that was stepped forward: then the number is the step, and no time has passed."
+  - "An occasional loop of 30 to 40 s on a slow disk, which is well below the limit."
+  - "A forward clock step, which inflates the reported loop time."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -3,11 +3,11 @@ class: near_miss
 check: "Watchdog expiry warnings"
 component: ha
 title: "The watchdog[[ on {node}]] almost expired"
-summary: "The watchdog[[ on {node}]] was about to expire[[ at {close.start}]]. It was updated in time."
+summary: "watchdog-mux[[ on {node}]] warned[[ at {close.start}]] that the watchdog was about to expire. It was updated in time."
 headline:
   says: "came within seconds of a watchdog reset"
 criticality: medium
-severity_reason: "the node was about 10 s from being fenced"
+severity_reason: "the watchdog was within about 10 s of expiring"
 confidence: 0.97
 course: event
 per: node
@@ -15,17 +15,17 @@ find:
   - {as: close, state: node.watchdog_expiring, where: {outcome: averted}, on: same}
 causes: lock-held-up
 look:
-  - text: "Read what held the renewal of the lock up"
+  - text: "Review the journal of {node} for the cause of the delayed lock renewal"
     on: "{node}"
     command: "journalctl -u pve-ha-lrm -u pve-ha-crm -u pve-cluster -u corosync --until {close.end} -n 200 --no-pager"
-    expect: "`Retransmit List` or a link that is down: the network. `status update error` or long gaps: the disk or the load of the node."
+    expect: "no errors appear. `Retransmit List` or a link that is down points to the network. `status update error` or long gaps point to the disk or the load of the node."
 hold:
-  - text: "Add no backup or migration to {node} until the reason is known: next time it may not be fed in time"
+  - text: "Do not start additional backups or migrations on {node} until the cause is known, because a longer delay resets the node"
 press: []
 why: |
-  The warning comes 50 seconds after the last renewal, ten before the node is given up.
+  watchdog-mux logs this warning 50 s after the last update, which is 10 s before the watchdog expires.
 not_to_confuse:
-  - "A warning that is followed by the expiry."
+  - "A warning that is followed by the expiry of the watchdog."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

@@ -6,7 +6,7 @@ title: "Another device[[ ({taken.fields.other})]] used the IP address {taken.fie
 summary: "{taken.fields.how}"
 phrases:
   taken.fields.how:
-    shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}[[, starting at {taken.start}]].[[ The new one was {taken.fields.other}.]] The node had corosync errors or no quorum at that time."
+    shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}.[[ This was first logged at {taken.start}.]][[ The new MAC address was {taken.fields.other}.]] The node had corosync errors or no quorum at about that time."
     refused: "{taken.node} detected[[ at {taken.start}]] that another device[[ ({taken.fields.other})]] was using its IP address {taken.fields.address}. The node had corosync errors or no quorum at that time."
 headline:
   says: "lost cluster network connectivity"
@@ -31,22 +31,22 @@ end: harm.end
 causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch's MAC address table, which shows the port of the other device"}
 look:
-  - text: "See which cards answer for the address now"
+  - text: "Check which MAC address responds for {taken.fields.address}"
     on: "any other node"
     command: "ip neigh flush to {taken.fields.address}; ping -c 1 {taken.fields.address}; ip neigh show to {taken.fields.address}"
-    expect: "A `lladdr` that is not of {taken.node}: the other device still has the address."
+    expect: "the `lladdr` belongs to {taken.node}. Any other value means that another device still uses the address."
 hold:
-  - text: "Do not change the address of {taken.node}: it stands in corosync.conf, /etc/hosts and at its storages"
+  - text: "Do not change the IP address of {taken.node}, because corosync.conf, /etc/hosts and storage servers refer to it"
 press:
-  - text: "Find the device with that MAC address (the switch's table names its port) and give it another address, or take it off the network"
+  - text: "Locate the other device in the MAC address table of the switch, then change its IP address or disconnect it"
 later:
-  - text: "Keep the addresses of the nodes out of the range from which DHCP gives addresses, and give corosync a network of its own"
+  - text: "Exclude the node addresses from all DHCP ranges, and move corosync to a dedicated network"
 why: |
-  The kernel does not log a second user of an IPv4 address; only the others notice that its network card changes. New devices, guests with
-  a copied configuration and DHCP ranges that hold the address of a node are the usual reasons.
+  The kernel does not log duplicate IPv4 addresses, but other hosts can see the MAC address change. The usual causes are
+  a new device, a cloned guest, or a DHCP range that includes the address of a node.
 not_to_confuse:
-  - "One change alone: the node has a new network card, or its bridge another port."
-  - "Addresses that move on purpose, as those of a load balancer or of keepalived."
+  - "A single change of the MAC address, as after a NIC replacement or a change of bridge ports."
+  - "Addresses that move by design, such as those of a load balancer or keepalived."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:

@@ -2,7 +2,7 @@ id: all-ports-of-a-card
 class: network_failure
 check: "Link losses on all ports of one NIC"
 title: "Ports of NIC {card.fields.card}[[ on {node}]] repeatedly lost their links together"
-summary: "The ports {card.fields.ports}[[ on {node}]] lost their links together {card.fields.count} times[[ between {card.start} and {card.end}]], while no other NIC did. They belong to NIC {card.fields.card}. The NIC, its driver or a shared switch is a more likely cause than {card.fields.number} separate cables."
+summary: "The ports {card.fields.ports}[[ on {node}]] lost their links together at least {card.fields.count} times[[ between {card.start} and {card.end}]]. They belong to NIC {card.fields.card}. The NIC, its driver or a shared switch is a more likely cause than {card.fields.number} separate cables."
 headline:
   subject: "NIC {card.fields.card}[[ on {node}]]"
   says: "repeatedly lost the links of {card.fields.number} ports"
@@ -19,19 +19,19 @@ per: node
 find:
   - {as: card, state: card.cut_off, on: same}
 look:
-  - text: "See what else the kernel says of the card"
+  - text: "Check the kernel messages for NIC {card.fields.card}"
     on: "{node}"
     command: "lspci -nnk -s {card.fields.card}; journalctl _TRANSPORT=kernel --no-pager | grep -F {card.fields.card} | tail -n 50"
-    expect: "Errors of the bus (AER), resets or heat: the card. Only links that go down and up: ask the switch's log."
+    expect: "no PCIe (AER) errors, resets or temperature warnings. If only link changes appear, check the switch log."
 hold: []
 press:
-  - text: "Compare with the log of the switch: if its other ports kept their links, update the card's firmware, seat it anew or replace it"
+  - text: "Check the switch log. If the other switch ports kept their links, update the NIC firmware, then reseat or replace the NIC"
 later:
-  - text: "Give each bond and each pair of corosync links ports of two cards and two switches"
+  - text: "Spread each bond and each pair of corosync links across two NICs and two switches"
 why: |
-  Two links on one card look redundant and are not: both go down with it.
+  Two links on the same NIC provide no redundancy against a failure of that NIC.
 not_to_confuse:
-  - "One port that loses its link: there the cable or the port at the other end is likelier."
+  - "A link loss on a single port, which points to the cable or the switch port."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

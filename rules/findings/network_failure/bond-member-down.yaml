@@ -3,7 +3,7 @@ class: network_failure
 check: "Bond member links"
 component: bond
 title: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
-summary: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]][[ at {port.start}]]. The logs do not show that its link came up again."
+summary: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]][[ at {port.start}]]. No recovery of that link was detected."
 headline:
   subject: "Bond {port.fields.bond}[[ on {node}]]"
   says: "lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
@@ -22,18 +22,19 @@ find:
   - {as: returned, absence: {event: bond_slave_down, where: {state: up, slave2: "{port.fields.slave2}"}, on: same, between: [port.start, port.start + 30d]}, coverage: best_effort}
   - {as: stopped, absence: {any: [{state: node.ended, on: same, between: [port.start - 1m, port.start + 5m]}, {state: node.network_trouble, on: same, between: [port.start - 1m, port.start + 1m]}]}, coverage: best_effort}
 look:
-  - text: "See which ports the bond uses, and the errors of each"
+  - text: "Check the state and the error counters of each bond member"
     on: "{node}"
     command: "grep -r . /proc/net/bonding/ && ip -s -s link"
-    expect: "`MII Status: up` for every port: it is back."
+    expect: "every member shows `MII Status: up`."
 hold:
-  - text: "Take the other port and its switch into no maintenance before this one is back"
+  - text: "Do not start maintenance on the remaining bond members or their switches until the failed link is restored"
 press:
-  - text: "Change the cable of that port, then the port of the switch"
+  - text: "Replace the cable of the failed bond member, then try another switch port"
 why: |
-  The bond has no reserve any more: when its last port fails, the node is cut off, and one armed by HA is reset.
+  A bond keeps working while at least one member has a link. If the last member fails, all traffic on the bond stops. A
+  node with active HA is then fenced if corosync has no other link.
 not_to_confuse:
-  - "Ports that go down while the node is shut down or its network is set up anew."
+  - "Ports that go down during a shutdown or a network reload."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_bond
 examples:

@@ -3,13 +3,13 @@ class: network_failure
 check: "LACP negotiation of bonds"
 component: bond
 title: "Bond {lacp.fields.bond}[[ on {node}]] received no LACP response from the switch"
-summary: "The kernel[[ on {node}]] reported[[ at {lacp.at}]] that bond {lacp.fields.bond} received no LACP (802.3ad) response from the switch. No link change was logged just before. Corosync or a storage lost connectivity at about the same time."
+summary: "The kernel[[ on {node}]] reported[[ at {lacp.at}]] that bond {lacp.fields.bond} received no LACP (802.3ad) response from the switch. Corosync or storage errors were logged at about the same time."
 headline:
   says: "lost network connectivity"
   because: "the switch did not respond to LACP on {lacp.fields.bond}"
   reason: "the switch did not respond to LACP on {lacp.fields.bond}[[ of {elsewhere}]]"
 criticality: high
-severity_reason: "corosync or a storage lost connectivity at the same time"
+severity_reason: "corosync or storage errors were logged at about the same time"
 confidence: 0.95
 course: event
 per: node
@@ -19,24 +19,24 @@ find:
   - {as: same_links, absence: {event: [nic_link_up, nic_link_down, bond_slave_down, bond_all_slaves_down, boot_started, boot_systemd_started], on: same, between: [lacp.at - 2m, lacp.at + 10s]}, coverage: best_effort}
   - {as: harm, any: [{state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown, partition, outage, flapping, link], explained_by: ""}, on: same, between: [lacp.at - 95s, lacp.at + 1m]}, {state: storage.offline, on: same, between: [lacp.at - 95s, lacp.at + 1m]}]}
 causes:
-  - {name: network, cause: network, prior: 1.0, decided_by: "the switch's log: a restart, a changed port or port channel, a broken stack (MLAG)"}
+  - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a changed port channel or a stack (MLAG) failure"}
 look:
-  - text: "See whether the switch answers now"
+  - text: "Check that the switch responds to LACP on {lacp.fields.bond}"
     on: "{node}"
     command: "grep -E 'Partner Mac|MII Status|Aggregator ID' /proc/net/bonding/{lacp.fields.bond}"
-    expect: "A partner of `00:00:00:00:00:00`: the switch still speaks no LACP on these ports."
+    expect: "the partner MAC address is that of the switch. `00:00:00:00:00:00` means that the switch still does not respond to LACP."
 hold:
-  - text: "Do not move the cluster link to another card before its name and VLAN are checked"
+  - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 press:
-  - text: "On the switch, see that the ports of {node} are up in one LACP port channel; put them back into it"
+  - text: "Check on the switch that the ports of {node} are up and belong to one LACP port channel, and add any that are missing"
     while: lasting
 later:
-  - text: "Give corosync a second link on a card of its own: a bond to one switch fails with it"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
 why: |
-  A bond with 802.3ad sends over ports alone for which the switch answers. Without an answer the links stay up, but the switch takes no packet
-  from them: no cluster link, storage or guest. The kernel notices after three missed answers, which is up to 90 s.
+  An 802.3ad bond relies on LACP responses from the switch. Without them, the links stay up but the switch may drop all
+  traffic. The kernel detects this after three missed responses, which can take up to 90 s.
 not_to_confuse:
-  - "The same line in the seconds after a boot or after a port came up: the switch has not had the time to answer."
+  - "The same message just after a boot or a link change, before the switch has had time to respond."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_bond
 examples:

@@ -2,11 +2,11 @@ id: card-hung
 class: network_failure
 check: "NIC hangs and resets"
 title: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]] hung"
-summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}[[ at {hung.start}]]. The kernel logged {hung.fields.count} messages about it. A NIC carries no traffic while it hangs."
+summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The kernel first reported the fault at {hung.start}.]]"
 headline:
   subject: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]]"
-  says: "hung"
-  since: "has been hanging"
+  says: "was reported as hung"
+  since: "has been reported as hung"
   now: "is hanging"
   recovered: "came up again"
   reason: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {elsewhere}]] hung"
@@ -35,51 +35,52 @@ causes:
       - {weight: 2.0, because: "the NIC dropped off its bus", event: nic_removed, on: same, between: [hung.start, hung.end]}
     decided_by: "a test with another NIC, or with the same NIC in another slot"
 look:
-  - text: "See whether network card {hung.fields.card} works now, and which driver and firmware it has"
+  - text: "Check the state, driver and firmware of NIC {hung.fields.card}"
     on: "{node}"
-    command: "ethtool -i {hung.fields.card}; ip -s -s link show {hung.fields.card}"
-    expect: "`state UP` and errors that stay the same when you ask again: it works."
+    command: "ethtool -i {hung.fields.interface}; ip -s -s link show {hung.fields.interface}"
+    expect: "the NIC shows `state UP`, and its error counters do not rise between two runs."
     where: {how: {not: removed}}
-  - text: "See whether the card is still on its bus"
+  - text: "Check that the NIC is still present on the PCI bus"
     on: "{node}"
     command: "lspci -nnk[[ -s {hung.fields.pci}]]"
-    expect: "No line, or `rev ff`: only a power cycle brings the card back."
+    expect: "the NIC is listed. If it is missing or shows `rev ff`, the node needs a power cycle."
     where: {how: removed, pci: {not: ""}}
-  - text: "See whether the adapter is still at its USB port"
+  - text: "Check that the USB network adapter is still present"
     on: "{node}"
     command: "ip -s link show {hung.fields.card}"
-    expect: "`does not exist`: unplug it and plug it in again, best at another port."
+    expect: "the interface is listed. If it does not exist, reconnect the adapter, preferably to another USB port."
     where: {how: removed, pci: ""}
 hold:
-  - text: "Do not move the cluster link to another card before its name and VLAN are checked"
+  - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 press:
-  - text: "From the console: shut {node} down, take its power for ten seconds, and start it again"
+  - text: "Shut down {node} from the console, disconnect its power for 10 seconds, and start it again"
     where: {how: removed}
     while: lasting
-  - text: "If the NIC still hangs, reboot {node} from the console"
+  - text: "Reboot {node} from the console if the NIC still hangs"
     follows_check: true
     where: {how: {not: removed}}
     while: lasting
 later:
-  - text: "Switch the offloading of this card off, with which the driver e1000e hangs; to keep it, add the command as `post-up` to /etc/network/interfaces"
+  - text: "Disable segmentation offloading on the NIC, a known trigger of e1000e hangs. Add the command as a `post-up` line to /etc/network/interfaces to make it permanent"
     on: "{node}"
-    command: "ethtool -K {hung.fields.card} tso off gso off"
-    caution: "The link is gone for some seconds: with HA, do it while no guest under HA runs there."
+    command: "ethtool -K {hung.fields.interface} tso off gso off"
+    caution: "The link goes down for a few seconds. Migrate HA guests off the node first."
     where: {driver: [e1000e, e1000]}
-  - text: "If the kernel's log names bnxt_re and nobody needs RDMA, keep that driver from loading, and reboot"
+  - text: "Blacklist the bnxt_re driver and reboot if the kernel log mentions it and you do not use RDMA"
     on: "{node}"
     command: "echo blacklist bnxt_re > /etc/modprobe.d/no-bnxt-re.conf; update-initramfs -u"
-    caution: "RDMA over this card ends; its normal network does not need bnxt_re."
+    caution: "This disables RDMA on the NIC. Regular network traffic does not need bnxt_re."
     where: {driver: bnxt_en}
-  - text: "Run the cluster links over a card on the board: USB adapters lose their connection under load"
+  - text: "Move the corosync links to an onboard or PCIe NIC, because USB adapters can disconnect under load"
     where: {pci: "", driver: [r8152, ax88179_178a, cdc_ncm, cdc_ether, asix, r8153_ecm, aqc111]}
-  - text: "Update the card's firmware and the kernel; if it hangs again, switch off its power saving (`pcie_aspm=off` on the kernel's command line) or use another card"
+  - text: "Update the NIC firmware and the kernel. If the NIC hangs again, disable PCIe power saving (`pcie_aspm=off` on the kernel command line) or replace the NIC"
     where: {driver: {not: [e1000e, e1000]}}
 why: |
-  A card that hangs cuts off all that uses it: cluster links, storage, guests. It looks like a cable, but stands in the kernel's log.
-  Alone without its peers, a node with HA resets itself a minute later.
+  A hung NIC interrupts all cluster, storage and guest traffic that uses it. The kernel detects a hang only after a
+  timeout, so the fault can begin before its first message. A node with active HA is fenced if it loses quorum for about
+  a minute.
 not_to_confuse:
-  - "A link that goes down: there the cable, the port or the other end may be at fault."
+  - "A link loss, which can also be caused by the cable or the switch port."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

@@ -25,28 +25,28 @@ find:
 causes:
   - {name: configuration, cause: configuration, prior: 1.5, decided_by: "the `hostpci` lines of the guests, and the IOMMU groups of the node"}
 look:
-  - text: "See who has the card now"
+  - text: "Check which driver is bound to the NIC"
     on: "{node}"
     command: "lspci -nnk -s {taken.fields.pci}"
-    expect: "`Kernel driver in use: vfio-pci`: a guest has it."
-  - text: "See which devices share a group: they go to a guest together"
+    expect: "`Kernel driver in use` names the network driver. `vfio-pci` means that the NIC is reserved for passthrough."
+  - text: "List the IOMMU groups to find the devices that are passed through together"
     on: "{node}"
     command: "find /sys/kernel/iommu_groups -type l | sort -V"
-  - text: "Find the guests that get devices of the node"
+  - text: "List the VMs that use PCI passthrough"
     on: "{node}"
     command: "grep -H hostpci /etc/pve/nodes/*/qemu-server/*.conf"
 hold:
-  - text: "Do not start the guest again, nor let it start at boot, before the device is taken out of its hardware"
+  - text: "Do not start the VM, manually or at boot, until the PCI device is removed from its configuration"
 press:
-  - text: "From the console: stop the guest, remove the PCI device from its hardware, and reboot {node}"
+  - text: "Stop the VM from the console of {node}, remove the PCI device from its configuration, and reboot the node"
     while: lasting
 later:
-  - text: "Put the card that the node needs into another slot or group, or pass another device through"
+  - text: "Move the NIC to a slot in another IOMMU group, or pass through a different device"
 why: |
-  Devices of one IOMMU group can only be passed through together. The node loses them all when the guest starts, and with its network card
-  also the web interface, ssh and the cluster.
+  Devices in one IOMMU group can only be passed through together. The host loses all of them when the VM starts. If the
+  group contains a NIC, the web interface, SSH and corosync can become unreachable.
 not_to_confuse:
-  - "A card that hangs, or a cable that was pulled."
+  - "A NIC hang or an unplugged cable."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_pci_passthrough
 examples:

@@ -18,22 +18,23 @@ merge: 10m
 find:
   - {as: alone, event: totem_cannot_form_cluster, on: same}
 look:
-  - text: "See which links are connected"
+  - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of every node."
-  - text: "See whether a firewall stands between the nodes"
+    expect: "every link shows `connected`. Any other state means the fault persists."
+  - text: "Check whether the firewall is enabled on {node}"
     on: "{node}"
     command: "pve-firewall status"
 hold:
-  - text: "Do not restart corosync on the other nodes: they have a quorum to lose"
+  - text: "Do not restart corosync on the other nodes, because they could lose quorum"
 press:
-  - text: "Let UDP ports 5405 to 5412 pass between all nodes, in both directions"
+  - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
     while: lasting
 why: |
-  Corosync says so after it has gathered for a while without success. Alone a node has no quorum, and its /etc/pve is read-only.
+  Corosync logs this message after repeated attempts to form a membership have failed. A node without a membership has
+  no quorum, and its /etc/pve is read-only.
 not_to_confuse:
-  - "A node that starts first after all were off: it goes on when the others come."
+  - "The first node to start after a full cluster shutdown, which waits for the other nodes."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
 examples:

@@ -3,13 +3,13 @@ class: network_failure
 check: "Corosync packet authentication"
 component: cluster
 title: "Corosync[[ on {node}]] rejected packets that it could not authenticate"
-summary: "Corosync[[ on {node}]] rejected packets[[ from {packet.fields.peer}]] that it could not authenticate or decrypt[[, starting at {packet.start}]]. The sender probably uses a different key or different encryption settings."
+summary: "Corosync[[ on {node}]] rejected packets[[ from {packet.fields.peer}]] that it could not authenticate or decrypt.[[ This was first logged at {packet.start}.]] The sender likely uses a different key or different encryption settings."
 headline:
   subject: "Corosync[[ on {node}]]"
   says: "rejected packets that it could not authenticate"
   since: "has been rejecting packets that it cannot authenticate"
   now: "is rejecting packets that it cannot authenticate"
-  consequence: "The sender probably uses a different key."
+  consequence: "The sender likely uses a different key."
   reason: "corosync[[ on {elsewhere}]] rejected packets that failed authentication"
 criticality: medium
 severity_reason: "a node with a different key cannot join the cluster"
@@ -23,17 +23,17 @@ find:
 causes:
   - {name: configuration, cause: configuration, prior: 1.5, decided_by: "the checksum of /etc/corosync/authkey on all nodes"}
 look:
-  - text: "Compare the key on all nodes"
+  - text: "Compare the corosync key and encryption settings of all nodes"
     on: "{node}"
     command: "openssl dgst -sha256 /etc/corosync/authkey && grep -A9 '^totem' /etc/corosync/corosync.conf"
-    expect: "The same checksum, `secauth` and `crypto_cipher` on each node."
+    expect: "the checksum, `secauth` and `crypto_cipher` are the same on every node."
 hold: []
 press:
-  - text: "Find the machine that sends them: a node with an old key, one that was removed and runs again, or a second cluster in the same network"
+  - text: "Identify the sender of the rejected packets. Look for a node with an old key, a removed node that is running again, or a second cluster on the same network"
 why: |
-  A node with another key is not heard: it stays outside the cluster, without quorum.
+  Corosync discards packets that fail authentication. A node with a different key cannot join the cluster.
 not_to_confuse:
-  - "A few such packets in the second in which the key or the encryption was changed."
+  - "A few rejected packets while the key or the encryption settings are being changed."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
 examples:

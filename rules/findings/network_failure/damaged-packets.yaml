@@ -17,18 +17,19 @@ per: node
 find:
   - {as: bad, state: card.damaged, on: same}
 look:
-  - text: "See whether the errors of network card {bad.fields.card} still grow: ask twice, a minute apart"
+  - text: "Check the error counters of NIC {bad.fields.card} twice, one minute apart"
     on: "{node}"
     command: "ip -s -s link show {bad.fields.card}"
-    expect: "The same number of `errors` twice: it is over."
+    expect: "the `errors` counter does not rise."
 hold: []
 press:
-  - text: "If the errors keep rising, replace the cable of {bad.fields.card}, then the switch port, then the transceiver or NIC"
+  - text: "Replace the cable of {bad.fields.card} if its errors keep rising, then try another switch port, transceiver or NIC"
     follows_check: true
 why: |
-  Each damaged packet is lost and has to be sent again: storage becomes slow, and corosync may lose its token.
+  Damaged packets are discarded and must be retransmitted. This slows down storage traffic and can cause corosync token
+  timeouts.
 not_to_confuse:
-  - "Packets that are `dropped` or `missed`: there the node is too busy, or nobody asked for them."
+  - "Packets counted as `dropped` or `missed`, which indicate an overloaded node or unwanted traffic."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

@@ -3,7 +3,7 @@ class: network_failure
 check: "Firewall rules for corosync"
 component: cluster
 title: "The firewall[[ on {node}]] dropped corosync traffic"
-summary: "The firewall[[ on {node}]] dropped corosync packets from {drop.fields.src} to port {drop.fields.dpt}[[, starting at {drop.start}]]. The cluster had corosync errors or lacked quorum at about the same time."
+summary: "The firewall[[ on {node}]] dropped corosync packets from {drop.fields.src} to port {drop.fields.dpt}.[[ This was first logged at {drop.start}.]] The cluster had corosync errors or lacked quorum at about the same time."
 headline:
   subject: "The firewall[[ on {node}]]"
   says: "dropped corosync traffic"
@@ -22,21 +22,21 @@ find:
   - {as: drop, event: net.firewall_drops_corosync, where: {policy: [DROP, REJECT]}, on: same}
   - {as: trouble, state: [node.network_trouble, node.inquorate], on: any, between: [drop.start - 2m, drop.end + 5m]}
 causes:
-  - {name: rules, cause: configuration, prior: 1.0, decided_by: "the firewall's rules of that time, and what was changed in them (`/etc/pve/firewall`, `host.fw`)"}
+  - {name: rules, cause: configuration, prior: 1.0, decided_by: "the firewall rules and recent changes to them (`/etc/pve/firewall`, `host.fw`)"}
 look:
-  - text: "See what the firewall takes for the cluster network, and the rules that are in force"
+  - text: "Check the local network that the firewall detected and the active rules for corosync"
     on: "{node}"
     command: "pve-firewall localnet; iptables-save | grep -E '54(0[4-9]|1[0-2])'; nft list ruleset | grep -E '54(0[4-9]|1[0-2])'"
-    expect: "`ACCEPT` for UDP ports 5405 to 5412 from the addresses of all nodes. Where it is missing, the firewall cuts the cluster."
+    expect: "the rules accept UDP ports 5405 to 5412 from the addresses of all nodes."
     allow: {program: "Proxmox VE has iptables or nftables, by version"}
 hold: []
 press:
-  - text: "On every node, let UDP 5405 to 5412 pass between the addresses of all nodes, on each link of corosync"
+  - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
 why: |
-  The rules that Proxmox VE makes by itself cover the addresses of the local network that it knows. A link of corosync in another network, a changed
-  address or rules made by hand fall to the default policy, which drops.
+  The automatic firewall rules cover only the cluster addresses that Proxmox VE detects. Corosync traffic can be dropped
+  after an address change, on an additional network, or by a custom rule.
 not_to_confuse:
-  - "Single packets of a foreign host while the cluster is well."
+  - "Isolated packets from an unrelated host while the cluster is healthy."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pve-firewall.html#_ports_used_by_proxmox_ve
 examples:

@@ -3,13 +3,13 @@ class: network_failure
 check: "Corosync link stability"
 component: cluster
 title: "A corosync link of {nodes} {trouble.fields.shape}"
-summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]].[[ {trouble.fields.redundancy}]]"
+summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
   trouble.fields.redundancy:
-    held: "Corosync did not report losing all links to any node at that time."
+    held: "No loss of all links to a node was detected at that time."
     lost: "For a time, at least one node was unreachable on all links."
-    unknown: "The logs do not show whether another link stayed up."
+    unknown: "It is unknown whether another link stayed up."
 headline:
   subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]]"
   says: "{trouble.fields.shape}"
@@ -20,7 +20,7 @@ headline:
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:
-  - {to: medium, because: "corosync did not report losing all links to any node", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: medium, because: "no loss of all links to a node was detected at that time", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.92
 course: outage
 intermittent: {flaps: {above: 1}}
@@ -33,27 +33,28 @@ causes:
     cause: network
     prior: 1.5
     for:
-      - {weight: 2.0, because: "the NIC lost its link or hung", event: [nic_link_down, bond_slave_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.end + 5s]}
+      - {weight: 2.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.end + 5s]}
     against:
-      - {weight: 2.0, because: "the node was unreachable on all links, and no line of its own shows that it kept running", state: node.network_trouble, where: {own_log: "no", redundancy: lost, shape: link}, on: same, between: [trouble.start, trouble.start]}
-    decided_by: "switch port counters and `ethtool -S` of the interface"
+      - {weight: 2.0, because: "the node was unreachable on all links, and may have been down", state: node.network_trouble, where: {own_log: "no", redundancy: lost, shape: link}, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the switch port counters and `ethtool -S` of the interface"
   - name: unknown
     cause: unknown
     prior: 0.0
-    decided_by: "`corosync-cfgtool -s` and the switch's log at that time"
+    decided_by: "`corosync-cfgtool -s` and the switch log for that time"
 look:
-  - text: "See which link is bad now, and whether its card drops packets"
+  - text: "Check the corosync links and the NIC error counters on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n; ip -s -s link"
-    expect: "`disconnected`, or numbers under `errors` or `carrier` that grow when you ask again."
+    expect: "every link shows `connected`, and the `errors` and `carrier` counters do not rise between two runs."
 hold:
-  - text: "Do not take another link into maintenance while this one is bad"
+  - text: "Do not start maintenance on another corosync link while this one is unstable"
 press:
-  - text: "Change cable, transceiver and port of that link, one after the other, until its errors stand still"
+  - text: "Replace the cable, transceiver and switch port of the affected link one at a time until the link is stable"
 why: |
-  While one link flaps the cluster lives on the other alone. The next fault then costs quorum.
+  While a corosync link is down, the cluster depends on any remaining links. A node that loses all its links drops out
+  of the cluster.
 not_to_confuse:
-  - "A node that is being restarted: its links come and go once."
+  - "A node reboot, during which its links go down and come up once."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

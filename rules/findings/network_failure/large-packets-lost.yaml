@@ -3,7 +3,7 @@ class: network_failure
 check: "Path MTU changes on corosync links"
 component: cluster
 title: "The path MTU between {node} and another node dropped"
-summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]]. No increase was logged in the next 10 minutes."
+summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]]."
 headline:
   subject: "The path MTU of a corosync link[[ on {node}]]"
   says: "dropped to {small.fields.new} bytes"
@@ -20,16 +20,17 @@ find:
     absence: {any: [{event: knet_pmtud_link_change, where: {new: {above: 1000}}, on: same, between: [small.start + 1s, small.end + 10m]}, {event: [knet_link_down, corosync_started, corosync_stopping], on: same, between: [small.start - 2m, small.end + 2m]}, {state: node.network_trouble, on: any, between: [small.start - 2m, small.end + 10m]}]}
     coverage: best_effort
 look:
-  - text: "See the packet size of each link and card"
+  - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
 hold: []
 press:
-  - text: "Set one packet size (MTU) on all cards, bridges and switch ports of the link"
+  - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
 why: |
-  Corosync goes on with small packets. Storage and migration on the same network may stand still, as their large ones are lost.
+  Corosync adapts to a smaller path MTU. Storage and migration traffic on the same network can stall if its large
+  packets are dropped.
 not_to_confuse:
-  - "The small size with which each link begins."
+  - "The small initial MTU of a link that has just come up."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
 examples:

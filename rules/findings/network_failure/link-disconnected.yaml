@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync link status"
 component: cluster
 title: "{node} had disconnected corosync links"
-summary: "The output of `corosync-cfgtool`[[ on {node}]] shows at least one link to another node as disconnected. It does not show since when, or whether the link or the other node is down."
+summary: "The output of `corosync-cfgtool`[[ on {node}]] shows at least one link to another node as disconnected. That output does not show when the link was lost, or whether the link or the other node failed."
 headline:
   says: "had disconnected corosync links"
   now: "has disconnected corosync links"
@@ -20,20 +20,20 @@ find:
   - {as: stopped, absence: {any: [{state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [links.start, links.end]}, {state: node.ended, where: {manner: clean}, on: other, between: [links.start, links.end]}]}, coverage: best_effort}
   - {as: logged, absence: {event: knet_link_down, on: any, between: [links.start - 1d, links.end]}, coverage: best_effort}
 look:
-  - text: "See which links are connected now"
+  - text: "Check the corosync links on each node"
     on: any node
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of every node. One node that is never connected is off or cut off; one link that never is has a fault of its own network."
+    expect: "every link shows `connected`. If all links to one node are down, that node is down or isolated. If one link is down to all nodes, its network has failed."
 hold:
-  - text: "Do not restart corosync before the links of the other nodes were looked at"
+  - text: "Do not restart corosync until you have checked the links on the other nodes"
 press:
   - text: "Start the node that is down, or fix the NIC, cable, switch port or VLAN of the disconnected link"
     acts: ["reconnect nodes"]
     while: lasting
 why: |
-  With one link left, the next fault of a cable or switch cuts the node off; with none it is cut off already.
+  A node with one remaining corosync link has no redundancy. A node with no connected link is isolated from the cluster.
 not_to_confuse:
-  - "`localhost`: the node itself."
+  - "The `localhost` entry, which is the node itself."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

@@ -2,7 +2,7 @@ id: link-not-agreed
 class: network_failure
 check: "NIC link negotiation"
 title: "A NIC[[ on {node}]] could not establish a link"
-summary: "`ethtool`[[ on {node}]] reports no link on a NIC: {card.fields.reason}. Check the NIC, the cable or transceiver, and the port at the other end."
+summary: "`ethtool`[[ on {node}]] reports no link on a NIC ({card.fields.reason})."
 headline:
   subject: "A NIC[[ on {node}]]"
   says: "could not establish a link"
@@ -18,16 +18,17 @@ merge: 1d
 find:
   - {as: card, event: interface_link_refused, on: same}
 look:
-  - text: "See which cards have a link; `ethtool -m` with a card's name tells what is plugged in, which card and switch must both accept"
+  - text: "Check which NICs have a link. Run `ethtool -m` with the interface name to identify the transceiver, which both the NIC and the switch must support"
     on: "{node}"
     command: "ip -br link"
 hold: []
 press:
-  - text: "Set speed and error correction (FEC) alike at both ends; then try another cable or transceiver, and another port"
+  - text: "Set the same speed and forward error correction (FEC) mode at both ends, then try another cable, transceiver or switch port"
 why: |
-  Fast cards train their link with the other end. A plug that one of them does not know, or another FEC, ends in no link at all.
+  High-speed NICs negotiate the link with the port at the other end. An unsupported transceiver or a mismatched FEC mode
+  can prevent the link from coming up.
 not_to_confuse:
-  - "`No cable`: nothing is plugged in."
+  - "The reason `No cable`, which means that nothing is plugged in."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

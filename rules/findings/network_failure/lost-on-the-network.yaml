@@ -3,14 +3,14 @@ class: network_failure
 check: "Nodes that stopped responding to corosync"
 component: cluster
 title: "{trouble.node} stopped responding to corosync"
-summary: "{trouble.node} stopped responding[[ to {trouble.fields.peer_names}]][[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]]. Its own log of that time is not in the bundle, so it is unknown whether the node or its network failed.[[ {trouble.fields.closed_by}]]"
+summary: "{trouble.node} stopped responding[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
 phrases:
   trouble.fields.closed_by:
-    up: "It responded again at {trouble.end}."
-    boot_end: "The logs do not show that it responded again."
-    stopped: "The logs do not show that it responded again."
-    quiet: "The last error was logged at {trouble.end}."
-    last_message: "The logs do not show that it responded again."
+    up: "The node was responding again by {trouble.end}."
+    boot_end: "No recovery was detected."
+    stopped: "No recovery was detected."
+    quiet: "The errors continued until at least {trouble.end}."
+    last_message: "No recovery was detected."
 headline:
   says: "stopped responding"
   since: "has been unreachable"
@@ -21,10 +21,10 @@ headline:
   consequence: "The node's own log is needed to determine why."
   reason: "the node[[ {elsewhere}]] stopped responding"
 criticality: high
-severity_reason: "the cluster cannot reach the node"
+severity_reason: "the cluster could not reach the node"
 criticality_when:
   - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
-  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly, or its watchdog expired, during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.6
 course: outage
 intermittent: {repeated: {above: 1}}
@@ -39,7 +39,7 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.5, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
     decided_by: "the node's own journal, and the log of its switch port"
   - name: starved-host
@@ -47,7 +47,7 @@ causes:
     prior: -1.0
     for:
       - {weight: 3.5, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
-    decided_by: "load and memory history of the node"
+    decided_by: "the load and memory history of the node"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.0
@@ -62,27 +62,27 @@ causes:
     against:
       - {weight: 3.0, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
     decided_by: "the node's BMC event log"
-  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal from five minutes before"}
+  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal for the preceding five minutes"}
 look:
-  - text: "See whether {trouble.node} is back on all links"
+  - text: "Check the corosync links to {trouble.node}"
     on: "any node"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of {trouble.node}."
+    expect: "every link to {trouble.node} shows `connected`."
 hold:
-  - text: "Do not restart corosync on several nodes at once while links come and go"
+  - text: "Do not restart corosync on several nodes at once while links are flapping"
 press:
   - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
     while: lasting
-  - text: "Collect the logs of {trouble.node}, which tell whether the network or the node itself failed, and analyze them together with these"
+  - text: "Collect the logs of {trouble.node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{trouble.node} sh -s -- -o - > {trouble.node}.tgz"
     reaches: "{trouble.node}"
 why: |
-  Corosync needs every node within a few milliseconds. When a link is silent for longer than the token timeout the others form a
-  membership without the node; alone it has no majority, and with armed HA it resets itself.
+  Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
+  nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.
 not_to_confuse:
   - "Links that go down because a node was shut down or corosync was stopped."
-  - "`has no active links` in the first minute after corosync's start."
+  - "The message `has no active links` in the first minute after corosync starts."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

@@ -2,7 +2,7 @@ id: network-dead-on-several-nodes
 class: network_failure
 check: "Interfaces without a link on several nodes"
 title: "{one.fields.ifname} had no link on several nodes"
-summary: "The routing tables show {one.fields.ifname} without a link on several nodes, including those with the addresses {one.fields.address} and {other.fields.address}. These nodes cannot reach each other on that network. A shared switch is the most likely cause."
+summary: "The routing tables show {one.fields.ifname} without a link on several nodes, including those with the addresses {one.fields.address} and {other.fields.address}. A shared switch is the most likely cause."
 headline:
   subject: "Interface {one.fields.ifname}"
   says: "had no link on several nodes"
@@ -19,18 +19,19 @@ find:
   - {as: one, event: route_without_link, on: any}
   - {as: other, event: route_without_link, where: {net: "{one.fields.net}", ifname: "{one.fields.ifname}", address: {not: "{one.fields.address}"}}, on: any}
 look:
-  - text: "See on each node whether the link is back"
+  - text: "Check the link state of {one.fields.ifname} on each node"
     on: any node
     command: "ip -br link; ip route"
-    expect: "`UP` beside {one.fields.ifname}, and no `linkdown`: it is over."
+    expect: "{one.fields.ifname} shows `UP`, and no route is marked `linkdown`."
 hold:
-  - text: "Restart no node for it: a dead switch stays dead, and the guests that still run would go down"
+  - text: "Do not reboot the nodes, because a reboot cannot fix a switch and interrupts the guests that are still running"
 press:
-  - text: "See whether the switch of this network has power and lights at its ports; switch it off and on"
+  - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
 why: |
-  Cards of several nodes do not fail together; what they share is the switch. Storage, Ceph and cluster links that use this network stand still.
+  NICs in several nodes rarely fail at the same time, so a shared switch is the usual cause. Any storage, Ceph or
+  corosync traffic on that network is interrupted.
 not_to_confuse:
-  - "A bridge that has no card, for guests of one node alone: it has no link while none of them runs."
+  - "A bridge without a physical port, which has no link while none of its guests is running."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

@@ -2,13 +2,13 @@ id: network-loop
 class: network_failure
 check: "Network loops"
 title: "Bridge {loop.fields.bridge}[[ on {node}]] received its own packets"
-summary: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address on {loop.fields.iface}[[, starting at {loop.start}]]. The usual causes are a network loop, a duplicate MAC address, or bond ports that are not aggregated on the switch."
+summary: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address on {loop.fields.iface}.[[ This was first logged at {loop.start}.]] The usual causes are a network loop, a duplicate MAC address, or bond ports that are not aggregated on the switch."
 headline:
   subject: "Bridge {loop.fields.bridge}[[ on {node}]]"
   says: "received its own packets"
   since: "has been receiving its own packets"
   now: "is receiving its own packets"
-  consequence: "This points to a network loop."
+  consequence: "A network loop is a possible cause."
   reason: "bridge {loop.fields.bridge}[[ on {elsewhere}]] showed signs of a network loop"
 criticality: medium
 severity_reason: "a network loop can flood the links that corosync uses"
@@ -21,21 +21,22 @@ find:
   - {as: loop, event: net.loop, on: same}
   - {as: life, absence: {event: boot_started, on: same, between: [loop.start - 3m, loop.end]}, coverage: best_effort}
 causes:
-  - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the switch's table of addresses and its spanning tree, for the port of {node}"}
+  - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the MAC address table and the spanning tree state of the switch"}
 look:
-  - text: "See how the bridge and its bond are made"
+  - text: "Check the bridge and bond configuration on {node}"
     on: "{node}"
     command: "bridge link && grep -H -E 'Bonding Mode|Slave Interface|Aggregator ID|MII Status' /proc/net/bonding/*"
-    expect: "With 802.3ad one aggregator for all ports; another means that the switch treats them as single ports."
+    expect: "all members of an 802.3ad bond show the same aggregator ID. Different IDs mean that the switch does not aggregate the ports."
 hold:
   - text: "Do not add a second cable between switches that run without spanning tree"
 press:
-  - text: "Take out the cable that closes the loop, or join the bond's ports on the switch (LACP)"
+  - text: "Remove the cable that creates the loop, or aggregate the bond ports on the switch (LACP)"
     while: lasting
 why: |
-  A loop multiplies each broadcast until nothing else comes through: corosync loses its token, and armed nodes reset themselves.
+  A network loop multiplies broadcast traffic until it saturates the links. This can cause corosync token timeouts and
+  the fencing of nodes with active HA.
 not_to_confuse:
-  - "A line or two while a bond comes up."
+  - "One or two such messages while a bond comes up."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_bond
 examples:

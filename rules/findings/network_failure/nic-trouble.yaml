@@ -6,7 +6,7 @@ summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lo
 phrases:
   trouble.fields.closed_by:
     up: "The link was up again at {trouble.end}."
-    boot_end: "The node went down at {trouble.end}."
+    boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
     stopped: "[[The last link loss was logged at {trouble.end}.]]"
     quiet: "[[The last link loss was logged at {trouble.end}.]]"
     last_message: "[[The last of the {trouble.fields.times} was at {trouble.end}.]]"
@@ -31,30 +31,30 @@ causes:
     cause: network
     prior: 1.0
     for: []
-    decided_by: "`ethtool -i`, `ethtool -S` and the switch's log of that port"
+    decided_by: "`ethtool -i`, `ethtool -S` and the switch log for that port"
   - name: unknown
     cause: unknown
     prior: 0.0
-    decided_by: "whether someone worked on the cabling at that time"
+    decided_by: "the records of any cabling work at that time"
 look:
-  - text: "See the driver and the errors of network card {trouble.fields.nic}"
+  - text: "Check the driver and the error counters of the NIC[[ ({trouble.fields.nic})]]"
     on: "{node}"
     command: "ethtool -i {trouble.fields.nic}; ip -s -s link show {trouble.fields.nic}"
-    expect: "Errors or `carrier` changes that grow when you ask again: it still fails."
+    expect: "the link is up, and the `errors` and `carrier` counters do not rise between two runs."
 hold:
-  - text: "Do not move the cluster link to another card before its name and VLAN are checked"
+  - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 press:
-  - text: "If the link is still down, replace the cable, then try another switch port"
+  - text: "Replace the cable if the link is still down, then try another switch port"
     follows_check: true
     acts: ["reconnect nodes"]
     while: lasting
 why: |
-  Without its link the card carries nothing: no cluster link, storage or guest. Cable, port and the device at the other end are as
-  likely as the card.
+  A NIC without a link carries no traffic. The cause can be the cable, the switch port, the device at the other end or
+  the NIC itself.
 not_to_confuse:
-  - "The link of a card going down at a planned shutdown, or coming up at boot."
-  - "A card that hangs: its link may stay up."
-  - "Cards of several nodes that lose their links in the same second: that is their switch."
+  - "Link changes during a planned shutdown or a boot."
+  - "A NIC hang, during which the link may stay up."
+  - "Simultaneous link losses on several nodes, which point to a shared switch."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

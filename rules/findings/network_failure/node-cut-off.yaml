@@ -2,16 +2,16 @@ id: node-cut-off
 class: network_failure
 check: "Corosync connectivity of each node"
 component: cluster
-title: "{nodes} lost corosync connectivity[[ {trouble.fields.repeated} times]]"
-summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]].[[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
+title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
+summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
 phrases:
   trouble.fields.closed_by:
-    up: "Connectivity was restored at {trouble.end}."
-    boot_end: "The outage lasted at least until {trouble.end}, when the node went down."
-    stopped: "The outage lasted at least until {trouble.end}, when corosync stopped on a node that reported it."
-    quiet: "The last error was logged at {trouble.end}."
-    last_message: "The logs do not show a recovery."
-    "": "The logs do not show a recovery."
+    up: "Connectivity was restored by {trouble.end}."
+    boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
+    stopped: "No recovery was detected before corosync stopped on a reporting node[[ at {trouble.end}]]."
+    quiet: "The errors continued until at least {trouble.end}."
+    last_message: "No recovery was detected."
+    "": "No recovery was detected."
 headline:
   says: "lost corosync connectivity"
   since: "has had no corosync connectivity"
@@ -21,10 +21,10 @@ headline:
   recovered: "regained corosync connectivity"
   reason: "the cluster network failed[[ on {elsewhere}]][[ (NIC {trouble.fields.nic})]]"
 criticality: high
-severity_reason: "an isolated node loses quorum, and HA fences it after about a minute"
+severity_reason: "an isolated node can lose quorum, and is then fenced if HA is active"
 criticality_when:
   - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
-  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly, or its watchdog expired, during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.92
 course: outage
 intermittent: {repeated: {above: 1}}
@@ -38,14 +38,14 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
-    decided_by: "switch logs and port counters, `ethtool -S` of the cluster interfaces"
+    decided_by: "the switch logs, the port counters and `ethtool -S` of the cluster interfaces"
   - name: others-down
     cause: others_down
     prior: -4.0
     for:
-      - {weight: 5.2, because: "only one peer was lost, and no log shows that it kept running", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
+      - {weight: 5.2, because: "only one peer was lost, and that peer may have been down", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
     decided_by: "the journal of the peer that was lost"
   - name: unknown
     cause: unknown
@@ -58,7 +58,7 @@ causes:
     prior: -1.0
     for:
       - {weight: 3.5, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
-    decided_by: "load and memory history of the node"
+    decided_by: "the load and memory history of the node"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.5
@@ -72,28 +72,28 @@ causes:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     decided_by: "the node's BMC event log"
 look:
-  - text: "See whether all links of {node} work now"
+  - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link. Where one is not, the fault is still there."
-  - text: "See whether its network cards drop packets"
+    expect: "every link shows `connected`. Any other state means the fault persists."
+  - text: "Check the NIC error counters on {node}"
     on: "{node}"
     command: "ip -s -s link"
-    expect: "Numbers under `errors`, `dropped` or `carrier` that grow when you ask again: card, cable or port."
+    expect: "the `errors`, `dropped` and `carrier` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
 hold:
-  - text: "Do not restart corosync on several nodes at once while links come and go"
+  - text: "Do not restart corosync on several nodes at once while links are flapping"
 press:
   - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
     acts: ["reconnect nodes"]
     while: lasting
 later:
-  - text: "Give corosync a second link on another card and another switch"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
 why: |
-  Corosync needs every node within a few milliseconds. When a link is silent for longer than the token timeout the others form a
-  membership without the node; alone it has no majority, and with armed HA it resets itself.
+  Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
+  nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.
 not_to_confuse:
   - "Links that go down because a node was shut down or corosync was stopped."
-  - "`has no active links` in the first minute after corosync's start."
+  - "The message `has no active links` in the first minute after corosync starts."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

@@ -3,16 +3,16 @@ class: network_failure
 check: "Corosync connectivity between pairs of nodes"
 component: cluster
 title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
-summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ {trouble.fields.repeated} times, first]][[ at {trouble.start}]]. The logs do not show which side was at fault. {trouble.fields.closed_by}"
+summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.peer_names: {"": "its peers"}
   trouble.fields.closed_by:
-    up: "Connectivity was restored at {trouble.end}."
-    boot_end: "The outage lasted at least until {trouble.end}, when the node went down."
-    stopped: "The outage lasted at least until {trouble.end}, when corosync stopped on a node that reported it."
-    quiet: "The last error was logged at {trouble.end}."
-    last_message: "The logs do not show a recovery."
-    "": "The logs do not show a recovery."
+    up: "Connectivity was restored by {trouble.end}."
+    boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
+    stopped: "No recovery was detected before corosync stopped on a reporting node[[ at {trouble.end}]]."
+    quiet: "The errors continued until at least {trouble.end}."
+    last_message: "No recovery was detected."
+    "": "No recovery was detected."
 headline:
   says: "lost contact with {trouble.fields.peer_names}"
   many: "lost contact with their peers"
@@ -21,13 +21,13 @@ headline:
   now: "is out of contact with {trouble.fields.peer_names}"
   now_many: "are out of contact with their peers"
   recovered: "regained contact"
-  consequence: "The logs do not show which side was at fault."
+  consequence: "The corosync messages do not identify the side at fault."
   reason: "the corosync connection between {node} and {trouble.fields.peer_names} failed"
 criticality: high
 severity_reason: "nodes that cannot reach each other cannot stay in one membership"
 criticality_when:
   - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
-  - {to: catastrophic, because: "the node went down unexpectedly during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
+  - {to: catastrophic, because: "the node went down unexpectedly, or its watchdog expired, during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.85
 course: outage
 intermittent: {repeated: {above: 1}}
@@ -39,16 +39,16 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - {weight: 2.5, because: "the node's own NIC lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
+      - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
     against:
-      - {weight: 1.5, because: "no line of the node itself shows that it kept running", absence: {any: [{state: node.running, on: same, between: [trouble.start, trouble.start + 1m]}, {state: node.network_trouble, where: {reporters: {has: "{node}"}}, on: same, between: [trouble.start, trouble.start]}]}, coverage: best_effort}
-    decided_by: "switch logs and port counters, `ethtool -S` of the cluster interfaces"
+      - {weight: 1.5, because: "no sign was detected that the node kept running", absence: {any: [{state: node.running, on: same, between: [trouble.start, trouble.start + 1m]}, {state: node.network_trouble, where: {reporters: {has: "{node}"}}, on: same, between: [trouble.start, trouble.start]}]}, coverage: best_effort}
+    decided_by: "the switch logs, the port counters and `ethtool -S` of the cluster interfaces"
   - name: others-down
     cause: others_down
     prior: -4.0
     for:
-      - {weight: 5.2, because: "only one peer was lost, and no log shows that it kept running", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
+      - {weight: 5.2, because: "only one peer was lost, and that peer may have been down", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
     decided_by: "the journal of the peer that was lost"
   - name: unknown
     cause: unknown
@@ -61,7 +61,7 @@ causes:
     prior: -1.0
     for:
       - {weight: 3.5, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
-    decided_by: "load and memory history of the node"
+    decided_by: "the load and memory history of the node"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.5
@@ -75,28 +75,28 @@ causes:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     decided_by: "the node's BMC event log"
 look:
-  - text: "See which links work now, from both ends"
+  - text: "Check the corosync links on both nodes"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link. A link that only one end calls connected has a fault in one direction."
-  - text: "See whether network cards drop packets, on both ends"
+    expect: "every link shows `connected` on both nodes. If only one node shows it, traffic is blocked in one direction."
+  - text: "Check the NIC error counters on both nodes"
     on: "{node}"
     command: "ip -s -s link"
-    expect: "Numbers under `errors`, `dropped` or `carrier` that grow when you ask again: card, cable or port."
+    expect: "the `errors`, `dropped` and `carrier` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
 hold:
-  - text: "Do not restart corosync on several nodes at once while links come and go"
+  - text: "Do not restart corosync on several nodes at once while links are flapping"
 press:
   - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
     acts: ["reconnect nodes"]
     while: lasting
 later:
-  - text: "Give corosync a second link on another card and another switch"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
 why: |
-  Corosync needs every node within a few milliseconds. When a link is silent for longer than the token timeout the others form a
-  membership without the node; alone it has no majority, and with armed HA it resets itself.
+  Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
+  nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.
 not_to_confuse:
   - "Links that go down because a node was shut down or corosync was stopped."
-  - "`has no active links` in the first minute after corosync's start."
+  - "The message `has no active links` in the first minute after corosync starts."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_redundancy
 examples:

@@ -3,7 +3,7 @@ class: network_failure
 check: "Path MTU discovery on corosync links"
 component: cluster
 title: "Path MTU discovery failed on the corosync links of {nodes}"
-summary: "Path MTU discovery failed on a corosync link of {nodes}[[, starting at {trouble.start}]]. If only small packets pass, the link appears to be up while cluster traffic stalls.[[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
+summary: "Path MTU discovery failed on a corosync link of {nodes}.[[ The first error was logged at {trouble.start}.]][[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
 headline:
   says: "had path MTU errors on the cluster network"
   since: "has had path MTU errors on the cluster network"
@@ -22,19 +22,20 @@ find:
   - {as: trouble, state: node.network_trouble, where: {shape: mtu, explained_by: ""}, on: same}
   - {as: size, state: node.mtu_refused, on: same, between: [trouble.start, trouble.end], optional: true}
 causes:
-  - {name: network, cause: network, prior: 0.5, decided_by: "`ping -M do -s 1472` (or 8972) along the path in both directions"}
-  - {name: configuration, cause: configuration, prior: 0.5, decided_by: "MTU of every interface, bridge, bond, VLAN and switch port on the path"}
+  - {name: network, cause: network, prior: 0.5, decided_by: "the result of `ping -M do -s 1472` (8972 for jumbo frames) in both directions"}
+  - {name: configuration, cause: configuration, prior: 0.5, decided_by: "the MTU of every interface, bridge, bond, VLAN and switch port on the path"}
 look:
-  - text: "See the packet size that corosync found for each link, and the one that each card is set to"
+  - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
-    expect: "All links near the size of their card. A much smaller one: something on the path passes small packets only."
+    expect: "each link MTU is close to the MTU of its interface. A much smaller value means that a device on the path drops large packets."
 hold: []
 press:
-  - text: "Set one packet size (MTU) on all cards, bridges and switch ports of the link"
+  - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
     haste: again
 why: |
-  Corosync's big messages (cluster file system updates) then never arrive, and the token is lost although every link is up.
+  If a path drops large packets, a corosync link can appear to be up while large messages, such as pmxcfs updates, are
+  lost. This can lead to token timeouts.
 not_to_confuse:
   - "A single MTU change while a link comes up."
 references:

@@ -3,7 +3,7 @@ class: network_failure
 check: "QDevice connectivity"
 component: qdevice
 title: "{node} lost contact with the QDevice"
-summary: "{node} lost contact with the QDevice[[ at {lost.start}]].[[ The errors continued for {lost.duration}.]] Without the QDevice vote, the loss of one node can cost the cluster its quorum."
+summary: "{node} lost contact with the QDevice.[[ The first error was logged at {lost.start}.]][[ The errors continued for at least {lost.duration}.]]"
 headline:
   says: "lost contact with the QDevice"
   since: "has had no contact with the QDevice"
@@ -20,22 +20,23 @@ merge: 30s
 find:
   - {as: lost, state: qdevice.lost, on: same}
 causes:
-  - {name: network, cause: network, prior: 0.5, decided_by: "whether the qnetd host was up, and the path to its port 5403"}
+  - {name: network, cause: network, prior: 0.5, decided_by: "the uptime of the QDevice server and the network path to its TCP port 5403"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of corosync-qnetd on its host"}
 look:
-  - text: "See whether {node} has its QDevice back"
+  - text: "Check that {node} is connected to the QDevice"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
-    expect: "`State: Connected`. Else look at the host of the QDevice and at the path to it."
+    expect: "the output shows `State: Connected`. Otherwise, check the QDevice server and the network path to it."
 hold:
-  - text: "Do not reboot a node while the QDevice is away: the rest may lose quorum"
+  - text: "Do not reboot a node while the QDevice is unreachable, because the remaining nodes may lose quorum"
 press:
-  - text: "Bring the host of the QDevice or the path to it back"
+  - text: "Start the QDevice server, or restore the network path to it (TCP port 5403)"
     while: lasting
 why: |
-  The QDevice's vote breaks the tie of an even cluster. Without it the cluster is one fault away from standing still.
+  The QDevice provides the tie-breaking vote in a cluster with an even number of nodes. Without it, the cluster
+  tolerates fewer node failures.
 not_to_confuse:
-  - "The device being polled at a start of corosync."
+  - "Connection attempts while corosync is starting."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_corosync_external_vote_support
 examples:

@@ -16,19 +16,20 @@ merge: 10m
 find:
   - {as: client, event: qnetd_client_timeout, on: same}
 look:
-  - text: "See whether the nodes have their QDevice back"
+  - text: "Check that each node is connected to the QDevice"
     on: "any node"
     command: "corosync-qdevice-tool -sv"
-    expect: "`State: Connected`."
+    expect: "the output shows `State: Connected`."
 hold: []
 press:
-  - text: "If a node is not connected, restore its network path to the QDevice server (TCP port 5403)"
+  - text: "Restore the network path to the QDevice server (TCP port 5403) for any node that is not connected"
     follows_check: true
     while: lasting
 why: |
-  Without the QDevice the next loss of a node may cost the quorum.
+  A node that is disconnected from the QDevice server cannot count the QDevice vote. The loss of another node can then
+  cost it its quorum.
 not_to_confuse:
-  - "A node that was shut down: it says goodbye."
+  - "A clean node shutdown, which closes the connection without a timeout."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_corosync_external_vote_support
 examples:

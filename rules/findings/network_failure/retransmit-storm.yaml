@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync retransmits"
 component: cluster
 title: "Corosync retransmitted many messages[[ ({nodes})]]"
-summary: "Corosync logged at least {trouble.fields.retransmits} retransmit lists[[ from {trouble.start} to {trouble.end}]]. Cluster messages were lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
+summary: "Corosync repeatedly logged retransmit lists[[ between {trouble.start} and {trouble.end}]]. Cluster messages were lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
 headline:
   subject: "Corosync"
   says: "retransmitted many messages"
@@ -14,7 +14,7 @@ headline:
 criticality: high
 severity_reason: "sustained retransmits can end in a token timeout"
 criticality_when:
-  - {to: medium, because: "no loss of quorum or change of membership was logged", when: {state: node.network_trouble, where: {quorum: kept, memberships: "0"}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: medium, because: "no loss of quorum or change of membership was detected at that time", when: {state: node.network_trouble, where: {quorum: kept, memberships: "0"}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.9
 course: outage
 intermittent: true
@@ -28,27 +28,28 @@ causes:
     prior: 0.7
     for:
       - {weight: 1.5, because: "a link went down or the token was late at about the same time", event: [knet_link_down, totem_token_lost, totem_token_warning], on: any, between: [trouble.start - 1m, trouble.end]}
-    decided_by: "traffic on the cluster network at that time: backup, migration, storage, Ceph"
+    decided_by: "the backup, migration, storage and Ceph traffic on the cluster network at that time"
   - name: starved-host
     cause: starved_host
     prior: -0.5
     for:
       - {weight: 3.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 1m, trouble.end]}
-    decided_by: "load of all nodes at that time; the storm is logged by the peers of the slow node"
+    decided_by: "the load of all nodes at that time, including those that logged no retransmits"
 look:
-  - text: "See how long packets take between the nodes now"
+  - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
-    expect: "Microseconds for each link. Above 5000 corosync loses messages."
+    expect: "every link averages less than 5000 microseconds."
 hold:
-  - text: "Start no backup or migration over the same network until it is calm"
+  - text: "Do not start backups or migrations over the cluster network until the retransmits stop"
 press: []
 later:
-  - text: "Give corosync a network of its own, without storage, backup or migration traffic"
+  - text: "Move corosync to a dedicated network without storage, backup or migration traffic"
 why: |
-  Retransmits are the first sign of an overloaded network or node. A few in an hour are harmless; a storm ends in lost tokens.
+  Retransmits are an early sign of an overloaded network or node. A few per hour are harmless, but sustained retransmits
+  can lead to token timeouts.
 not_to_confuse:
-  - "Single `Retransmit List` lines, hours apart."
+  - "Isolated `Retransmit List` messages that are hours apart."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:

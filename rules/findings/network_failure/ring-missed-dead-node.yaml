@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync errors caused by a node that went down"
 component: cluster
 title: "Corosync lost {trouble.node} because the node went down"
-summary: "Corosync lost {trouble.node}[[ at {trouble.start}]], when the node went down unexpectedly. These errors are a consequence of that, and do not indicate a network fault."
+summary: "Corosync reported the loss of {trouble.node}[[ at {trouble.start}]]. The node went down unexpectedly at about that time, which explains these errors."
 headline:
   says: "dropped out of the cluster"
   because: "the node went down"
@@ -17,19 +17,19 @@ find:
   - {as: trouble, state: node.network_trouble, where: {explained_by: boot_end}, on: same}
   - {as: end, state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 2m, trouble.start + 10s]}
   - {as: seen, event: [totem_token_lost, totem_leave_not_received, totem_token_warning, knet_no_active_links], on: other, between: [trouble.start - 5s, trouble.start + 30s], optional: true}
-nodes: [seen]
 causes:
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the finding about the node's unclean shutdown"}
 look:
-  - text: "Read the last lines of {trouble.node} before it ended: they come before all trouble on the ring"
+  - text: "Review the journal of {trouble.node} just before it went down"
     on: "{trouble.node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
 hold: []
 press: []
 why: |
-  A node that dies without a word is missed by the token after some seconds; the survivors then form a ring without it.
+  When a node stops without a leave message, the corosync token times out after a few seconds. The remaining nodes then
+  form a new membership without it.
 not_to_confuse:
-  - "A failed link, which both sides live to report."
+  - "A link failure, which the nodes on both sides report."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:
@@ -53,7 +53,7 @@ examples:
         Mar 14 02:13:14 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     files: {beta/etc/corosync/corosync.conf: "totem {\n  cluster_name: demo\n  version: 2\n}\nnodelist {\n  node {\n    name: alpha\n    nodeid: 1\n    quorum_votes: 1\n    ring0_addr: 192.0.2.11\n  }\n  node {\n    name: beta\n    nodeid: 2\n    quorum_votes: 1\n    ring0_addr: 192.0.2.12\n  }\n  node {\n    name: gamma\n    nodeid: 3\n    quorum_votes: 1\n    ring0_addr: 192.0.2.13\n  }\n}\nquorum {\n  provider: corosync_votequorum\n}\n"}
-    expect: {fires: {nodes: [alpha, beta]}}
+    expect: {fires: {nodes: [alpha]}}
   - name: a link fails while both live
     lines:
       alpha: |

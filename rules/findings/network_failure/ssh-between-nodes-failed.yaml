@@ -8,7 +8,7 @@ headline:
   says: "could not open an SSH connection[[ to {refused.fields.host}]]"
   reason: "an SSH connection[[ to {refused.fields.host}]] failed"
 criticality: low
-severity_reason: "no failed task or job was logged with it"
+severity_reason: "no related task or job failure was detected"
 confidence: 0.85
 course: event
 per: node
@@ -19,21 +19,21 @@ find:
     absence: {any: [{state: [task.failed, job.failed], on: same, between: [refused.start - 30m, refused.end + 10m]}, {state: node.unreachable, on: any, between: [refused.start - 1m, refused.end + 1m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: any, between: [refused.start - 5m, refused.end + 1m]}]}
     coverage: best_effort
 look:
-  - text: "See which nodes are there"
+  - text: "Check that all nodes are cluster members"
     on: "{node}"
     command: "pvecm status"
 hold: []
 press:
-  - text: "Write the host keys of all nodes anew"
+  - text: "Update the SSH host keys and certificates of the cluster on {node}"
     on: "{node}"
     command: "pvecm updatecerts"
     where: {host: ""}
-  - text: "Let ssh pass between the nodes, and see that it runs on {refused.fields.host}"
+  - text: "Check that the SSH service is running on {refused.fields.host} and that no firewall blocks it"
     where: {host: {not: ""}}
 why: |
-  Nodes copy disks and memory of guests through ssh, also where the cluster itself is well.
+  Proxmox VE uses SSH between nodes for migration and replication. SSH can fail even while corosync is healthy.
 not_to_confuse:
-  - "A node that was off at that time."
+  - "A connection to a node that was down at that time."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_role_of_ssh_in_proxmox_ve_clusters
 examples:

@@ -15,7 +15,7 @@ headline:
   consequence: "A shared switch is the likely cause."
   reason: "{lost.fields.count} nodes lost their network links simultaneously (likely a switch failure)"
 criticality: high
-severity_reason: "several nodes lost a network at the same time"
+severity_reason: "several nodes lost network links at the same time"
 confidence: 0.9
 course: outage
 per: node
@@ -23,24 +23,25 @@ merge: {within: 5s, on: any}
 find:
   - {as: lost, state: node.switch_lost, on: same}
 causes:
-  - {name: network, cause: network, prior: 1.0, decided_by: "the log of the switch: a restart, a power cut, a firmware update, ports that were switched off"}
+  - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a power loss, a firmware update or disabled ports"}
 look:
-  - text: "See on each node whether the links are back"
+  - text: "Check the NIC and corosync links on each node"
     on: "any node"
     command: "ip -br link; corosync-cfgtool -n"
-    expect: "`UP` for every card and `connected` for every link: it is over."
+    expect: "every NIC in use shows `UP`, and every corosync link shows `connected`."
 hold:
-  - text: "Change no cards and restart no node for it: guests that wait for their storage go on when the network is back"
+  - text: "Do not replace NICs or reboot nodes before you have checked the switch. Guests that are waiting for storage usually resume when the network recovers"
 press:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
     acts: ["reconnect nodes"]
     while: lasting
 later:
-  - text: "Ask the log of the switch why it went down, and give each bond ports of two switches"
+  - text: "Check the switch log for the cause, and connect each bond to two switches"
 why: |
-  All that shares a switch fails with it: storage, Ceph, a link of corosync. Each of them complains by itself, and none of them is at fault.
+  A switch failure interrupts all storage, Ceph and corosync traffic that passes through the switch. Each of these
+  services then reports its own errors.
 not_to_confuse:
-  - "Nodes that are joined by cables alone: there the one with the fault loses more links than the others."
+  - "Directly cabled nodes, where the faulty node loses more links than its peers."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
 examples:

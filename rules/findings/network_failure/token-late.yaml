@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync token delays"
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
-summary: "Corosync reported a delayed token[[ at {trouble.start}]] (warnings: {trouble.fields.token_warnings}, timeouts: {trouble.fields.token_losses}). No node was reported to leave the membership. Packet loss and a node that is short of CPU time both cause such delays."
+summary: "Corosync reported a delayed token[[ at {trouble.start}]]. Packet loss or a node that is short of CPU time can cause such a delay."
 headline:
   subject: "The corosync token"
   says: "was delayed"
@@ -12,7 +12,7 @@ headline:
 criticality: medium
 severity_reason: "longer delays make a node drop out of the cluster"
 criticality_when:
-  - {to: info, because: "there was only one warning, and no token timeout was logged", when: {state: node.network_trouble, where: {shape: token, token_warnings: "1", token_losses: "0"}, on: same, between: [trouble.start, trouble.start]}}
+  - {to: info, because: "only one warning and no token timeout was detected at that time", when: {state: node.network_trouble, where: {shape: token, token_warnings: "1", token_losses: "0"}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.85
 course: event
 intermittent: true
@@ -26,30 +26,30 @@ causes:
     prior: 0.3
     for:
       - {weight: 1.5, because: "corosync retransmitted messages at about the same time", event: totem_retransmit, on: any, between: [trouble.start - 1m, trouble.end]}
-    decided_by: "latency and load of the cluster network at that time"
+    decided_by: "the latency and load of the cluster network at that time"
   - name: starved-host
     cause: starved_host
     prior: 0.3
     for:
       - {weight: 3.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
-      - {weight: 1.0, because: "corosync was not scheduled on a node within five minutes of it", state: node.paused, on: any, between: [trouble.start - 5m, trouble.end + 5m]}
+      - {weight: 1.0, because: "corosync was not scheduled on a node within five minutes of the delay", state: node.paused, on: any, between: [trouble.start - 5m, trouble.end + 5m]}
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: any, between: [trouble.start - 1m, trouble.end + 30s]}
-    decided_by: "load and memory history of all nodes at that second"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the logs of all nodes from the minute before"}
+    decided_by: "the load and memory history of all nodes"
+  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the logs of all nodes for the preceding minute"}
 look:
-  - text: "See how long packets take between the nodes now"
+  - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
-    expect: "Microseconds for each link. Above 5000 the token is late again and again."
+    expect: "every link averages less than 5000 microseconds."
 hold: []
 press: []
 later:
-  - text: "Take load from the cluster network, or from the node that holds the token up"
+  - text: "Reduce the load on the cluster network, or on the node that delays the token"
 why: |
-  The warning comes at three quarters of the token timeout. A network that drops packets and a node that gets no processor time
-  look the same from outside.
+  By default, corosync logs a warning after 75% of the token timeout. The warning does not distinguish packet loss from
+  a node that is short of CPU time.
 not_to_confuse:
-  - "A node that went down: then the membership changes."
+  - "A node failure, which also changes the membership."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:

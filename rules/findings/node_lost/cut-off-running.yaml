@@ -3,12 +3,12 @@ class: node_lost
 check: "Nodes that left the cluster without rebooting"
 component: cluster
 title: "{node} dropped out of the cluster without rebooting"
-summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message. {gone.fields.closed_by} Its uptime shows that it had been running since {run.start}, so it was not reset and did not lose power. Either its network failed, or the node or its corosync stalled. Its own log of that time is not in the bundle."
+summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message. {gone.fields.closed_by} Its uptime shows that it had been running since {run.start}, so it was not reset and did not lose power. No log of {node} was found for that time."
 phrases:
   gone.fields.closed_by:
     joined: "It rejoined at {gone.end}."
-    stopped: "The logs do not show when it rejoined."
-    "": "The logs do not show that it rejoined."
+    stopped: "The time at which it rejoined is unknown."
+    "": "No rejoin was detected."
 headline:
   says: "was cut off from the cluster without rebooting"
   many: "were cut off from the cluster without rebooting"
@@ -40,20 +40,21 @@ causes:
   - {name: starved-host, cause: starved_host, prior: 0.0, decided_by: "the node's own journal, where corosync logs scheduling pauses"}
   - {name: daemon-crash, cause: daemon_crash, prior: 0.0, decided_by: "the journal of corosync on the node"}
 look:
-  - text: "See whether {node} is back on all links"
+  - text: "Check the corosync links to {node}"
     on: "any node"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link of {node}."
+    expect: "every link to {node} shows `connected`."
 hold: []
 press:
-  - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  From outside a cut network, a reset and a power cut look the same. How long the node has run tells the first from the others.
+  A network failure, a reset and a power loss look the same to the other nodes. An uptime that spans the outage rules
+  out a reset and a power loss. It leaves a network failure, a stalled node or a corosync failure.
 not_to_confuse:
-  - "A node that was started anew before it came back."
+  - "A node that rebooted before it rejoined."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

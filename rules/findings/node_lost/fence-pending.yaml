@@ -3,14 +3,14 @@ class: node_lost
 check: "Pending fencing"
 component: ha
 title: "HA lost {node} and marked it for fencing"
-summary: "The HA manager lost {node}[[ at {claim.start}]] and marked it for fencing. The logs do not show that fencing completed. HA does not recover the node's guests until it does."
+summary: "The HA manager lost contact with {node} and marked it for fencing.[[ The first state change was logged at {claim.start}.]] No completion of the fencing was detected. HA recovers the node's guests only after fencing completes."
 headline:
   says: "became unreachable for the HA manager"
   since: "has been unreachable for the HA manager"
   since_many: "have been unreachable for the HA manager"
   now: "is waiting to be fenced"
   now_many: "are waiting to be fenced"
-  consequence: "The logs do not show that fencing completed."
+  consequence: "No completion of the fencing was detected."
   reason: "the HA manager lost the node[[ {elsewhere}]]"
 criticality: high
 severity_reason: "HA cannot recover the node's guests until fencing completes"
@@ -23,21 +23,22 @@ find:
 start: claim.start
 end: claim.end
 look:
-  - text: "See whether HA has fenced {node} by now"
+  - text: "Check whether HA has finished fencing {node}"
     on: "any node"
     command: "ha-manager status"
-    expect: "`fence` behind a service: still waiting. `started` on another node: it was recovered."
+    expect: "the services of {node} show `started` on another node. The state `fence` means that HA is still waiting."
 hold:
-  - text: "Leave the guests of {node} to HA until it has fenced the node: a guest that runs twice destroys its disk"
+  - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
 press:
-  - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  The manager may take a node's guests over only once it holds the node's lock, which runs out two minutes after its last renewal.
+  The HA manager can recover the guests of a node only after it acquires the node's lock. That lock expires two minutes
+  after its last renewal.
 not_to_confuse:
-  - "A planned power-off, after which the manager prints the same words."
+  - "A planned shutdown, after which the HA manager logs the same messages."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

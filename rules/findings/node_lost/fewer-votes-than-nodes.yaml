@@ -3,7 +3,7 @@ class: node_lost
 check: "Votes present in the cluster"
 component: cluster
 title: "{seen.fields.count} missing from the cluster"
-summary: "{seen.fields.count} missing from the cluster[[ at {seen.start}]]. `pvecm status`[[ on {node}]] counts {seen.fields.votes} of {seen.fields.expected} votes[[, and {seen.fields.needed} are needed]]. The files do not show which nodes are missing, since when, or why."
+summary: "{seen.fields.count} missing from the cluster[[ at {seen.start}]]. `pvecm status`[[ on {node}]] counts {seen.fields.votes} of {seen.fields.expected} votes[[, and {seen.fields.needed} are needed]]. That output does not show when or why the votes were lost."
 headline:
   subject: "The cluster"
   says: "had only {seen.fields.votes} of {seen.fields.expected} votes"
@@ -21,19 +21,20 @@ find:
   - {as: seen, state: node.short_of_votes, on: same}
   - {as: told, absence: {any: [{state: node.unreachable, on: any}, {state: node.ended, on: any}, {state: node.fence_claimed, on: any}]}, coverage: best_effort}
 look:
-  - text: "See which members are there; the one that the list lacks is away"
+  - text: "Compare the cluster members with the nodes in corosync.conf"
     on: "{node}"
     command: "pvecm nodes; cat /etc/pve/corosync.conf"
-    expect: "Every `nodeid` of the file stands in the list above it: all are back."
+    expect: "every `nodeid` in corosync.conf appears in the member list."
 hold:
-  - text: "Take no other node down before all are back: the rest may lose quorum"
+  - text: "Do not shut down another node until all nodes have rejoined, because the cluster may lose quorum"
 press:
-  - text: "Start the node that is away, or bring its network back; if it was taken out for good, remove it from the cluster"
+  - text: "Start the missing node or restore its network connection. If it was decommissioned, remove it from the cluster"
 why: |
-  The cluster works on, with fewer votes in reserve. Where it has just as many as it needs, the loss of one more node makes /etc/pve read-only, and HA resets its nodes.
+  A cluster stays quorate while it has a majority of the votes. If it has no vote to spare, the loss of one more node
+  makes /etc/pve read-only, and nodes with active HA are fenced.
 not_to_confuse:
-  - "The vote of a QDevice, which `pvecm status` shows as `NV` or as 0 votes."
-  - "A node that was switched off on purpose."
+  - "A missing QDevice vote, which `pvecm status` shows as `NV` or as 0 votes."
+  - "A planned shutdown of a node."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_quorum
 examples:

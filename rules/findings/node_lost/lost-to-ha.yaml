@@ -2,11 +2,11 @@ id: lost-to-ha
 class: node_lost
 check: "Nodes that went silent and were fenced"
 component: ha
-title: "HA lost {node}, and the node's log does not show why"
-summary: "The HA manager lost {node}[[ at {claim.start}]] and acquired its lock[[ at {claim.end}]]. The log of {node} ends[[ at {end.start}]] without a lost lock, a watchdog message or a shutdown. That fits a power loss or a freeze better than a watchdog reset, but proves neither."
+title: "HA lost contact with {node} and fenced it"
+summary: "The HA manager reported {node} as lost[[ at {claim.start}]] and acquired its lock[[ at {claim.end}]]. The log of {node} ends[[ at {end.start}]], and no lost lock, watchdog message or shutdown was detected before that. A power loss or a freeze is possible, but neither is confirmed."
 headline:
   says: "stopped responding"
-  consequence: "The node's log ends without an error."
+  consequence: "No shutdown or watchdog message was detected in the node's log."
   reason: "the node[[ {elsewhere}]] stopped responding"
 criticality: high
 severity_reason: "a node stopped responding without a shutdown"
@@ -29,25 +29,25 @@ causes:
     decided_by: "the node's BMC event log"
   - {name: kernel-panic, cause: kernel_panic, prior: -0.3, decided_by: "a crash record (`ls /sys/fs/pstore /var/lib/systemd/pstore`) or the serial console"}
   - {name: network, cause: network, prior: -0.8, decided_by: "the node's journal, where a network failure first appears as a lost HA lock"}
-  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal from five minutes before, and the BMC's event log"}
+  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal for the preceding five minutes, and its BMC event log"}
 look:
-  - text: "Read the event log of the management controller (BMC) of {node}, on its own web page: it knows of power, temperature and resets"
-  - text: "See whether {node} is up again, and since when"
+  - text: "Check the BMC event log of {node} for power, temperature and reset events"
+  - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
 hold:
-  - text: "Leave the guests of {node} to HA: a guest that runs twice destroys its disk"
+  - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
 press:
-  - text: "Collect the logs of {node}, which now hold its next boot, and analyze again"
+  - text: "Collect the logs of {node} once it is running again, and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  The manager acknowledges a fence when the dead node's lock has run out, two minutes after its last renewal. A node that loses only
-  its network writes down that it lost its lock before its watchdog resets it; one that loses its power writes nothing.
+  The HA manager acknowledges fencing when the node's lock expires, two minutes after its last renewal. A node that
+  loses only its network usually logs the lost lock before its watchdog resets it. A node that loses power logs nothing.
 not_to_confuse:
-  - "A reset by the watchdog: then the node's log holds the lost lock, or the watchdog's expiry."
-  - "A planned power-off, after which the manager prints the same words."
+  - "A watchdog reset, which is usually preceded by a lost lock or a watchdog message."
+  - "A planned shutdown, after which the HA manager logs the same messages."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:

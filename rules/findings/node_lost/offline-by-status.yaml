@@ -3,7 +3,7 @@ class: node_lost
 check: "Nodes listed as offline"
 component: cluster
 title: "{node} was offline"
-summary: "The cluster status shows {node} as offline or missing[[ at {seen.start}]]. The files do not show since when, or why."
+summary: "The cluster status shows {node} as offline or missing[[ at {seen.start}]]. That output does not show when or why the node left."
 headline:
   says: "was offline"
   many: "were offline"
@@ -11,7 +11,7 @@ headline:
   now_many: "are offline"
   reason: "the node[[ {elsewhere}]] was offline"
 criticality: high
-severity_reason: "the cluster cannot reach the node or manage its guests"
+severity_reason: "the cluster cannot manage the guests of a node that it cannot reach"
 confidence: 0.9
 course: outage
 per: node
@@ -20,19 +20,20 @@ find:
   - {as: seen, state: node.missed, on: same}
   - {as: told, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
 look:
-  - text: "See whether {node} is up again, and since when"
+  - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
 hold: []
 press:
-  - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  A node that is off, cut off or without corosync is offline to the others; its guests run nowhere unless HA starts them elsewhere.
+  A node appears offline if it is powered off, isolated or not running corosync. Its guests may still be running in the
+  last two cases.
 not_to_confuse:
-  - "A node that was taken out of service on purpose: its log shows the shutdown."
+  - "A planned shutdown, which appears in the node's own log."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

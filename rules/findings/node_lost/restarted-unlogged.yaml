@@ -3,7 +3,7 @@ class: node_lost
 check: "Reboots of nodes without a log"
 component: cluster
 title: "{node} dropped out of the cluster and rebooted"
-summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] Its own log of that time is not in the bundle."
+summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] No system log of {node} was found for that time."
 headline:
   says: "dropped out of the cluster"
   since: "has been out of the cluster"
@@ -67,23 +67,23 @@ causes:
       - {weight: 5.0, because: "the BMC event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [gone.start - 2m, gone.start + 2m]}
     decided_by: "a crash record on the node (`ls /sys/fs/pstore /var/lib/systemd/pstore`)"
   - {name: network, cause: network, prior: -0.5, decided_by: "the node's own journal, because an isolated node may have been rebooted manually"}
-  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal of the boot that ended (`journalctl -b -1`)"}
+  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal of the previous boot (`journalctl -b -1`)"}
 look:
-  - text: "Read the last lines of {node} before it was started again"
+  - text: "Review the journal of {node} just before its reboot"
     on: "{node}"
     command: "journalctl --until {run.start} -n 300 --no-pager; journalctl --list-boots"
-  - text: "Read the event log of the management controller (BMC) of {node}, on its own web page: it knows of power, temperature and resets"
+  - text: "Check the BMC event log of {node} for power, temperature and reset events"
 hold: []
 press:
-  - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  The others see a node fall silent; its uptime tells that it was not its network alone. Whether it ended then, or was restarted by hand
-  later, only its own log or its BMC knows.
+  The uptime of a node shows that it rebooted, but not why. Its own journal or its BMC event log can show whether it
+  crashed, or was isolated and rebooted later.
 not_to_confuse:
-  - "A node that left in good order before: that is a planned reboot."
+  - "A planned reboot, before which the node leaves the cluster cleanly."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

@@ -3,7 +3,7 @@ class: node_lost
 check: "Nodes that left the cluster unexpectedly"
 component: cluster
 title: "{node} dropped out of the cluster unexpectedly"
-summary: "{gone.fields.observers} lost {node}[[ at {gone.start}]] without a leave message. Its own log of that time is not in the bundle.[[ HA had been disarmed since {disarmed.start}, so it did not recover the node's guests.]]"
+summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message. No log of {node} was found for that time.[[ HA had been disarmed since {disarmed.start}, and does not recover guests in that state.]]"
 headline:
   says: "dropped out of the cluster"
   since: "has been unreachable"
@@ -29,24 +29,24 @@ end: gone.end
 causes:
   - {name: network, cause: network, prior: 0.0, decided_by: "the node's own journal"}
   - {name: power-loss, cause: power_loss, prior: 0.0, decided_by: "the node's BMC event log"}
-  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal from five minutes before"}
+  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal for the preceding five minutes"}
 look:
-  - text: "See whether {node} is up again, and since when"
+  - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
 hold: []
 press:
   - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
     while: lasting
-  - text: "Collect the logs of {node}, which tell why, and analyze them together with these"
+  - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
 why: |
-  From outside a cut network, a reset and a power cut look the same: the node stops answering.
+  A network failure, a reset and a power loss look the same to the other nodes. In each case, the node stops responding.
 not_to_confuse:
-  - "A node whose uptime tells what it did meanwhile: that it ran on, or was started anew."
-  - "A clean leave, which the others announce or which leaves no `Failed to receive the leave message`."
+  - "A node whose uptime shows whether it kept running or rebooted."
+  - "A clean leave, which is not followed by `Failed to receive the leave message`."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html
 examples:

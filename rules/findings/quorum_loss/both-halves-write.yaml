@@ -42,11 +42,12 @@ press:
     while: lasting
     haste: overwritten
 later:
-  - text: "Give the cluster a QDevice or a third node: then one half keeps quorum by itself, and nobody has to force it"
+  - text: "Add a QDevice or another node if the number of votes is even, so that one partition keeps quorum automatically"
 why: |
-  `pvecm expected` is for a part whose missing nodes are surely off. Here they were not.
+  `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
+  off. Otherwise, two partitions can be quorate at the same time.
 not_to_confuse:
-  - "Quorum forced on one side while the other one is off."
+  - "Quorum forced in one partition while the other nodes are powered off."
 references:
   - https://pve.proxmox.com/pve-docs/pvecm.1.html
 examples:

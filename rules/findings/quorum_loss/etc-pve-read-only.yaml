@@ -25,19 +25,19 @@ find:
     absence: {any: [{state: node.inquorate, on: same, between: [refused.start - 2m, refused.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [refused.start - 1m, refused.end + 2m]}, {event: [boot_started, corosync_started, pmxcfs_started], on: same, between: [refused.start - 5m, refused.end + 30s]}, {state: [service.down, service.blocked], where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [refused.start - 2m, refused.end + 2m]}]}
     coverage: best_effort
 look:
-  - text: "See whether the node has quorum now"
+  - text: "Check the quorum and the cluster members on {node}"
     on: "{node}"
     command: "pvecm status"
-    expect: "`Quorate: Yes`: it is over. `No`: the list of members names those that it reaches."
+    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
 hold:
-  - text: "Do not force the number of expected votes before it is sure that the other nodes are off"
+  - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
 press:
   - text: "Start the other nodes if they are down, or restore the corosync link between them and {node}"
     acts: ["reconnect nodes"]
     while: lasting
 why: |
-  Without a majority nothing in /etc/pve can change: no guest starts, no backup or replication begins, nobody logs in with a new ticket.
-  Guests that run go on.
+  Without quorum, /etc/pve is read-only. Guests cannot be started, backups and replication jobs fail, and logins can
+  fail. Running guests continue to run unless HA fences the node.
 not_to_confuse:
   - "The first minutes after a boot, while the cluster forms."
 references:

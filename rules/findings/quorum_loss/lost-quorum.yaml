@@ -3,7 +3,7 @@ class: quorum_loss
 check: "Quorum"
 component: cluster
 title: "{nodes} {loss.fields.opened_by}"
-summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, so no node could be fenced.]][[ The QDevice had been unreachable since {device.start}, so its vote was also missing.]]"
+summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, and does not fence nodes in that state.]][[ QDevice errors had been logged since {device.start}, so its vote was likely missing too.]]"
 phrases:
   loss.fields.opened_by:
     lost: "lost quorum"
@@ -15,10 +15,10 @@ phrases:
   loss.fields.closed_by:
     gained: "Quorum was regained[[ at {loss.end}]][[, after {loss.duration}]]."
     dump: "A later status output[[ ({loss.end})]] shows quorum again."
-    end_of_boot: "Quorum was not regained before the node went down."
+    end_of_boot: "No return of quorum was detected before the node went down."
     stopped: "Quorum was not regained before corosync was stopped[[ at {loss.end}]]."
     restarted: "Quorum was not regained before corosync was restarted[[ at {loss.end}]]."
-    "": "The logs do not show that quorum was regained."
+    "": "No return of quorum was detected in the node's log."
 headline:
   says: "{loss.fields.opened_by}[[ with HA {disarmed.state}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
   many: "{loss.fields.opened_by}[[ with HA {disarmed.state}]]"
@@ -33,13 +33,13 @@ severity_reason: "without quorum no guest can be started, and a node with active
 confidence: 0.97
 course: outage
 confidence_when:
-  - {add: -0.15, because: "only command output shows it, and no log line does", when: {state: node.inquorate, where: {opened_by: dump}, on: same, between: [loss.start, loss.start]}}
-  - {add: -0.2, because: "only log lines without timestamps show it", when: {state: node.inquorate, where: {opened_by: quote}, on: same}}
-  - {add: -0.15, because: "only the state of the HA manager shows it, and neither corosync nor pmxcfs does", when: {state: node.inquorate, where: {opened_by: ha}, on: same, between: [loss.start, loss.start]}}
+  - {add: -0.15, because: "the finding is based on command output alone", when: {state: node.inquorate, where: {opened_by: dump}, on: same, between: [loss.start, loss.start]}}
+  - {add: -0.2, because: "the finding is based on log lines without timestamps", when: {state: node.inquorate, where: {opened_by: quote}, on: same}}
+  - {add: -0.15, because: "the finding is based on the state of the HA manager alone", when: {state: node.inquorate, where: {opened_by: ha}, on: same, between: [loss.start, loss.start]}}
 criticality_when:
   - {to: medium, because: "corosync on the node was stopped or restarted cleanly at that time", when: {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.end]}}
   - to: high
-    because: "quorum returned within a minute, and the logs show no node reset"
+    because: "quorum returned within a minute, and no node reset was detected"
     when:
       all:
         - {state: node.inquorate, where: {closed_by: gained, opened_by: [lost, corosync_down, ha]}, max: 60s, on: same, between: [loss.start, loss.start]}
@@ -68,9 +68,9 @@ causes:
     prior: -0.5
     for:
       - {weight: 3.5, because: "the node had cluster network errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 1.5, because: "other nodes had cluster network errors at the same time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
-    against: []
-    decided_by: "switch logs and port counters of the cluster links"
+      - {weight: 0.5, because: "other nodes had cluster network errors at the same time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 1.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [loss.start - 60s, loss.start + 2s]}
+    decided_by: "the switch logs and the port counters of the cluster links"
   - name: daemon-crash
     cause: daemon_crash
     prior: -1.5
@@ -93,7 +93,7 @@ causes:
     prior: -1.5
     for:
       - {weight: 3.0, because: "corosync on the node was not scheduled", state: node.paused, on: same, between: [loss.start - 30s, loss.start + 2s]}
-    decided_by: "load and memory history of the node"
+    decided_by: "the load and memory history of the node"
   - name: others-down
     cause: others_down
     prior: -1.5
@@ -109,29 +109,29 @@ causes:
   - name: unknown
     cause: unknown
     prior: 0.0
-    decided_by: "the corosync log of this and the other nodes, from 60 s before"
+    decided_by: "the corosync logs of all nodes for the preceding minute"
 look:
-  - text: "See which members and votes there are on {node} now"
+  - text: "Check the quorum and the cluster members on {node}"
     on: "{node}"
     command: "pvecm status"
-    expect: "`Quorate: Yes`: it is back. `Activity blocked`: nodes are missing from the list of members, or cannot reach it."
-  - text: "See whether the links to every member work"
+    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
+  - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
-    expect: "`connected` for every link. Where one is not, look at its cable, port and switch."
+    expect: "every link shows `connected`. Any other state means the fault persists."
 hold:
-  - text: "Do not lower the expected votes while other nodes may still run: two halves that both believe in their majority destroy the configuration and the guests' disks"
+  - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
     forbids: ["pvecm expected"]
 press:
   - text: "Start the missing nodes or the QDevice, or restore their network connection. Quorum returns automatically"
     acts: ["reconnect nodes"]
     while: lasting
 why: |
-  Without quorum /etc/pve is read-only: no guest can be started or changed, backups and replication fail, and a node with armed HA
-  resets itself 60 seconds after its last lock renewal.
+  Without quorum, /etc/pve is read-only. Guests cannot be started or changed, and backups and replication jobs fail. A
+  node with active HA is reset by its watchdog about 60 s after its last lock renewal.
 not_to_confuse:
-  - "A node that has just started and waits for its first quorum."
-  - "`node lost quorum` of pmxcfs while its own corosync is being stopped."
+  - "A node that has just started and is waiting for its first quorum."
+  - "The pmxcfs message `node lost quorum` while corosync on the same node is being stopped."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_quorum
 examples:

@@ -32,9 +32,10 @@ press:
     while: lasting
     haste: overwritten
 why: |
-  `pvecm expected` is for a part whose missing nodes are surely off. Here they were not.
+  `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
+  off. Otherwise, two partitions can be quorate at the same time.
 not_to_confuse:
-  - "Two statuses of different days: in between the nodes may have met."
+  - "Status outputs from different days, between which the partitions may have merged."
 references:
   - https://pve.proxmox.com/pve-docs/pvecm.1.html
 examples:

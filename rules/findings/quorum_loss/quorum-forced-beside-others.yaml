@@ -43,9 +43,10 @@ press:
     while: lasting
     haste: overwritten
 why: |
-  `pvecm expected` is for a part whose missing nodes are surely off. Here they were not: they had quorum of their own.
+  `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
+  off. Otherwise, two partitions can be quorate at the same time.
 not_to_confuse:
-  - "A planned `pvecm expected` while the other nodes are off."
+  - "A planned `pvecm expected` while the other nodes are powered off."
 references:
   - https://pve.proxmox.com/pve-docs/pvecm.1.html
 examples:

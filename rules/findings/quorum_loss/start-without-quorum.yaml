@@ -8,10 +8,10 @@ phrases:
   loss.fields.closed_by:
     gained: "Quorum was reached[[ at {loss.end}]][[, after {loss.duration}]]."
     dump: "A later status output[[ ({loss.end})]] shows quorum."
-    end_of_boot: "Quorum was not reached before the node went down."
+    end_of_boot: "No quorum was detected before the node went down."
     stopped: "Quorum was not reached before corosync was stopped[[ at {loss.end}]]."
     restarted: "Quorum was not reached before corosync was restarted[[ at {loss.end}]]."
-    "": "The logs do not show that quorum was reached."
+    "": "No later quorum was detected in the node's log."
 headline:
   says: "had to wait for quorum"
   since: "has been waiting for quorum"
@@ -45,7 +45,7 @@ causes:
       - {weight: 7.0, because: "a NIC of the node hung during startup", state: card.hung, on: same, between: [loss.start - 5m, loss.start + 1m]}
       - {weight: 5.0, because: "the node's network configuration could not be applied", event: net.ifreload_error, where: {level: error}, on: same, between: [loss.start - 2m, loss.start + 1m]}
       - {weight: 7.0, because: "another device used the node's IP address", state: node.address_shared, on: same, between: [loss.start - 2m, loss.start + 1m]}
-    decided_by: "`corosync-cfgtool -n` on the node while it waits"
+    decided_by: "`corosync-cfgtool -n` on the node while it waits for quorum"
   - name: configuration
     cause: configuration
     prior: -1.0
@@ -53,27 +53,27 @@ causes:
       - {weight: 3.0, because: "corosync waits for all nodes (wait_for_all)", event: quorum_wait_for_all, on: same, between: [loss.start, loss.end]}
       - {weight: 3.0, because: "corosync reported a configuration or authentication error", event: [corosync_config_version_mismatch, corosync_config_error, corosync_auth_failure], on: same, between: [loss.start - 1m, loss.end]}
       - {weight: 3.5, because: "a link address in corosync.conf had changed, which takes effect at the next start", event: corosync_address_kept, on: any, between: [loss.start - 90d, loss.start]}
-    decided_by: "corosync.conf of all nodes"
+    decided_by: "the corosync.conf files of all nodes"
   - name: unknown
     cause: unknown
     prior: 0.5
-    decided_by: "whether the other nodes were up at that time: their logs"
+    decided_by: "the logs of the other nodes for that time"
 look:
-  - text: "See which members are missing"
+  - text: "Check the quorum and the cluster members on {node}"
     on: "{node}"
     command: "pvecm status"
-    expect: "The list of members names those that are there; the others are off, or cannot reach {node}."
+    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
 hold:
-  - text: "Do not force guests to start before there is quorum: they may run on another node"
+  - text: "Do not force guests to start without quorum, because they may be running on another node"
 press:
   - text: "Start the missing nodes, or restore their network connection. Quorum returns automatically"
     acts: ["reconnect nodes"]
     while: lasting
 why: |
-  At a cold start the guests wait until the majority of the votes is there. No HA watchdog is armed in that state, so no node is
-  reset by it.
+  After a boot, guests do not start until the node has quorum. HA does not arm the watchdog before then, so waiting for
+  quorum after a boot does not cause fencing.
 not_to_confuse:
-  - "The seconds that every start needs to form its first membership."
+  - "The few seconds that every start needs to form the first membership."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_cold_start
 examples:

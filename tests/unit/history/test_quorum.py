@@ -134,6 +134,17 @@ def test_status_dump_where_the_log_is_silent_makes_a_window_with_unknown_edges()
     assert windows({}, snapshots=[dump("alpha", None, "No")]) == [(None, None, "dump", "")]
 
 
+def test_dumps_that_disagree_and_cannot_be_ordered_prove_no_state():
+    for without, with_quorum in ((None, None), (50, None), (None, 50)):
+        assert windows({}, snapshots=[dump("alpha", without, "No"), dump("alpha", with_quorum, "Yes")]) == []
+
+
+def test_the_last_of_several_dated_dumps_counts():
+    dumps = [dump("alpha", 90, "Yes"), dump("alpha", 50, "No")]
+    assert windows({}, snapshots=dumps) == [(None, 90, "dump", "dump")]
+    assert windows({}, snapshots=[dump("alpha", 200, "No"), *dumps])[1:] == [(200, None, "dump", "")]
+
+
 def test_status_dump_against_the_log_changes_nothing():
     assert windows({"alpha": quiet_start(1)}, snapshots=[dump("alpha", 50, "No")]) == [(0, 3.01, "start", "gained")]
     assert windows({"alpha": quiet_start(1)}, snapshots=[dump("alpha", None, "No")]) == [(0, 3.01, "start", "gained")]
