@@ -126,6 +126,15 @@
   while_it_lasts: true
   because: a stopped or stalled corosync looks like a network failure to its peers
 
+# This finding begins with the dropout. It precedes the general entry because the first reason for a pair is the one shown.
+- causes: fencing
+  effects: quorum_loss
+  cause_rules: fenced-by
+  shared: other
+  within: 1m
+  while_it_lasts: true
+  because: the vote of a node is missing from the time that it drops out, which is before HA fences it
+
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: quorum_loss
   shared: other

@@ -71,6 +71,20 @@ def test_within_the_doubt_of_two_clocks_the_order_is_not_claimed():
     )
 
 
+def test_a_dropout_leads_to_its_fencing_and_not_the_reverse():
+    dropout = finding("node_lost", 100, rule="vanished")
+    fenced = finding("fencing", 100, 800, rule="fenced-by-peers-word")
+    (incident,) = order_incidents([fenced, dropout], NOTHING_HAPPENED)
+    assert [(link.cause, link.effect) for link in incident.links] == [(dropout.id, fenced.id)]
+
+
+def test_a_forced_quorum_belongs_to_the_loss_that_it_ended():
+    lost = finding("quorum_loss", 108, 1700, rule="lost-quorum")
+    forced = finding("quorum_loss", 1700, rule="quorum-forced-beside-others")
+    (incident,) = order_incidents([CUT, lost, forced], NOTHING_HAPPENED)
+    assert incident.findings == (CUT.id, lost.id, forced.id)
+
+
 def test_what_is_long_over_led_to_nothing():
     early = finding("network_failure", 0, 20)
     assert len(order_incidents([early, finding("quorum_loss", 1000, 1100)], NOTHING_HAPPENED)) == 2
