@@ -33,7 +33,7 @@ why: |
 not_to_confuse:
   - "Two updates within the same second, which come from two processes and do not indicate a clock change."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_time_synchronization
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_time_synchronization
 examples:
   - name: an hour back
     lines:

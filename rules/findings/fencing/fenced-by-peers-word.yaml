@@ -22,11 +22,10 @@ proof: [claim]
 start: gone.start
 end: claim.end
 causes:
+  # The other nodes lose their links to a dead node too, so those are no evidence of a network failure.
   - name: network
     cause: network
     prior: -0.5
-    for:
-      - {weight: 1.5, because: "the other nodes lost their corosync links to the node before it was fenced", state: link.down, on: other, where: {to: "{node}"}, between: [claim.start - 2m, claim.start]}
     decided_by: "the node's own journal for a loss of links or quorum"
   - name: power-loss
     cause: power_loss
@@ -47,6 +46,7 @@ hold:
   - text: "Do not let {node} rejoin the cluster until you have verified its network"
 press:
   - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"
+    acts: ["power on {node}"]
     haste: off
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"

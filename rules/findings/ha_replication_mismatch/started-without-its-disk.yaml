@@ -62,7 +62,7 @@ why: |
 not_to_confuse:
   - "A shared storage that is temporarily unavailable. In that case, no node can start the guest."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#_shutdown_policy
+  - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_shutdown_policy
 examples:
   - name: a container on local storage whose node was shut down
     lines:

@@ -43,7 +43,7 @@ not_to_confuse:
   - "An optical drive without a disc, or an empty SATA port."
   - "Errors on several disks at once, which suggest a shared component."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#disk_health_monitoring
 examples:
   - name: medium errors
     lines:

@@ -46,7 +46,7 @@ not_to_confuse:
   - "Changes of normal attributes, such as the temperature, which smartd also logs."
   - "CRC errors, which are caused by the cable or slot."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#disk_health_monitoring
 examples:
   - name: smartd finds sectors that cannot be read
     lines:

@@ -33,7 +33,7 @@ why: |
 not_to_confuse:
   - "A single failing disk, which its SMART data identifies."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#disk_health_monitoring
 examples:
   - name: three disks of one card within a week, none of the other
     lines:

@@ -36,7 +36,7 @@ why: |
 not_to_confuse:
   - "Disks of a network storage that became unreachable."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#_health_monitoring
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#disk_health_monitoring
 examples:
   - name: three disks within half a minute
     lines:

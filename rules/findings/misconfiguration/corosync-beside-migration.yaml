@@ -25,7 +25,9 @@ look:
 hold: []
 press: []
 later:
-  - text: "Move migration traffic to another network (Datacenter > Options > Migration Settings), or add a corosync link on a dedicated network"
+  - text: "Move migration traffic to a network that corosync does not use (Datacenter > Options > Migration Settings)"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
+    where: {what: all_links}
 why: |
   A migration or an initial replication can saturate a network for minutes and delay the corosync token. Evacuating a
   node for maintenance can then cost other nodes their quorum.

@@ -25,7 +25,10 @@ look:
 hold: []
 press: []
 later:
-  - text: "Move corosync to a dedicated network without storage, backup or migration traffic, or add a second link on such a network"
+  - text: "Move storage and backup traffic to a network that corosync does not use"
+  - text: "Add a redundant corosync link on a separate NIC and switch"
+    where: {what: all_links}
+    caution: "Keep storage, backup and migration traffic off the new link."
 why: |
   Backups and guest disk I/O can saturate a network in bursts. This delays the corosync token and can break the cluster
   membership under load.

@@ -35,7 +35,7 @@ why: |
 not_to_confuse:
   - "Files that were collected before and after a change."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_edit_corosync_conf
+  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_edit_corosync_conf
 examples:
   - name: the change did not reach a node
     base: corosync-of-three-nodes

@@ -41,7 +41,7 @@ why: |
 not_to_confuse:
   - "A new configuration that was applied (`wrote new corosync config`)."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_edit_corosync_conf
+  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_edit_corosync_conf
 examples:
   - name: a node without an address for a new link
     lines:

@@ -21,8 +21,8 @@ look:
 hold: []
 press: []
 later:
-  - text: "Add a redundant corosync link on a separate NIC and switch. Set `ring1_addr` for every node in /etc/pve/corosync.conf and increase `config_version` by one"
-    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
+  - text: "Add a redundant corosync link on a separate NIC and switch"
+    caution: "Set `ring1_addr` for every node in a copy of /etc/pve/corosync.conf and increment `config_version`. Check the copy before you move it into place, because a typo can stop corosync on all nodes."
 why: |
   With one link, a single network fault can cost a node its quorum and, with HA, cause it to be fenced. With a second
   link, corosync fails over within the token timeout.

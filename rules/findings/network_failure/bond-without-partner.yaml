@@ -32,6 +32,7 @@ press:
     while: lasting
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    caution: "Do not use a port of the bond. A bond to a single switch fails with that switch."
 why: |
   An 802.3ad bond relies on LACP responses from the switch. Without them, the links stay up but the switch may drop all
   traffic. The kernel detects this after three missed responses, which can take up to 90 s.

@@ -36,7 +36,7 @@ why: |
 not_to_confuse:
   - "The first node to start after a full cluster shutdown, which waits for the other nodes."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
+  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:
   - name: nothing comes through
     lines:

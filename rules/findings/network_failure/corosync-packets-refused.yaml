@@ -35,7 +35,7 @@ why: |
 not_to_confuse:
   - "A few rejected packets while the key or the encryption settings are being changed."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
+  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:
   - name: a removed node runs again
     lines:

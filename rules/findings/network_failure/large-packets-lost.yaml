@@ -32,7 +32,7 @@ why: |
 not_to_confuse:
   - "The small initial MTU of a link that has just come up."
 references:
-  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_network
+  - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_cluster_network
 examples:
   - name: and it stays so
     lines:

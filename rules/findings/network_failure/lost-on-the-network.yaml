@@ -72,6 +72,7 @@ hold:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
 press:
   - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
+    acts: ["power on {trouble.node}"]
     while: lasting
   - text: "Collect the logs of {trouble.node} and analyze them together with these"
     on: "your own machine"

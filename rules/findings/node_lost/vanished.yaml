@@ -37,6 +37,7 @@ look:
 hold: []
 press:
   - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
+    acts: ["power on {node}"]
     while: lasting
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
