@@ -169,7 +169,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned count closed_by io blocks condition cause quota_pool quota episode spells guests lying}
+    unhealthy: {fields: how detail who lost flags ids planned count closed_by io blocks condition cause quota_pool quota mon_quorum episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}

@@ -13,7 +13,7 @@ from pveforensics.timebase import MINUTE, Instant
 PROOF_LINES = 3
 _BACKGROUND_US = 10 * MINUTE
 
-_INTERRUPTIONS = frozenset({"boot_end", "end_of_boot", "stopped", "kill", "again"})
+_INTERRUPTIONS = frozenset({"boot_end", "end_of_boot", "stopped", "kill", "again", "restarted"})
 """The values of a state's `closed_by` field that mean that the observer stopped, not that the problem did."""
 
 
@@ -30,7 +30,9 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
     if end is None:
-        return None, Ending.OPEN
+        # Lines without timestamps can show a recovery by their order alone.
+        is_undated_recovery = match.start is None and match.fields.get("closed_by") in ("up", "gained")
+        return None, Ending.RECOVERY if is_undated_recovery else Ending.OPEN
     if match.subject:
         return end, ending_of_state(match.fields.get("closed_by", ""), has_length=match.start != match.end)
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
@@ -42,7 +44,7 @@ def ending_of_state(closed_by: str, *, has_length: bool) -> Ending:
         return Ending.SILENCE
     if closed_by in _INTERRUPTIONS:
         return Ending.INTERRUPTED
-    if closed_by == "last_message" or not (closed_by or has_length):
+    if closed_by in ("last_message", "resilvered") or not (closed_by or has_length):
         return Ending.LAST_MESSAGE
     return Ending.RECOVERY
 

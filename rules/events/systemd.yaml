@@ -890,11 +890,15 @@
   kind: packages.failed
   says: A package could not be set up.
   program: [dpkg, apt, apt-get, apt.systemd.daily, unattended-upgrade]
-  match: '(?P<package>[a-z0-9][a-z0-9+.-]+)(?::[a-z0-9]+)? \((?P<step>--configure|--unpack|--install|--remove)\) ?:'
+  match: '(?:/\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)(?::[a-z0-9]+|_[^\s_]{1,80}_[a-z0-9]+\.deb)? \((?P<step>--configure|--unpack|--install|--remove)\) ?:'
   versions: all, in every language
   source: 'guillemj/dpkg:lib/dpkg/ehandle.c, src/main/errors.c'
   severity: err
   samples:
+    - line: 'dpkg: error processing archive /tmp/apt-dpkg-install-Ab3/04-lxc-pve_6.0.0-1_amd64.deb (--unpack):'
+      fields:
+        package: 'lxc-pve'
+        step: '--unpack'
     - line: 'dpkg: error processing package pve-firewall (--configure):'
       fields:
         package: 'pve-firewall'

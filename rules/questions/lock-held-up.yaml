@@ -8,7 +8,7 @@ hypotheses:
     # A loss of quorum follows from the same corosync errors, so together they make the cause likely, not confirmed.
     for:
       - {weight: 2.5, because: "the node had cluster network errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
-      - {weight: 0.5, because: "the node had no quorum", state: node.inquorate, on: same, between: [close.start - 2m, close.end]}
+      - {weight: 0.5, because: "the node also had no quorum", all: [{state: node.inquorate, on: same, between: [close.start - 2m, close.end]}, {state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}]}
     decided_by: "the switch logs and the corosync log for that time"
   - name: storage-stall
     cause: storage_stall

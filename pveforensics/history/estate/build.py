@@ -193,7 +193,9 @@ def _jobs(copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[Replication
         rows = ({"_id": row["job"], "disable": "1" if row["enabled"] == "no" else "0", **row} for row in listed.rows)
         lines = [(row, evidence_of_row(listed, row)) for row in rows]
     if lines is None:
-        return () if copies.is_whole else None
+        # `pvesr status` lists only configured jobs, so a row in it shows that the file exists.
+        has_jobs = any(dump.rows for dump in copies.all("pvesr_status"))
+        return () if copies.is_whole and not has_jobs else None
     jobs = []
     for row, line in lines:
         vmid, target, source = row["_id"].partition("-")[0], row.get("target", ""), row.get("source", "")

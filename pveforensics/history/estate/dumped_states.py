@@ -131,6 +131,8 @@ def failed_units(view: TimelineIndex, _: Estate, intervals: Sequence[Interval]) 
     return iter(found.values())
 
 
+_ARCHIVE = re.compile(r"/(?:\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)_[^/]*$")
+
 NEEDED = frozenset(
     {"proxmox-ve", "pve-manager", "pve-cluster", "corosync", "pve-ha-manager", "qemu-server", "pve-container"}
 )
@@ -163,10 +165,16 @@ def _went_down_after(view: TimelineIndex, node: str, at: Instant | None) -> bool
     return boot_end_after(view, node, at) is not None or any(unseen)
 
 
+def _package_name(word: str) -> str:
+    """Return the package that dpkg names, either directly or by the path of its archive."""
+    archive = _ARCHIVE.search(word)
+    return archive["package"] if archive else word
+
+
 def _broken(
     node: str, how: str, start: Instant | None, packages: Sequence[str], lines: Sequence[Evidence | None], **facts: str
 ) -> Interval:
-    names = ", ".join(dict.fromkeys(packages))
+    names = ", ".join(dict.fromkeys(map(_package_name, packages)))
     fields = {"how": how, "packages": names[:300], **{name: fact[:300] for name, fact in facts.items()}}
     return Interval(f"packages:{how}@{node}", "broken", start, None, fields, distinct_lines(*lines))
 

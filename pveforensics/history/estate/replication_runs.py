@@ -12,6 +12,7 @@ from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
+from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
 from pveforensics.model import Interval, Snapshot
 from pveforensics.timebase import SECOND, Instant, duration_words
 
@@ -131,6 +132,7 @@ def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> In
     return None if is_past else due
 
 
+_BARE_STATES = ("failed", "error")  # These states say that a job failed, but not why.
 INTERVALS = 2  # a job may be late by one run, not by more
 GRACE_S = 600.0
 AWAY = ("unreachable", "fence_claimed", "inquorate", "ended")  # states of a node to which no job can copy
@@ -183,12 +185,13 @@ def _stale(view: TimelineIndex, job: ReplicationJob, sync: ReplicationState, gue
 def _interval(
     state: str, start: Instant | None, job: ReplicationJob, sync: ReplicationState, guest: str, ha: str, **age: str
 ) -> Interval:
+    error = " ".join(sync.error.split()).rstrip(".")
     fields = {
         "jobid": "" if job.id.endswith("?") else job.id,
         "guest": guest,
         "target": job.target,
         "failures": str(sync.failures),
-        "error": " ".join(sync.error.split()).rstrip("."),
+        "error": "" if error.lower() in _BARE_STATES else error,
         "cause": meaning_of("replication", sync.error, "unknown"),
         "ha": ha,
         **dict.fromkeys(("level", "age_s", "age", "allowed"), ""),
@@ -248,6 +251,6 @@ def _has_recovered(view: TimelineIndex, estate: Estate, intervals: Sequence[Inte
         return False
     away = (each for each in intervals if each.subject == f"node:{job.target}" and each.state in AWAY)
     begun = (each for each in away if each.start is None or each.start.us <= since.us)
-    return failed.fields.get("cause") != "unreachable" or not any(
+    return failed.fields.get("cause") not in TARGET_MAY_BE_DOWN or not any(
         each.end is None or each.end.us > since.us for each in begun
     )

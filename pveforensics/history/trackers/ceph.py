@@ -1,7 +1,7 @@
 """What Ceph says of its own health: in its monitors' log and in `ceph status`."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -11,7 +11,7 @@ from pveforensics.history.meanings import MEANINGS, meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import FOREVER_US, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
-from pveforensics.model import Event, Evidence, Interval, join_names
+from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant
 
 _CLOCKS = re.compile(r"clock skew")
@@ -25,7 +25,7 @@ _QUOTA = re.compile(
 _LOST_OSD = re.compile(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
 _FLAGS = re.compile(r"([\w,-]+) flag\(s\) set")
 _MOST_DAEMONS = 3
-_OF_THE_WORST = ("how", "detail", "who", "lost", "flags", "quota_pool", "quota")
+_OF_THE_WORST = ("how", "detail", "who", "lost", "flags", "quota_pool", "quota", "mon_quorum")
 _LOGGED = (
     "storage.ceph_health",
     "storage.ceph_healthy",
@@ -110,14 +110,14 @@ def _spells_of_complaints(view: TimelineIndex, node: str) -> list[Interval]:
     active: set[tuple[str, str]] = set()
     for at, event in view.dated_events(node, *_LOGGED):
         code, what = _read_complaint(event)
-        kinds = {_kind_of_spell(text) for text in what.split("; ")} - {""}
-        if _is_passing(view, node, event, _describe_complaints(view, what.split("; "))):
+        kinds = {_kind_of_spell(text, how) for text, how in _complaints_of_event(event).items()} - {""}
+        if _is_passing(view, node, event, _describe_event(view, event)):
             continue
         if code == _ALL:
             active = {(kind, check) for kind, check in active if kind in kinds}
         elif not what:
             active = {(kind, check) for kind, check in active if check != code}
-            active -= {(_kind_of_spell(event.evidence[0].text), _ALL)} if event.evidence else set()
+            active -= {(_kind_of_spell(line.text, meaning_of("ceph", line.text)), _ALL) for line in event.evidence[:1]}
         for kind in sorted(kinds):
             active.add((kind, code))
             episodes.add(at, event, subject, kind, {})
@@ -131,8 +131,7 @@ def _end_cleared_spells(episodes: NodeEpisodes, event: Event, active: set[str]) 
         episodes.end(key, event.at, "back")
 
 
-def _kind_of_spell(text: str) -> str:
-    how = meaning_of("ceph", text)
+def _kind_of_spell(text: str, how: str) -> str:
     if how in BLOCKING:
         return how
     return "nearfull" if _NEARFULL.search(text) else ""
@@ -154,8 +153,10 @@ def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
     known = {"io": "blocked" if how in BLOCKING else "served"}
     if how == "inactive":
         return {**known, "blocks": "some_io", "cause": lost}
+    if how == "silent":  # A command that times out does not show why the monitors did not respond.
+        return {**known, "condition": how, "cause": "no_quorum" if fields["mon_quorum"] == "lost" else ""}
     if how != "full":
-        return {**known, "condition": how, "cause": "no_quorum" if how == "silent" else lost}
+        return {**known, "condition": how, "cause": lost}
     if fields["quota_pool"]:
         return {**known, "blocks": "pool_writes", "cause": "quota"}
     if _DAEMON.fullmatch(fields["who"]) and not is_over:
@@ -250,9 +251,29 @@ def _join_sources(logged: list[Interval], status: Interval | None) -> list[Inter
     return [*logged[:-1], replace(last, fields=fields, evidence=(*last.evidence, *status.evidence))]
 
 
-def _describe_complaints(view: TimelineIndex, texts: Sequence[str]) -> dict[str, str]:
+def _complaints_of_event(event: Event) -> dict[str, str]:
+    """Return the kind of each complaint in a log line, by its text."""
+    _, what = _read_complaint(event)
+    if event.kind == "storage.ceph_mon_alone":
+        return {what: "silent"}
+    return {text: meaning_of("ceph", text) for text in what.split("; ")}
+
+
+def _describe_event(view: TimelineIndex, event: Event) -> dict[str, str]:
+    details = _describe_complaints(view, _complaints_of_event(event))
+    return {**details, "mon_quorum": "lost"} if event.kind == "storage.ceph_mon_alone" else details
+
+
+def _kind_of_row(dump: Snapshot, row: Mapping[str, str]) -> str:
+    """Return the kind of complaint in a row of `ceph status`. Only the quoted line has Ceph's words for a timeout."""
+    line = evidence_of_row(dump, row)
+    has_timed_out = line is not None and meaning_of("ceph", line.text) == "silent"
+    return "silent" if has_timed_out else meaning_of("ceph", row["what"])
+
+
+def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[str, str]:
     """The worst of some complaints, what they say, and the daemons that the worst ones name; empty if none puts data in danger."""
-    ranks = {text: WORST_FIRST.index(how) for text in texts if (how := meaning_of("ceph", text))}
+    ranks = {text: WORST_FIRST.index(how) for text, how in kinds.items() if how}
     if not ranks:
         return {}
     worst, by_rank = min(ranks.values()), sorted(ranks, key=lambda text: ranks[text])
@@ -265,10 +286,11 @@ def _describe_complaints(view: TimelineIndex, texts: Sequence[str]) -> dict[str,
         else _join_daemons(name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text)),
         "quota_pool": pool,
         "quota": quota,
+        "mon_quorum": "",
         "lost": ", ".join(
             " on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found
         ),
-        "flags": next((found[1] for found in map(_FLAGS.search, texts) if found), ""),
+        "flags": next((found[1] for found in map(_FLAGS.search, kinds) if found), ""),
         "ids": " ".join(name for name, keys in configured_storages(view).items() if keys["type"] in ("rbd", "cephfs")),
     }
 
@@ -291,7 +313,7 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
     episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
     for at, event in events_of_kinds(view, node, *_LOGGED):
         code, what = _read_complaint(event)
-        details = _describe_complaints(view, what.split("; ")) if what else {}
+        details = _describe_event(view, event)
         if _is_passing(view, node, event, details):
             continue
         if details:
@@ -325,7 +347,7 @@ def _read_complaint(event: Event) -> tuple[str, str]:
             return "MON_ALONE", ""
         case "storage.ceph_mon_alone":
             # what monitors say without a majority stands in no health check, as none is made then
-            return "MON_ALONE", f"mon.{fields.get('mon')} is not in a quorum: monitors do not answer"
+            return "MON_ALONE", f"mon.{fields.get('mon')} is not in a quorum"
         case "storage.ceph_osd_failed":
             return "OSD_DOWN", f"{fields['osd']} (host={fields.get('host', '')}) is down"
     return fields.get("code") or _ALL, fields.get("what", "")
@@ -359,7 +381,7 @@ def _from_status(view: TimelineIndex, node: str) -> Interval | None:
         for dump in [each for each in every if bool(each.fields["health"]) is matching][-1:]
     ]
     rows = [(dump, row) for dump in dumps for row in dump.rows]
-    fields = _describe_complaints(view, [row["what"] for _, row in rows])
+    fields = _describe_complaints(view, {row["what"]: _kind_of_row(dump, row) for dump, row in rows})
     if not fields:
         return None
     matching = ((dump, row) for dump, row in rows if row["what"] in fields["detail"])

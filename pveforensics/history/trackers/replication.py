@@ -37,6 +37,9 @@ RUN = (
 QUIET_US = 3600 * SECOND
 """A job that failed is tried again after 5 to 30 minutes (pve-guest-common:src/PVE/ReplicationState.pm); after an hour of silence it worked."""
 
+TARGET_MAY_BE_DOWN = ("unreachable", "command_failed")
+"""The causes that a job reports when its target is down. Only the first proves a connection error."""
+
 _REASONS = (
     "replication.remote_output",
     "replication.target_full",
@@ -65,7 +68,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         text = event.evidence[0].text if event.evidence else ""
         error = event.fields.get("error") or text.partition("replication job error - ")[2]
         reason = {"error": error[:300], "cause": meaning_of("replication", error, "unknown"), "target": ""}
-        target = _TARGET.search(error) if reason["cause"] == "unreachable" else None
+        target = _TARGET.search(error) if reason["cause"] in TARGET_MAY_BE_DOWN else None
         if at and target and any(is_off_on_purpose(view, target["node"], when) for when in (at, at.plus(-_STARTS_S))):
             reason |= {"cause": "target_stopped", "target": target["node"]}
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
@@ -84,7 +87,7 @@ def _reasons_of_last_runs(view: TimelineIndex, node: str) -> dict[str, tuple[Ins
             own = _OWN_LINE.search(line.text)
             cause = meaning_of("replication", own["reason"]) if own is not None else ""
             cause = "conflict" if event.kind == "replication.target_conflict" else cause
-            if own is not None and cause:
+            if own is not None and cause not in ("", "command_failed"):
                 found[own["jobid"]] = (at, cause, own["reason"][:300], line)
     return found
 
@@ -92,7 +95,7 @@ def _reasons_of_last_runs(view: TimelineIndex, node: str) -> dict[str, tuple[Ins
 def _with_own_reason(failed: Interval, reasons: Mapping[str, tuple[Instant, str, str, Evidence]]) -> Interval:
     """The failures with the reason that the log of the last of them tells."""
     known = reasons.get(failed.fields["jobid"])
-    if known is None or failed.fields["cause"] not in ("unreachable", "unknown") or failed.start is None:
+    if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
         return failed
     at, cause, reason, line = known
     if at.us < failed.start.us - SECOND or (failed.end is not None and at.us > failed.end.us + QUIET_US):

@@ -16,6 +16,7 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
+from pveforensics.history.trackers.pool_repairs import PoolRepairs, is_repaired_pool
 from pveforensics.history.trackers.storage_signs import (
     STORAGE_EVENTS,
     WAITS,
@@ -60,7 +61,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     # a line without a time adds nothing where the same is known with its time
-    dated = {(each.subject, each.state) for each in found if each.start is not None}
+    dated = {(each.subject, each.state) for each in found if each.start is not None and not is_repaired_pool(each)}
     # LVM tells in one line that a disk is missing, and in another one of which group
     named = {each.fields["how"] for each in found if each.fields["storage"] != "LVM"}
     certain = (each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in named - {""})
@@ -69,7 +70,9 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     episodes = NodeEpisodes(view, node, QUIET_US)
+    repairs = PoolRepairs(episodes)
     for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
+        repairs.read(event)
         sign = read_storage_sign(event)
         if sign is None or not sign.name or is_stopping(view, node, at):
             continue

@@ -72,23 +72,46 @@ def _quorum(node: str, quoted: list[Event]) -> Iterator[Interval]:
 
 def _network(view: TimelineIndex, node: str, quoted: list[Event]) -> Iterator[Interval]:
     """The peers that the quotes name as lost, unless a start or an orderly stop stands beside them."""
-    calm = [(event.seq, event.evidence[0].line) for event in quoted if event.kind in _ORDERLY]
-    lost = [event for event in quoted if event.kind in _LOSSES]
-    losses = [
-        event
-        for event in lost
-        if not any(seq <= event.seq and abs(event.evidence[0].line - line) <= 40 for seq, line in calm)
-    ]
+    losses = _unplanned_losses(quoted)
     storm = [event for event in quoted if event.kind == "totem_retransmit"]
     signs = losses or (storm if sum(event.count for event in storm) >= 5 else [])
     if not signs:
         return
-    peers = sorted(
-        {view.resolve(word) for event in losses for word in first_field(event, "failed", "node").split()} - {node}
-    )
+    peers = _lost_peers(view, node, losses)
     tokens = sum(event.count for event in losses if event.kind == "totem_token_lost")
     counted = {"token_losses": str(tokens), "retransmits": str(sum(event.count for event in storm))}
     about = {"reporters": node, **counted, "shape": "unknown" if losses else "storm"}
+    rejoins = _rejoins(view, quoted, losses, peers)
+    if rejoins:
+        about["closed_by"] = "up"
+        signs = [*signs[:4], *rejoins]
     for each, others in ((node, peers), *((peer, [node]) for peer in peers if len(peers) == 1)):
         names = {"peers": " ".join(others), "peer_names": join_names(others, most=None)}
         yield network_trouble(each, None, None, first_lines(signs, 6), **about, **names)
+
+
+def _unplanned_losses(quoted: list[Event]) -> list[Event]:
+    calm = [(event.seq, event.evidence[0].line) for event in quoted if event.kind in _ORDERLY]
+    lost = [event for event in quoted if event.kind in _LOSSES]
+    return [
+        event
+        for event in lost
+        if not any(seq <= event.seq and abs(event.evidence[0].line - line) <= 40 for seq, line in calm)
+    ]
+
+
+def _lost_peers(view: TimelineIndex, node: str, losses: list[Event]) -> list[str]:
+    named = {view.resolve(word) for event in losses for word in first_field(event, "failed", "node").split()}
+    return sorted(named - {node})
+
+
+def _rejoins(view: TimelineIndex, quoted: list[Event], losses: list[Event], peers: list[str]) -> list[Event]:
+    """Return the memberships in which peers joined after the last loss, if all lost peers did and none left again."""
+    if not peers:
+        return []
+    changes = [event for event in quoted if event.kind == "totem_membership_changed" and event.seq > losses[-1].seq]
+    missing = set(peers)
+    for event in changes:
+        missing |= {view.resolve(word) for word in event.fields.get("left", "").split()}
+        missing -= {view.resolve(word) for word in event.fields.get("joined", "").split()}
+    return [] if missing else [event for event in changes if event.fields.get("joined")]

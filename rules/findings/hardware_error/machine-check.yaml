@@ -4,12 +4,8 @@ title: "{node} reported a hardware error (machine check)"
 summary: "The CPU, memory or chipset of {node} reported a machine check[[, first logged at {error.start}]]."
 headline:
   says: "reported a hardware error (machine check)"
-  since: "has reported hardware errors (machine checks)"
-  since_many: "have reported hardware errors (machine checks)"
-  now: "reports a hardware error (machine check)"
-  now_many: "report hardware errors (machine checks)"
   reason: "the node[[ {elsewhere}]] had a hardware error (machine check)"
-course: fault
+course: event
 criticality: high
 severity_reason: "a machine check that is not reported as corrected can crash the node or corrupt data"
 confidence: 0.9

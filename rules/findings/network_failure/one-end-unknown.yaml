@@ -7,7 +7,7 @@ summary: "The corosync connection between {node} and {trouble.fields.peer_names}
 phrases:
   trouble.fields.peer_names: {"": "its peers"}
   trouble.fields.closed_by:
-    up: "Connectivity was restored by {trouble.end}."
+    up: "Connectivity was restored[[ by {trouble.end}]]."
     boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
     stopped: "No recovery was detected before corosync stopped on a reporting node[[ at {trouble.end}]]."
     quiet: "The errors continued until at least {trouble.end}."

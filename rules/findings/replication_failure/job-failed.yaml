@@ -23,16 +23,16 @@ confidence: 0.95
 per: node
 merge: 1h
 find:
-  - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, clock, location, configuration, busy, unknown, target_stopped]}, on: same}
+  - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, command_failed, clock, location, configuration, busy, unknown, target_stopped]}, on: same}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 causes:
   - name: target
     cause: network
-    prior: 0.0
+    prior: -0.5
     for:
-      - {weight: 3.0, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
-      - {weight: 1.0, because: "a node was unreachable or without quorum at that time", state: [node.unreachable, node.inquorate], on: any, between: [job.start - 10m, job.start + 10m]}
+      - {weight: 3.5, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
+      - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
     decided_by: "the SSH connection from the source to the target over the migration network"
   - name: target-stopped
     cause: planned
@@ -68,7 +68,7 @@ causes:
     cause: network
     prior: -2.0
     for:
-      - {weight: 5.0, because: "the error shows that the node had no quorum", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}
+      - {weight: 5.0, because: "the node had no quorum and logged cluster network errors", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}, {state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [job.start - 10m, job.start]}]}
     decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
 look:
@@ -106,9 +106,16 @@ examples:
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
-        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: exit code 255
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: ssh: connect to host 192.0.2.2 port 22: No route to host
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], cause: network}}
+  - name: exit code 255 alone does not show a cause
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: exit code 255
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: unknown}}
   - name: the target is being rebooted
     lines:
       alpha: |

@@ -1,7 +1,7 @@
 id: pool-degraded
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ {store.fields.closed_by}]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
@@ -11,6 +11,11 @@ headline:
   detail: "[[{store.fields.devices}]]"
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
 phrases:
+  store.fields.closed_by:
+    back: "The devices were online again at {store.end}."
+    resilvered: "A resilver finished at {store.end}."
+    quiet: "The logs do not show a repair."
+    boot_end: "The logs do not show a repair before the node went down."
   store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", "": "degraded"}
 impact: {effect: unknown, text: "Disk on the affected pool"}
 check: "ZFS pool redundancy"

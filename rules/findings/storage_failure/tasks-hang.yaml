@@ -2,14 +2,10 @@ id: tasks-hang
 class: storage_failure
 title: "Processes[[ on {node}]] hung in the kernel"
 summary: "The kernel of {node} reported[[ at {stuck.start}]] that {stuck.fields.comm} was hung[[ and had been blocked for more than {stuck.fields.seconds} s]]."
-course: fault
+course: event
 headline:
   says: "had processes that hung in the kernel[[ ({stuck.fields.comm})]]"
   many: "had processes that hung in the kernel"
-  since: "has had hung processes[[ ({stuck.fields.comm})]]"
-  since_many: "have had hung processes"
-  now: "has hung processes[[ ({stuck.fields.comm})]]"
-  now_many: "have hung processes"
   reason: "processes[[ on {elsewhere}]] hung in the kernel"
 check: "Hung kernel tasks"
 criticality: medium

@@ -1,0 +1,79 @@
+"""A finding states a cause, an end or a name only as far as the lines prove it."""
+
+import pytest
+from pve import case, tree
+
+from pveforensics.findings.course import ending_of_state
+from pveforensics.history.meanings import meaning_of
+from pveforensics.model import Course, Ending
+
+FAULTED = "class=statechange pool='tank' vdev=sdb1 vdev_state=FAULTED"
+OTHER_FAULTED = "class=statechange pool='tank' vdev=sdc1 vdev_state=FAULTED"
+ONLINE = "class=statechange pool='tank' vdev=sdb1 vdev_state=ONLINE"
+RESILVERED = "class=resilver_finish pool='tank'"
+PEER_LOST = (
+    "[KNET  ] link: host: 2 link: 0 is down\n"
+    "[TOTEM ] A new membership (1.a) was formed. Members left: 2\n"
+    "[TOTEM ] Failed to receive the leave message. failed: 2\n"
+)
+
+
+def findings_of(rule, files):
+    return [each for each in case(files).findings if each.rule == rule]
+
+
+@pytest.mark.parametrize(
+    ("events", "endings"),
+    [
+        ([FAULTED], [Ending.OPEN]),
+        ([FAULTED, ONLINE], [Ending.RECOVERY]),
+        ([FAULTED, RESILVERED], [Ending.LAST_MESSAGE]),
+        ([FAULTED, OTHER_FAULTED, ONLINE, RESILVERED], [Ending.OPEN]),
+        ([FAULTED, ONLINE, FAULTED], [Ending.OPEN]),
+    ],
+)
+def test_a_degraded_pool_ends_when_zed_shows_its_repair(events, endings):
+    log = "".join(f"Mar 14 02:1{n}:00 alpha zed[900]: eid={n} {text}\n" for n, text in enumerate(events))
+    assert [each.ending for each in findings_of("pool-degraded", {"alpha/var/log/syslog": log})] == endings
+
+
+@pytest.mark.parametrize(
+    ("error", "meaning"),
+    [
+        ("command 'pvesm export' failed: exit code 255", "command_failed"),
+        ("prepare remote node failed - no result", "command_failed"),
+        ("ssh: connect to host 192.0.2.2 port 22: No route to host, exit code 255", "unreachable"),
+    ],
+)
+def test_only_a_connection_error_shows_an_unreachable_target(error, meaning):
+    assert meaning_of("replication", error) == meaning
+
+
+def test_a_timeout_of_ceph_status_does_not_show_a_lost_monitor_quorum():
+    output = "root@alpha:~# ceph status\n[errno 110] RADOS timed out (error connecting to the cluster)\n"
+    (finding,) = findings_of("ceph-unhealthy", {"alpha/ceph.txt": output})
+    assert finding.title == "Ceph was unresponsive"
+
+
+def test_a_job_in_pvesr_status_exists_without_its_file_and_its_state_is_no_error_text():
+    status = (
+        "JobID      Enabled    Target                LastSync             NextSync   Duration  FailCount State\n"
+        "100-0      Yes        local/beta   2026-03-11_01:00:03  2026-03-14_02:30:00        2.1          9 FAILED\n"
+    )
+    (finding,) = findings_of("job-failing-by-state", {**tree(), "alpha/pvesr-status.txt": status})
+    assert "FAILED" not in finding.summary
+
+
+@pytest.mark.parametrize(("joined", "ending"), [("2", Ending.RECOVERY), ("3", Ending.OPEN)])
+def test_undated_lines_show_that_the_lost_peer_rejoined(joined, ending):
+    lines = f"{PEER_LOST}[TOTEM ] A new membership (1.e) was formed. Members joined: {joined}\n"
+    assert {each.ending for each in findings_of("one-end-unknown", {"alpha/corosync.txt": lines})} == {ending}
+
+
+def test_a_hung_task_is_an_event():
+    log = "Mar 14 02:10:00 alpha kernel: INFO: task nfsd:812 blocked for more than 122 seconds.\n"
+    assert [each.course for each in findings_of("tasks-hang", {"alpha/var/log/syslog": log})] == [Course.EVENT]
+
+
+def test_a_restart_of_the_observer_is_no_recovery():
+    assert ending_of_state("restarted", has_length=True) is Ending.INTERRUPTED
