@@ -83,7 +83,7 @@ def _network(view: TimelineIndex, node: str, quoted: list[Event]) -> Iterator[In
     about = {"reporters": node, **counted, "shape": "unknown" if losses else "storm"}
     rejoins = _rejoins(view, quoted, losses, peers)
     if rejoins:
-        about["closed_by"] = "up"
+        about |= {"closed_by": "up", "rejoined": join_names(peers, most=None)}
         signs = [*signs[:4], *rejoins]
     for each, others in ((node, peers), *((peer, [node]) for peer in peers if len(peers) == 1)):
         names = {"peers": " ".join(others), "peer_names": join_names(others, most=None)}

@@ -21,7 +21,7 @@ headline:
   now: "is out of contact with {trouble.fields.peer_names}"
   now_many: "are out of contact with their peers"
   recovered: "regained contact"
-  consequence: "The corosync messages do not identify the side at fault."
+  consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
   reason: "the corosync connection between {node} and {trouble.fields.peer_names} failed"
 criticality: high
 severity_reason: "nodes that cannot reach each other cannot stay in one membership"

@@ -177,7 +177,7 @@ def test_job_fails_with_its_cause_and_recovers_in_silence():
     [(start, end, fields)] = told(
         replication.track(log((100, failed), (400, failed), until=9000)), "job:101-0@alpha", "failed"
     )
-    assert (start, end, fields["cause"], fields["count"]) == (100, 400, "unreachable", "2")
+    assert (start, end, fields["cause"], fields["count"]) == (100, 400, "command_failed", "2")
 
 
 def test_causes_of_failed_runs():
