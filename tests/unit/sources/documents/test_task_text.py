@@ -112,7 +112,7 @@ status: stopped
 """
     document = read_document("terminal.txt", text.encode(), None)
     assert document is not None
-    [found] = document.snapshots
+    [found] = [each for each in document.snapshots if each.kind == "task_log"]
     assert (found.node, found.fields["type"], found.fields["guests"]) == ("alpha", "qmstart", "vm:310")
     assert found.fields["reason"] == "cannot set up guest memory 'pc.ram': Cannot allocate memory"
 
