@@ -302,8 +302,8 @@ def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str,
     for finding in findings:
         is_undated = finding.start is None and finding.end is None
         if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
-            for place in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
-                yield first.setdefault(place, finding).id, finding.id
+            for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
+                yield first.setdefault(key, finding).id, finding.id
 
 
 def _end_us(finding: Finding) -> int:

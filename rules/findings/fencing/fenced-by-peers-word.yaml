@@ -11,6 +11,7 @@ criticality: catastrophic
 severity_reason: "HA declared a node dead, which interrupts every guest on it"
 # The HA manager logs the fence as a fact. Only the watchdog reset is unconfirmed, and the rule does not claim it.
 confidence: 0.95
+check: "Fencing reported by the HA manager"
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes", planned: "no", own_log: "no"}, on: same}
