@@ -12,6 +12,7 @@ severity_reason: "HA declared a node dead, which interrupts every guest on it"
 # The HA manager logs the fence as a fact. Only the watchdog reset is unconfirmed, and the rule does not claim it.
 confidence: 0.95
 check: "Fencing reported by the HA manager"
+component: ha
 per: node
 find:
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes", planned: "no", own_log: "no"}, on: same}
@@ -40,6 +41,7 @@ causes:
     decided_by: "the node's own journal of that boot and the BMC's event log"
 look:
   - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
+    acts: ["power on {node}"]
   - text: "Review the journal of {node} up to the time of the fence"
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
