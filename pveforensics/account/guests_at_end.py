@@ -47,7 +47,8 @@ def _state_by_history(index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEn
     if not runs:
         return GuestAtEnd(guest)
     node = runs[-1].fields.get("node", "")
-    if node not in nodes or nodes[node].state not in _RUNNING_NODES:
+    is_listed = runs[-1].fields.get("basis") == "listed"  # Command output shows it running, and so its node too.
+    if node not in nodes or nodes[node].is_unavailable or not (is_listed or nodes[node].state in _RUNNING_NODES):
         return GuestAtEnd(guest)
     return GuestAtEnd(guest, GuestState.RUNNING, node, runs[-1].start, runs[-1].evidence)
 

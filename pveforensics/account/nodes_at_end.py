@@ -9,6 +9,8 @@ from pveforensics.wording import sort_names
 _LAST_LINES_US = MINUTE
 """A node may keep logging for this long after its watchdog has expired or its kernel has panicked."""
 
+_STALLED_BOOTS = ("boot.emergency_mode", "boot.rescue_mode")
+
 _REBOOT_US = 5 * MINUTE
 """A node that was reset may need this long to rejoin. Before that, its absence does not show that it stayed down."""
 
@@ -139,7 +141,7 @@ class _Node:
     def _may_have_ended(self) -> bool:
         if self.boot is not None and self.boot.manner == "unknown" and self.boot.next_start is None:
             return True
-        moments = [event.at for event in self.index.events(self.name, *FINAL_EVENTS)]
+        moments = [event.at for event in self.index.events(self.name, *FINAL_EVENTS, *_STALLED_BOOTS)]
         moments += [each.end for each in self.index.intervals(f"node:{self.name}", "stopping")]
         return any(map(self._is_at_log_end, filter(None, moments))) or any(map(self._ends_the_log, self.failures))
 

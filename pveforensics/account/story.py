@@ -122,7 +122,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
 
 def _why_node_end_is_inferred(index: CaseIndex, finding: Finding) -> str:
     if any(node not in index.log_ends for node in finding.nodes):
-        return "The node's own log is missing. This is when the other nodes lost it; a reset would have come later."
+        return "This is when the other nodes noticed that the node was missing. Its own log is not in the bundle."
     if finding.class_ == "fencing":
         return "A reset leaves no log line. It happened at this time or shortly afterward."
     if was_seen_by_peers(index, finding):

@@ -159,8 +159,8 @@ def location_of(line: schema.Evidence) -> str:
 def describe_occurrences(error: schema.UnexplainedLine) -> str:
     """Return which program logged an unrecognized error, how often, where and when."""
     nodes = join_names(sort_names(node for node in error.nodes if node != UNKNOWN_NODE))
-    words = ["Logged", "once" if error.count == 1 else f"{error.count:,} times"]
-    words += [f"by {error.program}"] if error.program else []
-    words += [f"on {nodes}"] if nodes else []
+    parts = ["Logged", "once" if error.count == 1 else f"{error.count:,} times"]
+    parts += [f"by {error.program}"] if error.program else []
+    parts += [f"on {nodes}"] if nodes else []
     when = f"{'' if error.count == 1 else ', first'} at {timestamp(error.start)}" if error.start else ""
-    return f"{' '.join(words)}{when}."
+    return f"{' '.join(parts)}{when}."

@@ -25,7 +25,7 @@ from pveforensics.wording import count_words
 if TYPE_CHECKING:
     from jinja2 import Environment
 
-_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4} (?:s|min|h|d))\b")
+_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d))\b")
 
 
 def report_html(document: AnyDocument | ReportContent) -> str:

@@ -79,16 +79,16 @@ def other_incidents(report: ReportContent) -> list[IncidentKind]:
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
     kinds = list(group_by_key((each.kind, each) for each in others).values())
     in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
-    places = {each.incident: place for place, each in enumerate(in_turns)}
+    places = {each.incident: position for position, each in enumerate(in_turns)}
     return [_kind(report, members, places) for members in kinds[:MOST_LISTED]]
 
 
 def _kind(report: ReportContent, members: Sequence[schema.IncidentSummary], places: dict[str, int]) -> IncidentKind:
     listed = []
     for each in members:
-        place = places[each.incident]
-        part = IncidentPart(report, each.incident, each.roles) if place < MOST_IN_FULL else None
-        if place < MOST_LISTED:
+        position = places[each.incident]
+        part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
+        if position < MOST_LISTED:
             listed.append(OtherIncident(each, label_of(STATUSES, each.status), part))
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(

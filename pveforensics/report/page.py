@@ -50,7 +50,7 @@ class Page:
         head = self._report.lead.head if self._report.lead else ""
         cards = self.lead.cards
         is_head_late = any(head in card.ids for card in cards[most:])
-        shown = [card for place, card in enumerate(cards) if place < most - is_head_late or head in card.ids]
+        shown = [card for position, card in enumerate(cards) if position < most - is_head_late or head in card.ids]
         return shown, [card for card in cards if card not in shown]
 
     def _other_cards(self) -> list[Card]:

@@ -144,5 +144,5 @@ def test_a_sentence_names_no_node_and_no_kind_that_nothing_tells(tmp_path):
     )
     told = {finding.rule: finding for finding in analyze(log).findings}
     assert told["task-failed"].title == "A task failed"
-    assert told["task-failed"].summary.startswith("A task failed: command failed: exit code 1")
+    assert told["task-failed"].summary.startswith("A task failed: “command failed: exit code 1")
     assert told["service-in-error"].title == "HA put VM 101 into the error state"

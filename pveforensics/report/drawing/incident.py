@@ -61,8 +61,8 @@ def _draw(canvas: Canvas, lanes: Sequence[Lane], markers: Sequence[tuple[int, in
         canvas.add("path", "lead", d=f"M{middle:.1f} {_MARKER:.0f} L{x:.1f} {_LANES_TOP:.0f} V{bottom:.0f}")
         canvas.add("rect", "num", x=middle - _MARKER / 2, y=0, width=_MARKER, height=_MARKER, rx=_MARKER / 2)
         canvas.text(middle, 14, str(number), "numt", "middle")
-    for place, lane in enumerate(lanes):
-        y = _LANES_TOP + _LANE_HEIGHT * (place + 0.5)
+    for row, lane in enumerate(lanes):
+        y = _LANES_TOP + _LANE_HEIGHT * (row + 0.5)
         canvas.name_lane(lane.name, y)
         for bar in lane.bars:
             _draw_bar(canvas, bar, y)
@@ -72,9 +72,9 @@ def _spread(positions: Sequence[float], width: float) -> list[float]:
     """Return the positions moved apart so that their markers neither overlap nor leave the chart."""
     step = _MARKER + 2
     spread: list[float] = []
-    for place, x in enumerate(positions):
+    for number, x in enumerate(positions):
         least = spread[-1] + step if spread else 0.0
-        most = width - _MARKER / 2 - step * (len(positions) - place - 1)
+        most = width - _MARKER / 2 - step * (len(positions) - number - 1)
         spread.append(min(max(x, least), most))
     return spread
 

@@ -39,8 +39,8 @@ def _share_lanes(starts: Mapping[str, list[int]]) -> dict[str, list[int]]:
 
 def _draw(canvas: Canvas, lanes: Mapping[str, Sequence[int]]) -> None:
     canvas.axis(0, _LANE_HEIGHT * len(lanes))
-    for place, (name, times) in enumerate(lanes.items()):
-        y = _LANE_HEIGHT * (place + 0.5)
+    for position, (name, times) in enumerate(lanes.items()):
+        y = _LANE_HEIGHT * (position + 0.5)
         canvas.name_lane(name, y)
         canvas.line("grid", canvas.margin, y, canvas.width, y)
         for x in sorted({round(canvas.x(us)) for us in times}):

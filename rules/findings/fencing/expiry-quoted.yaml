@@ -1,7 +1,7 @@
 id: expiry-quoted
 class: fencing
 title: "{node} was reset by its watchdog at an unknown time"
-summary: "The watchdog of {node} expired or was no longer updated (\"{expiry.quote}\"). Without updates, a watchdog resets the node within 10 s. The line has no timestamp."
+summary: "The watchdog of {node} expired or was no longer updated (“{expiry.quote}”). Without updates, a watchdog resets the node within 10 s. The line has no timestamp."
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"

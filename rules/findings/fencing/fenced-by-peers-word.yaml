@@ -9,8 +9,8 @@ headline:
 course: event
 criticality: catastrophic
 severity_reason: "HA declared a node dead, which interrupts every guest on it"
-# The HA manager logs the fence as a fact. Only the watchdog reset is unconfirmed, and the rule does not claim it.
-confidence: 0.95
+# The peers alone make a fence at most likely, because a power loss looks the same to them.
+confidence: 0.8
 check: "Fencing reported by the HA manager"
 component: ha
 per: node

@@ -1,7 +1,7 @@
 id: rounds-fail
 class: ha_failure
 title: "The HA services[[ on {node}]] failed repeatedly"
-summary: "The HA services[[ on {node}]] logged repeated errors[[ from {fails.start}]][[ to {fails.end}]]: \"{fails.quote}\". HA may be unable to start, migrate or recover guests there while these errors persist."
+summary: "The HA services[[ on {node}]] logged repeated errors[[ from {fails.start}]][[ to {fails.end}]]: “{fails.quote}”. HA may be unable to start, migrate or recover guests there while these errors persist."
 headline:
   subject: "The HA services[[ on {node}]]"
   says: "failed repeatedly"

@@ -1,7 +1,7 @@
 id: watchdog-not-fed
 class: ha_failure
 title: "The watchdog[[ on {node}]] was no longer being updated"
-summary: "A watchdog problem[[ on {node}]] was logged[[ at {unfed.start}]]: \"{unfed.quote}\". An armed watchdog that is not updated resets its node within about a minute. It is unknown whether that happened."
+summary: "A watchdog problem[[ on {node}]] was logged[[ at {unfed.start}]]: “{unfed.quote}”. An armed watchdog that is not updated resets its node within about a minute. It is unknown whether that happened."
 headline:
   says: "stopped updating its watchdog"
   many: "stopped updating their watchdogs"

@@ -1,7 +1,7 @@
 id: started-without-its-disk
 class: ha_replication_mismatch
 title: "HA moved {guests} to {node} without the disks"
-summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: {start.fields.reason}]]."
+summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: “{start.fields.reason}”]]."
 headline:
   subject: "{guests}"
   says: "could not start on {node}"

@@ -1,7 +1,7 @@
 id: alarm-interrupt
 class: hardware_error
 title: "{node} received an NMI of unknown origin"
-summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first logged at {alarm.start}]]: \"{alarm.quote}\"."
+summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first logged at {alarm.start}]]: “{alarm.quote}”."
 headline:
   says: "received a non-maskable interrupt (NMI) of unknown origin"
   reason: "the hardware[[ of {elsewhere}]] raised an NMI"

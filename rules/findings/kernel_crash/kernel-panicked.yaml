@@ -1,7 +1,7 @@
 id: kernel-panicked
 class: kernel_crash
 title: "The kernel of {node} panicked"
-summary: "The kernel of {node} panicked[[ at {panic.start}]][[ in {place.fields.module}]][[ (function {place.fields.function})]]: {panic.fields.reason}."
+summary: "The kernel of {node} panicked[[ at {panic.start}]][[ in {place.fields.module}]][[ (function {place.fields.function})]]: “{panic.fields.reason}”."
 headline:
   says: "crashed with a kernel panic[[ in {place.fields.module}]]"
   many: "crashed with a kernel panic"

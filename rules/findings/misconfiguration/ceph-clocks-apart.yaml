@@ -1,7 +1,7 @@
 id: ceph-clocks-apart
 class: misconfiguration
 title: "Ceph reports clock skew between its monitors[[ ({skew.fields.who})]]"
-summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: \"{skew.fields.detail}\"."
+summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: “{skew.fields.detail}”."
 check: "Unresolved clock skew between Ceph monitors"
 component: ceph
 course: fault
@@ -24,7 +24,7 @@ look:
     command: "timeout -k 5 20 ceph time-sync-status; chronyc tracking"
     expect: "the `skew` of every monitor is below 0.05 seconds."
 hold:
-  - text: "Do not step the clock of a node that runs HA guests, because a step of one minute can reset the node"
+  - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
 press: []
 later:

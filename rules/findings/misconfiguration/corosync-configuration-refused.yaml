@@ -1,7 +1,7 @@
 id: corosync-configuration-refused
 class: misconfiguration
 title: "The corosync configuration[[ on {node}]] was not applied"
-summary: "The corosync configuration[[ on {node}]] was not applied[[ at {refused.start}]]: \"{refused.quote}\".[[ The new file changes the address of link {address.fields.link} from {address.fields.before} to {address.fields.after}. Corosync will use the new address after its next start.]]"
+summary: "The corosync configuration[[ on {node}]] was not applied[[ at {refused.start}]]: “{refused.quote}”.[[ The new file changes the address of link {address.fields.link} from {address.fields.before} to {address.fields.after}. Corosync will use the new address after its next start.]]"
 check: "Configuration rejected by a running corosync"
 component: cluster
 course: fault

@@ -1,7 +1,7 @@
 id: virtualization-switched-off
 class: misconfiguration
 title: "Hardware virtualization is not available[[ on {node}]]"
-summary: "The kernel[[ of {node}]] could not enable KVM[[ at {off.start}]]: \"{off.quote}\". Virtualization is disabled in the firmware or not supported by the CPU."
+summary: "The kernel[[ of {node}]] could not enable KVM[[ at {off.start}]]: “{off.quote}”. Virtualization is disabled in the firmware or not supported by the CPU."
 check: "Kernel messages about disabled hardware virtualization"
 course: fault
 headline:

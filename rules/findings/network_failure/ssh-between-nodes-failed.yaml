@@ -3,7 +3,7 @@ class: network_failure
 check: "SSH connections between nodes"
 component: cluster
 title: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed"
-summary: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed[[ at {refused.start}]]: \"{refused.quote}\". Migration, replication and remote consoles need SSH between the nodes."
+summary: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed[[ at {refused.start}]]: “{refused.quote}”. Migration, replication and remote consoles need SSH between the nodes."
 headline:
   says: "could not open an SSH connection[[ to {refused.fields.host}]]"
   reason: "an SSH connection[[ to {refused.fields.host}]] failed"

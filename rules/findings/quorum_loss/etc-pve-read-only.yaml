@@ -2,7 +2,7 @@ id: etc-pve-read-only
 class: quorum_loss
 check: "Write access to /etc/pve"
 title: "/etc/pve[[ on {node}]] was not writable"
-summary: "/etc/pve[[ on {node}]] was not writable[[ at {refused.start}]]: \"{refused.quote}\". This usually means that the node had no quorum."
+summary: "/etc/pve[[ on {node}]] was not writable[[ at {refused.start}]]: “{refused.quote}”. This usually means that the node had no quorum."
 headline:
   says: "could not write to /etc/pve"
   since: "has been unable to write to /etc/pve"

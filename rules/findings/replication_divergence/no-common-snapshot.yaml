@@ -1,7 +1,7 @@
 id: no-common-snapshot
 class: replication_divergence
 title: "The replica of {guests} has diverged from its source"
-summary: "Replication[[ job {lost.fields.jobid}]][[ on {node}]] could not continue from a common snapshot[[ at {lost.start}]]: \"{lost.quote}\". The replica is not updated until this is resolved, usually by a new full sync."
+summary: "Replication[[ job {lost.fields.jobid}]][[ on {node}]] could not continue from a common snapshot[[ at {lost.start}]]: “{lost.quote}”. The replica is not updated until this is resolved, usually by a new full sync."
 headline:
   subject: "Replication of {guests}"
   says: "failed"

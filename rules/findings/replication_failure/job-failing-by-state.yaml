@@ -1,7 +1,7 @@
 id: job-failing-by-state
 class: replication_failure
 title: "Replication[[ job {job.fields.jobid}]] to {job.fields.target} is failing"
-summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: {job.fields.error}.]][[ The last successful sync was at {job.start}.]]"
+summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: “{job.fields.error}”.]][[ The last successful sync was at {job.start}.]]"
 headline:
   subject: "Replication[[ job {job.fields.jobid}]] to {job.fields.target}"
   says: "last succeeded"

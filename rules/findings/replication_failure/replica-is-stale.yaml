@@ -1,7 +1,7 @@
 id: replica-is-stale
 class: replication_failure
 title: "Replication job {job.fields.jobid} of {job.fields.guest} is {job.fields.age} behind"
-summary: "The last known successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} was {job.fields.age} old at the end of the collected data. Its schedule allows {job.fields.allowed} between runs.[[ Last error: {job.fields.error}.]]"
+summary: "The last known successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} was {job.fields.age} old at the end of the collected data. Its schedule allows {job.fields.allowed} between runs.[[ Last error: “{job.fields.error}”.]]"
 headline:
   subject: "The replica of {job.fields.guest} on {job.fields.target}"
   says: "was last updated"

@@ -1,7 +1,7 @@
 id: transfer-broke-off
 class: replication_failure
 title: "A disk transfer[[ from {node}]] failed: {broken.quote}"
-summary: "A disk transfer[[ from {node}]] to another node failed: \"{broken.quote}\"."
+summary: "A disk transfer[[ from {node}]] to another node failed: “{broken.quote}”."
 headline:
   subject: "A disk transfer[[ from {node}]]"
   says: "failed"

@@ -1,7 +1,7 @@
 id: zsync-failed
 class: replication_failure
 title: "The pve-zsync job {job.fields.name} for {job.fields.source} failed"
-summary: "pve-zsync[[ on {node}]] could not replicate {job.fields.source}[[ at {job.start}]] (job {job.fields.name}): \"{job.quote}\"."
+summary: "pve-zsync[[ on {node}]] could not replicate {job.fields.source}[[ at {job.start}]] (job {job.fields.name}): “{job.quote}”."
 headline:
   subject: "The pve-zsync job {job.fields.name} for {job.fields.source}"
   says: "failed"

@@ -1,7 +1,7 @@
 id: base-service-failed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
-summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: \"{svc.quote}\"]].[[ {svc.fields.closed_by}]]"
+summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: “{svc.quote}”]].[[ {svc.fields.closed_by}]]"
 check: "Failures of core storage, network, time and logging services, other than start limits"
 course: outage
 headline:

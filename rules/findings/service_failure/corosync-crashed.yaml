@@ -1,7 +1,7 @@
 id: corosync-crashed
 class: service_failure
 title: "Corosync[[ on {node}]] exited unexpectedly"
-summary: "Corosync[[ on {node}]] exited unexpectedly[[ at {stop.start}]][[ and was running again at {stop.end}]].[[ It reported: \"{refused.quote}\".]] A node has no quorum while corosync is not running."
+summary: "Corosync[[ on {node}]] exited unexpectedly[[ at {stop.start}]][[ and was running again at {stop.end}]].[[ It reported: “{refused.quote}”.]] A node has no quorum while corosync is not running."
 check: "Crashes of corosync"
 component: cluster
 course: outage

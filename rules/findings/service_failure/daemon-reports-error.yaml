@@ -1,7 +1,7 @@
 id: daemon-reports-error
 class: service_failure
 title: "A Proxmox VE service[[ on {node}]] reported an error: {error.quote}"
-summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]]: \"{error.quote}\"."
+summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]]: “{error.quote}”."
 check: "Internal errors of running Proxmox VE daemons"
 course: event
 headline:

@@ -1,7 +1,7 @@
 id: daemon-start-limit
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] reached its systemd start limit"
-summary: "{svc.fields.unit}[[ on {node}]] was started too often in a short time, and systemd refused to start it again[[ at {limit.start}]].[[ The unit failed with result '{svc.fields.result}'.]][[ Its process exited with status {svc.fields.status}.]][[ It reported: {svc.fields.reason}.]][[ {svc.fields.closed_by}]]"
+summary: "{svc.fields.unit}[[ on {node}]] was started too often in a short time, and systemd refused to start it again[[ at {limit.start}]].[[ The unit failed with result '{svc.fields.result}'.]][[ Its process exited with status {svc.fields.status}.]][[ It reported: “{svc.fields.reason}”.]][[ {svc.fields.closed_by}]]"
 check: "Start limits of Proxmox VE and core system services"
 course: outage
 headline:

@@ -1,7 +1,7 @@
 id: firewall-not-applied
 class: service_failure
 title: "The firewall[[ on {node}]] could not load its rules"
-summary: "The firewall[[ on {node}]] could not load its rules[[ at {error.start}]]: \"{error.fields.reason}\"."
+summary: "The firewall[[ on {node}]] could not load its rules[[ at {error.start}]]: “{error.fields.reason}”."
 check: "Loading of firewall rules"
 course: fault
 headline:

@@ -1,7 +1,7 @@
 id: guest-process-crashed
 class: service_failure
 title: "A QEMU process[[ on {node}]] crashed"
-summary: "A QEMU process[[ on {node}]] crashed[[ at {crash.start}]], which stops the VM that runs in it: \"{crash.quote}\"."
+summary: "A QEMU process[[ on {node}]] crashed[[ at {crash.start}]], which stops the VM that runs in it: “{crash.quote}”."
 check: "Crashes of QEMU processes"
 course: event
 headline:

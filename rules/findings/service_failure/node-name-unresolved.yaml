@@ -1,7 +1,7 @@
 id: node-name-unresolved
 class: service_failure
 title: "{node} could not resolve the name {name.fields.name}"
-summary: "A lookup of the name {name.fields.name}[[ on {node}]] failed[[ at {name.start}]]: \"{name.fields.reason}\"."
+summary: "A lookup of the name {name.fields.name}[[ on {node}]] failed[[ at {name.start}]]: “{name.fields.reason}”."
 check: "Lookup errors for node names"
 course: fault
 headline:

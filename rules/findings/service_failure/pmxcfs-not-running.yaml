@@ -1,7 +1,7 @@
 id: pmxcfs-not-running
 class: service_failure
 title: "pmxcfs (/etc/pve) was not running[[ on {node}]]"
-summary: "Processes[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, as logged at {trouble.start}]]: \"{trouble.quote}\"."
+summary: "Processes[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, as logged at {trouble.start}]]: “{trouble.quote}”."
 check: "Unexplained connection errors to pmxcfs"
 course: outage
 headline:

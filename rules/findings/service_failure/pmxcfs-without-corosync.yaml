@@ -1,7 +1,7 @@
 id: pmxcfs-without-corosync
 class: service_failure
 title: "A cluster service[[ on {node}]] lost its connection to corosync"
-summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, as logged at {lost.start}]]: \"{lost.quote}\"."
+summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, as logged at {lost.start}]]: “{lost.quote}”."
 check: "Unexplained connection errors between cluster services and corosync"
 component: cluster
 course: fault

@@ -1,7 +1,7 @@
 id: pvestatd-degraded
 class: service_failure
 title: "pvestatd[[ on {node}]] reported status update errors"
-summary: "pvestatd[[ on {node}]] repeatedly reported errors in its status updates[[ from {error.start}]][[ to {error.end}]]: \"{error.fields.reason}\"."
+summary: "pvestatd[[ on {node}]] repeatedly reported errors in its status updates[[ from {error.start}]][[ to {error.end}]]: “{error.fields.reason}”."
 check: "Repeated status update errors of pvestatd"
 course: fault
 headline:

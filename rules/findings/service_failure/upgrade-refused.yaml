@@ -1,7 +1,7 @@
 id: upgrade-refused
 class: service_failure
 title: "apt refused a package change[[ on {node}]]"
-summary: "apt[[ on {node}]] stopped before it changed any package[[ at {refused.start}]]: \"{refused.fields.reason}\"."
+summary: "apt[[ on {node}]] stopped before it changed any package[[ at {refused.start}]]: “{refused.fields.reason}”."
 check: "Package changes that apt refused"
 course: event
 headline:

@@ -1,7 +1,7 @@
 id: watchdog-not-available
 class: service_failure
 title: "HA[[ on {node}]] could not use its watchdog"
-summary: "HA[[ on {node}]] could not use its watchdog[[ at {open.start}]]: \"{open.quote}\". Without the watchdog, HA cannot start guests on the node."
+summary: "HA[[ on {node}]] could not use its watchdog[[ at {open.start}]]: “{open.quote}”. Without the watchdog, HA cannot start guests on the node."
 check: "Errors when HA opens its watchdog"
 component: ha
 course: fault

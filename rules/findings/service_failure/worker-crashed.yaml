@@ -1,7 +1,7 @@
 id: worker-crashed
 class: service_failure
 title: "A worker process[[ on {node}]] crashed ({crash.fields.process})"
-summary: "{crash.fields.process}[[ on {node}]] crashed[[ at {crash.start}]]: \"{crash.quote}\". Any request or task that it was handling was aborted."
+summary: "{crash.fields.process}[[ on {node}]] crashed[[ at {crash.start}]]: “{crash.quote}”. Any request or task that it was handling was aborted."
 check: "Crashes of Proxmox VE worker processes"
 course: event
 headline:

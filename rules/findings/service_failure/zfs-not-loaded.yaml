@@ -1,7 +1,7 @@
 id: zfs-not-loaded
 class: service_failure
 title: "The ZFS kernel module[[ on {node}]] was not loaded"
-summary: "The ZFS kernel module[[ on {node}]] was not loaded[[ at {missing.start}]]: \"{missing.quote}\". ZFS pools and the guests stored on them are unavailable without it."
+summary: "The ZFS kernel module[[ on {node}]] was not loaded[[ at {missing.start}]]: “{missing.quote}”. ZFS pools and the guests stored on them are unavailable without it."
 check: "Errors about a missing ZFS kernel module"
 component: zfs
 course: fault

@@ -1,7 +1,7 @@
 id: boot-loader-failed
 class: storage_failure
 title: "The boot loader of {node} failed"
-summary: "The boot loader of {node} could not start the system[[: {halt.fields.reason}]]."
+summary: "The boot loader of {node} could not start the system[[: “{halt.fields.reason}”]]."
 course: event
 headline:
   says: "failed to boot"

@@ -1,7 +1,7 @@
 id: root-not-mounted
 class: storage_failure
 title: "{node} could not mount its root file system at boot"
-summary: "The boot of {node} stopped in the initramfs[[ at {halt.start}]] because the root file system[[ ({halt.fields.what})]] was not found or could not be mounted[[: {said.fields.reason}]]."
+summary: "The boot of {node} stopped in the initramfs[[ at {halt.start}]] because the root file system[[ ({halt.fields.what})]] was not found or could not be mounted[[: “{said.fields.reason}”]]."
 course: event
 headline:
   says: "failed to boot"

@@ -1,7 +1,7 @@
 id: backup-broke-off-on-server
 class: task_failure
 title: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]] failed on the backup server[[ {node}]]"
-summary: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to datastore {begun.fields.store}]] failed on the backup server[[ {node}]][[ at {broken.start}]][[: {refused.fields.reason}]]."
+summary: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to datastore {begun.fields.store}]] failed on the backup server[[ {node}]][[ at {broken.start}]][[: “{refused.fields.reason}”]]."
 headline:
   subject: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to {begun.fields.store}]]"
   says: "failed on the backup server"

@@ -1,7 +1,7 @@
 id: backup-broke-off
 class: task_failure
 title: "A backup[[ on {node}]] failed: {broken.quote}"
-summary: "A backup[[ on {node}]] failed: \"{broken.quote}\"."
+summary: "A backup[[ on {node}]] failed: “{broken.quote}”."
 headline:
   subject: "A backup[[ on {node}]]"
   says: "failed"

@@ -1,7 +1,7 @@
 id: backup-task-failed
 class: task_failure
 title: "A backup[[ of {guests}]][[ on {node}]] failed"
-summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: {task.fields.told}]]"
+summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.told}”]]"
 headline:
   subject: "A backup[[ of {guests}]][[ on {node}]]"
   says: "failed"

@@ -1,7 +1,7 @@
 id: container-start-failed
 class: task_failure
 title: "ct:{failed.fields.vmid} could not be started[[ on {node}]]"
-summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]]: {failed.fields.reason}[[ ({said.fields.reason})]].[[ Around that time, the kernel refused to mount the file system on {damage.fields.dev}: {damage.fields.what}.]]"
+summary: "ct:{failed.fields.vmid} could not be started[[ on {node}]]: “{failed.fields.reason}”[[ ({said.fields.reason})]].[[ Around that time, the kernel refused to mount the file system on {damage.fields.dev}: {damage.fields.what}.]]"
 headline:
   subject: "ct:{failed.fields.vmid}"
   says: "could not be started[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: disk-left-behind
 class: task_failure
 title: "Disk {left.fields.volume} could not be removed[[ on {node}]]"
-summary: "Disk {left.fields.volume} could not be removed: {left.fields.reason}."
+summary: "Disk {left.fields.volume} could not be removed: “{left.fields.reason}”."
 headline:
   subject: "Disk {left.fields.volume}"
   says: "could not be removed"

@@ -1,7 +1,7 @@
 id: guest-action-refused
 class: task_failure
 title: "A guest operation[[ on {node}]] failed: {refused.quote}"
-summary: "A guest operation[[ on {node}]] failed: \"{refused.quote}\"."
+summary: "A guest operation[[ on {node}]] failed: “{refused.quote}”."
 headline:
   subject: "A guest operation[[ on {node}]]"
   says: "failed"

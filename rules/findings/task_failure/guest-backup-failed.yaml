@@ -1,7 +1,7 @@
 id: guest-backup-failed
 class: task_failure
 title: "The backup of guest {error.fields.vmid}[[ on {node}]] failed"
-summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[: {error.fields.reason}]]."
+summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[: “{error.fields.reason}”]]."
 headline:
   subject: "The backup of guest {error.fields.vmid}[[ on {node}]]"
   says: "failed"

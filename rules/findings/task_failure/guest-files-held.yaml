@@ -1,7 +1,7 @@
 id: guest-files-held
 class: task_failure
 title: "The file systems of {guests} may still be frozen"
-summary: "The file systems of {guests} may have been left frozen after a backup or snapshot. The log states: \"{held.quote}\"."
+summary: "The file systems of {guests} may have been left frozen after a backup or snapshot. The log states: “{held.quote}”."
 headline:
   subject: "The file systems of {guests}"
   says: "may have been left frozen"

@@ -1,7 +1,7 @@
 id: listed-task-failed
 class: task_failure
 title: "The {task.fields.action} task of {guests}[[ on {node}]] failed"
-summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed: {task.fields.reason}."
+summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed: “{task.fields.reason}”."
 headline:
   subject: "The {task.fields.action} task of {guests}[[ on {node}]]"
   says: "failed"

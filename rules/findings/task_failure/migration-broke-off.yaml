@@ -1,7 +1,7 @@
 id: migration-broke-off
 class: task_failure
 title: "A migration[[ from {node}]] failed: {broken.quote}"
-summary: "A migration[[ from {node}]] failed: \"{broken.quote}\"."
+summary: "A migration[[ from {node}]] failed: “{broken.quote}”."
 headline:
   subject: "A migration[[ from {node}]]"
   says: "failed"

@@ -1,7 +1,7 @@
 id: migration-failed
 class: task_failure
 title: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed"
-summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: {task.fields.told}]]"
+summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.told}”]]"
 headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"

@@ -1,7 +1,7 @@
 id: notification-not-delivered
 class: task_failure
 title: "A notification[[ from {node}]] was not delivered"
-summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.fields.target}]]: \"{lost.quote}\"."
+summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.fields.target}]]: “{lost.quote}”."
 headline:
   subject: "A notification[[ from {node}]]"
   says: "could not be delivered"
