@@ -269,7 +269,11 @@ class ClockOffset(Struct, frozen=True):
 
 
 class NodeInfo(Struct, frozen=True):
-    """One node of the cluster, whether or not the bundle has its logs."""
+    """One node of the cluster, whether or not the bundle has its logs.
+
+    `name_basis` is `stated` if a file names the node, and `assumed` if the name comes only from a path. Such a name is
+    a `placeholder` if the members of the cluster are known by other names. A placeholder is not counted as a member.
+    """
 
     name: str
     nodeid: int | None = None
@@ -283,6 +287,7 @@ class NodeInfo(Struct, frozen=True):
     boots: tuple[Boot, ...] = ()
     coverage: tuple[tuple[Instant, Instant], ...] = ()
     last_line: Evidence | None = None
+    name_basis: str = ""
 
 
 class Group(Struct, frozen=True):

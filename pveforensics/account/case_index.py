@@ -92,7 +92,8 @@ class CaseIndex:
     def count_nodes(self) -> int:
         """Return the size of the cluster. Without its configuration, that includes members that no log names."""
         history = self.case.history
+        members = sum(node.name_basis != "placeholder" for node in self.nodes.values())
         if history.cluster.expected_votes is not None:
-            return len(self.nodes)
+            return members
         sizes = [len({name for group in part.groups for name in group.nodes}) for part in history.partitions]
-        return max([len(self.nodes), *sizes])
+        return max([members, *sizes])

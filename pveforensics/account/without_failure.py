@@ -15,6 +15,7 @@ from pveforensics.account.headline import (
 from pveforensics.account.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.account.status import has_recovered
 from pveforensics.account.times import Sentence, TimePhrases
+from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Criticality, Finding, Phrase, Status, StoryRow
 from pveforensics.timebase import HOUR, Instant, parse_moment
 from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
@@ -164,7 +165,9 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     if not any(source.format for source in case.sources):
         limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
         return Opening((_NO_FAILURE, limit), Status.NO_FAILURE)
-    lines = sum(source.lines for source in case.sources)
+    # A file that is both a log and command output has two entries.
+    by_path = group_by_key((source.path, source.lines) for source in case.sources)
+    lines = sum(map(max, by_path.values()))
     nodes = [node.name for node in case.nodes if node.in_bundle and node.name != UNKNOWN_NODE]
     scope = f" in {count_words(lines, 'line')}"
     if nodes:

@@ -55,7 +55,7 @@ def walk_mails(reader: StreamReader, mtime: float | None, budget: Budget, note: 
     """
     data = reader.read(_LONGEST).removeprefix(b"\xef\xbb\xbf").lstrip()
     if reader.peek(1):
-        note(f"limit: of a mail or mailbox {size_words(_LONGEST)} are read; save what is attached and give that")
+        note(f"limit: only {size_words(_LONGEST)} of a mail or mailbox are read; provide the attachments as files")
         reader.skip()
     texts: list[bytes] = []
     written = mtime
@@ -72,7 +72,7 @@ def walk_mails(reader: StreamReader, mtime: float | None, budget: Budget, note: 
                     texts.append(content)
                     written = sent
         except Exception as error:  # noqa: BLE001 - Python's reader of mails fails in many ways; it costs this mail only
-            note(f"a mail in it is damaged ({type(error).__name__}): save what is attached and give that")
+            note(f"a mail in it is damaged ({type(error).__name__}): provide the attachments as files")
     for name, sent, content in [("text.txt", written, b"\n".join(texts)), *others]:
         if content.strip():
             yield ArchiveEntry(name, FILE, sent, body=StreamReader(iter((content,)), [], ExpansionMeter(budget)))

@@ -145,7 +145,7 @@ def limit_to_section(reader: StreamReader, size: int) -> StreamReader:
         while missing > 0:
             piece = reader.take(min(missing, PIECE))
             if not piece:
-                faults.append(StreamFault(f"cut off: {size - missing:,} of {size:,} bytes are there"))
+                faults.append(StreamFault(f"cut off: {size - missing:,} of {size:,} bytes are present"))
                 return
             missing -= len(piece)
             yield piece

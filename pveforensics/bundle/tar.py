@@ -46,12 +46,12 @@ def walk_tar(reader: StreamReader, note: NoteProblem) -> Iterator[ArchiveEntry]:
         is_ended = _skip_zeros(reader)
         passed = lost + _skip_to_header(reader)
         if passed and is_ended and not lost:
-            note(f"note: {passed:,} bytes behind the end of the tar were ignored", damage=False)
+            note(f"note: {passed:,} bytes after the end of the tar were ignored", damage=False)
         elif passed and not reader.faults:
-            note(f"tar is damaged or cut off: {passed:,} bytes before byte {reader.position:,} were passed over")
+            note(f"tar is damaged or cut off: {passed:,} bytes before byte {reader.position:,} were skipped")
         if not reader.peek(1):
             if not (is_ended or is_cut or passed or reader.faults):
-                note(f"tar ends without its end mark at byte {reader.position:,}: it may be cut off")
+                note(f"tar ends without its end marker at byte {reader.position:,}: it may be cut off")
             return
         lost, is_cut = yield from _entries(reader)
 
@@ -156,7 +156,7 @@ def _fill_holes(body: StreamReader, pieces: list[tuple[int, int]], size: int) ->
         while at < offset + length:
             data = bytes(min(offset - at, PIECE)) if at < offset else body.take(min(offset + length - at, PIECE))
             if not data:
-                yield StreamFault(f"cut off: {at:,} of {size:,} bytes are there")
+                yield StreamFault(f"cut off: {at:,} of {size:,} bytes are present")
                 return
             at += len(data)
             yield data, body.position

@@ -67,7 +67,7 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
         elif kind:
             yield from _archive(ledger, origin, layers[-1], kind)
         elif name := next((name for magic, name in UNSUPPORTED if head.startswith(magic)), ""):
-            ledger.note(path, f"{name} is not supported: unpack it and give the folder")
+            ledger.note(path, f"{name} is not supported: unpack it and provide the directory")
         else:
             path = ledger.unique(path)
             yield from _leaf(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
@@ -92,7 +92,7 @@ def _archive(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader, k
             try:
                 file, size = _at_random(reader, spool, ledger)
             except OSError as error:
-                note(f"no room for a temporary copy of the zip: {error.strerror or error}")
+                note(f"no free space for a temporary copy of the zip: {error.strerror or error}")
                 return
             yield from walk(ledger, origin, zip_.walk_zip(file, size, ledger.budget, note))
 
@@ -201,7 +201,7 @@ class ReadingRecord:
         self.paths.setdefault(changed, 1)
         self.note(
             changed,
-            f"note: the bundle holds another member named {shorten_for_message(path)}; both were read",
+            f"note: the bundle contains another member named {shorten_for_message(path)}; both were read",
             damage=False,
         )
         return changed

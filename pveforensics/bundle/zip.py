@@ -45,7 +45,7 @@ def walk_zip(file: BinaryIO, size: int, budget: Budget, note: NoteProblem) -> It
     try:
         members = sorted(zipfile.ZipFile(directory).infolist(), key=lambda member: member.header_offset)
     except _DAMAGE:
-        note("zip's directory is cut off or damaged: read by the headers before each member")
+        note("the zip directory is cut off or damaged, so the local file headers were used")
         yield from _entries_by_headers(file, size, budget)
         return
     end = 0
@@ -99,10 +99,10 @@ def _entry(file: BinaryIO, member: zipfile.ZipInfo, start: int, length: int, bud
     if _name(member).endswith("/"):
         return ArchiveEntry(_name(member), DIRECTORY)
     if member.flag_bits & _IS_ENCRYPTED:
-        return _unreadable_entry(member, "encrypted: unpack it with its password and give the folder")
+        return _unreadable_entry(member, "encrypted: unpack it with its password and provide the directory")
     method = member.compress_type
     if method and method not in _CODECS:
-        problem = f"zip method {method} is not supported: unpack it and pack it again as tar, or give the folder"
+        problem = f"zip method {method} is not supported: unpack it and pack it again as tar, or provide the directory"
         return _unreadable_entry(member, problem)
     file.seek(start)
     tally = SizeAndHash()
@@ -133,7 +133,7 @@ def _checked(body: StreamReader, packed: StreamReader, member: zipfile.ZipInfo) 
         if body is not packed:
             faults.extend((*packed.faults, *body.faults))
         if not faults and crc != member.CRC and (member.CRC or not member.flag_bits & _IS_STREAMED):
-            faults.append(StreamFault("damaged: its content does not fit its checksum"))
+            faults.append(StreamFault("damaged: its content does not match its checksum"))
 
     return StreamReader(pieces(), faults, body.meter)
 

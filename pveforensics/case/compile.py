@@ -115,6 +115,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
     spans = [span for span in timeline.coverage if span.node == name]
     return NodeInfo(
         name=name,
+        name_basis=naming.name_bases.get(name, "" if name == UNKNOWN else "stated"),
         nodeid=min(ids) if ids else None,
         in_bundle=name in naming.in_bundle,
         timezone=clock.timezone,

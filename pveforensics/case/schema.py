@@ -87,6 +87,7 @@ class ClockOffset(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     name: str
+    name_basis: str = ""
     nodeid: int | None = None
     in_bundle: bool = False
     timezone: str | None = None

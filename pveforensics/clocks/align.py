@@ -129,15 +129,13 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
             if not offset.seconds or not offset.anchors:  # what the time service put right is told as its step
                 continue
             size = duration_words(abs(offset.seconds))
-            proof = f"± {offset.error:.1f} s, from {offset.anchors} anchors shared with {', '.join(offset.against) or reference}"
+            proof = f"± {offset.error:.1f} s, from {offset.anchors} events shared with {', '.join(offset.against) or reference}"
             quarters = round(offset.seconds * SECOND / QUARTER)
             # off by whole quarter hours on a node whose zone nothing tells: it is in another zone
             is_zone = 0 < abs(quarters) <= 26 * 4 and abs(offset.seconds * SECOND - quarters * QUARTER) <= 5 * SECOND
             if is_zone and _assumed(timeline, node):
-                shown = (
-                    f"what it shares with other nodes shows {offset_text(quarters * QUARTER)} against theirs ({proof})"
-                )
-                yield f"{node}: nothing tells the zone of its stamps; {shown}", None
+                shown = f"Its timestamps differ from those of the other nodes by {offset_text(quarters * QUARTER)} ({proof})"
+                yield f"The time zone of {node} is unknown. {shown}", None
                 continue
             drift, way, rate = "", "", ""
             if drifts:
@@ -146,14 +144,14 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
                     "gains" if offset.drift > 0 else "loses",
                     f"{abs(offset.drift):.1f}",
                 )
-                what = f"drifts: it {way} {rate} s an hour against the others' and was up to {size} off"
+                what = f"drifted by {drift} s per hour and was up to {size} off"
             else:
                 since = (
-                    f"from {offset.start.iso()} on its own clock "
+                    f" from {offset.start.iso()} by its own clock"
                     if len(errors) > 1 and offset.start is not None
                     else ""
                 )
-                what = f"{since}runs {size} {'ahead of' if offset.seconds > 0 else 'behind'} the others'"
+                what = f"was {size} {'ahead of' if offset.seconds > 0 else 'behind'} the other nodes{since}"
             fields = {
                 "seconds": f"{offset.seconds:+.1f}",
                 "size": f"{abs(offset.seconds):.0f}",
@@ -173,7 +171,7 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
             )
             if start is not None and end is not None and end.us < start.us:
                 end = None
-            note = f"the clock of {node} {what} ({proof}); its times are shifted in findings, not in the evidence"
+            note = f"The clock of {node} {what} ({proof}). Times are corrected in findings, but not in log lines"
             yield note, Interval(f"clock:{node}", "off", start, end, fields, offset.evidence)
 
 

@@ -109,7 +109,7 @@ def find_common_clock(
             _add_shared_lines(places, node, seen[node], known)
         elif len(measured) >= 2 * AGREEING and (apart := _seconds_apart(measured)) > _STEP_S:
             notes.append(
-                f"the clock of {node} cannot be compared: what it shares with other nodes lies up to {apart:.0f} s apart"
+                f"The clock offset of {node} is unknown, because events shared with other nodes differ by up to {apart:.0f} s"
             )
     return CommonClock(offsets, reference, steps, tuple(notes))
 

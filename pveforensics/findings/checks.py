@@ -9,8 +9,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.findings.components import COMPONENT_SIGNS, find_components
-from pveforensics.findings.context import CannotTell
+from pveforensics.findings.context import CannotTell, describe_missing_input
 from pveforensics.findings.index import FactIndex
+from pveforensics.findings.rule_run import RuleRun
 from pveforensics.model import Check, Facts, Finding, Outcome, join_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import clauses
@@ -18,6 +19,7 @@ from pveforensics.rulepack.clauses import Clause, Rule
 from pveforensics.wording import sort_names
 
 _TABLES = read_table(__file__, "checks.toml")
+_CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as a possible one.
 _GENERAL_COMPONENTS = ("", "cluster")
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
@@ -38,8 +40,30 @@ def write_checks(
     rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in sorted(reasons))
     if rows:
         return rows
-    reason = "The bundle has no data for this check" if index.nodes else "The bundle has no log of any node"
+    reason = "No data for this check was identified" if index.nodes else "No log of any node was identified"
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
+
+
+def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
+    """Return the row of a rule without a finding whose subject is in the logs, so that it must not read as passed."""
+    if not _is_qualified(rule):
+        return None
+    clause = rule.find[0].clause
+    if isinstance(clause, clauses.ThresholdClause) and run.first_matches(clause.inner).matches:
+        return Check(rule.id, Outcome.NOT_APPLICABLE, "Matching messages were logged, but do not amount to a finding")
+    if rule.id in _TABLES["backup_checks"] and _has_unfinished_backup(run.index):
+        return Check(rule.id, Outcome.COULD_NOT_CHECK, "The result of at least one backup task was not detected")
+    return None
+
+
+def _has_unfinished_backup(index: FactIndex) -> bool:
+    return bool(_find_backup_tasks(index, "task.start") - _find_backup_tasks(index, "task.end"))
+
+
+def _find_backup_tasks(index: FactIndex, kind: str) -> set[str]:
+    events = (event for facts in index.events.of_kind(kind, None) for event in (*facts.dated, *facts.undated))
+    upids = (event.fields.get("upid", "").rstrip(":") for event in events)
+    return {upid for upid in upids if ":vzdump:" in upid}
 
 
 def qualify_checks(
@@ -49,7 +73,7 @@ def qualify_checks(
     by_id = {rule.id: rule for rule in rules}
     components = find_components(facts, (by_id[finding.rule].component for finding in findings))
     by_severity = sorted(findings, key=lambda finding: finding.criticality.rank)
-    worst = {finding.rule: finding for finding in by_severity}
+    worst = {(finding.rule, _claimed_cause(finding)): finding for finding in by_severity}
     ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
     rows = []
     for check in checks:
@@ -67,7 +91,7 @@ def qualify_checks(
 def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> tuple[list[Check], dict[str, str]]:
     """Return the row of a passed check, if any, and the reason for each node whose log could not have shown the fault."""
     if missing := _missing_second_input(rule, index):
-        return [], {"": f"the bundle has no {missing}"}
+        return [], {"": describe_missing_input(missing)}
     clause = rule.find[0].clause
     needs_full_log = _needs_log(clause) and _is_qualified(rule)
     proven = [node for node in nodes if not needs_full_log or node in index.fully_logged]
@@ -99,7 +123,13 @@ def _find_opposite(rule: Rule, findings: Sequence[Finding], rules: Mapping[str, 
     overlapping = set(_TABLES["risks"].get(rule.id, ())).union(*groups) - {rule.class_}
     opposites = [finding for finding in findings if _is_same_kind(rule, rules[finding.rule])]
     opposites += (finding for finding in findings if finding.class_ in overlapping)
+    opposites += (finding for finding in findings if rule.class_ in _TABLES["causes"].get(_claimed_cause(finding), ()))
     return next(iter(opposites), None)
+
+
+def _claimed_cause(finding: Finding) -> str:
+    """Return the cause that a report may name for a finding, or an empty string."""
+    return next((cause.cause for cause in finding.causes[:1] if cause.confidence >= _CLAIMED_FROM), "")
 
 
 def _is_same_kind(rule: Rule, other: Rule) -> bool:

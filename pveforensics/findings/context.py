@@ -104,6 +104,11 @@ class CannotTell(Struct, frozen=True):
     node: str = ""
 
 
+def describe_missing_input(name: str) -> str:
+    """Return why a check lacks its input. The bundle may well contain it in a form that was not recognized."""
+    return f"no {name} could be identified in the bundle"
+
+
 Result = Holds | DoesNotHold | CannotTell
 
 CLEAR = DoesNotHold()

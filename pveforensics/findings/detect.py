@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
-from pveforensics.findings.checks import qualify_checks, write_checks
+from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, write_checks
 from pveforensics.findings.context import CannotTell, DoesNotHold
 from pveforensics.findings.evaluate import evaluate, holds
 from pveforensics.findings.incidents.links import time_order
@@ -14,7 +14,9 @@ from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.model import Benign, Check, Facts, Outcome, Verdicts, join_names
-from pveforensics.rulepack.clauses import BenignRule, Question, Rule
+from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
+from pveforensics.sources.identity import UNKNOWN
+from pveforensics.wording import count_words, sort_names
 
 STRICT = (
     "PVEFORENSICS_STRICT"  # environment variable under which a failing rule raises instead of leaving a note; for tests
@@ -42,7 +44,8 @@ def apply_rules(
             )
             by_rule.append(
                 Verdicts(
-                    checks=failed, notes=(f"rule {rule.id} failed and was left out: {type(error).__name__}: {error}",)
+                    checks=failed,
+                    notes=(f"The rule {rule.id} failed and was skipped: {type(error).__name__}: {error}",),
                 )
             )
     findings = sorted(
@@ -65,12 +68,11 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     doubts = [*primaries.doubts, *(result for result in results if isinstance(result, CannotTell))]
     drafts = [result for result in results if isinstance(result, FindingDraft)]
     findings, occurrences = write_findings(rule, drafts, FINDINGS_PER_RULE, dated=run.index.several_days)
-    notes = [
-        f"rule {rule.id}: {node} has more occurrences than are looked at; the first {PRIMARIES} are"
-        for node in primaries.cut
-    ]
+    notes = [f"The rule {rule.id} examined only the first {PRIMARIES:,} matches on {node}" for node in primaries.cut]
     if occurrences > FINDINGS_PER_RULE:
-        notes.append(f"rule {rule.id} found {occurrences} occurrences; the newest {FINDINGS_PER_RULE} are told")
+        notes.append(f"The rule {rule.id} found {occurrences} occurrences. The newest {FINDINGS_PER_RULE} are reported")
+    if not findings and (inconclusive := find_inconclusive_check(rule, run)):
+        return Verdicts(checks=(inconclusive,), notes=tuple(notes))
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
     return Verdicts(tuple(findings), checks=tuple(checks), notes=tuple(notes))
 
@@ -85,10 +87,14 @@ def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:
     if not explained:
         return Verdicts()
     explained.sort(key=lambda match: (start_us(match), match.node))
-    nodes = join_names(tuple(dict.fromkeys(match.node for match in explained if match.node)), most=None)
+    nodes = join_names(sort_names({match.node for match in explained} - {"", UNKNOWN}), most=None)
     times = sum(match.count for match in explained)
     wording = SentenceWords(
         {name: explained[0]}, {"node": nodes, "nodes": nodes, "times": str(times)}, dated=run.index.several_days
     )
-    text = f"{wording.fill(rule.text)} ({f'{times} times' if times > 1 else 'once'}, on {nodes})"
+    # The logs may have more such lines that the rule does not accept, and a state is not a number of lines.
+    is_countable = isinstance(rule.step.clause, EventClause) and times > 1
+    extent = [f"at least {count_words(times, 'line')}"] if is_countable else []
+    extent += [f"on {nodes}"] if nodes else []
+    text = wording.fill(rule.text) + (f" ({' '.join(extent)})" if extent else "")
     return Verdicts(benign=(Benign(text, wording.fill(rule.why), first_evidence(explained), rule.id),))

@@ -17,6 +17,7 @@ from pveforensics.findings.context import (
     Result,
     RuleContext,
     TimeWindow,
+    describe_missing_input,
     resolve_window,
 )
 from pveforensics.findings.index import FactIndex, FactMatch, FactsByNode, NodeFacts, start_us
@@ -68,15 +69,16 @@ def missing_coverage(on: str, window: TimeWindow, context: RuleContext, *, peers
     index, nodes = context.facts, nodes_to_look_at(on, context)
     meant = index.nodes if nodes is None or peers else nodes
     if not meant:
-        return CannotTell(
-            f"the bundle has no {'log of another' if on == 'other' else 'complete log of any'} node", context.node
-        )
+        missing = "log of another node" if on == "other" else "complete log of any node"
+        return CannotTell(describe_missing_input(missing), context.node)
     bare = [node for node in meant if not index.covers(node, window.low.us, window.high.us)]
     if not bare or (peers and len(bare) < len(meant)):
         return None
     node = context.node if context.node in bare else bare[0]
     if node in index.extent:
-        return CannotTell(f"the log of {node} does not cover the entire period in question", node)
+        return CannotTell(
+            f"the check needs log lines of {node} from before, after or between the periods provided", node
+        )
     return CannotTell(index.describe_missing_log(node), node)
 
 
@@ -107,7 +109,7 @@ def _facts_of_kinds(
 def _evaluate_snapshot(clause: clauses.SnapshotClause, window: TimeWindow, context: RuleContext) -> Result:
     facts_of_nodes = _facts_of_kinds(context.facts.snapshots, clause.kinds, clause.on, context)
     if not facts_of_nodes:
-        return CannotTell(f"the bundle has no {' or '.join(map(_describe_dump, clause.kinds))}", context.node)
+        return CannotTell(describe_missing_input(" or ".join(map(_describe_dump, clause.kinds))), context.node)
     where, rows = (fill_tests(tests, context.sentence_words) for tests in (clause.where, clause.rows))
 
     def passing(match: FactMatch) -> bool:
@@ -181,11 +183,11 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
     if clause.shown_by:
         names = " or ".join(sorted(clause.shown_by.values()))
         if not context.facts.cut_lists.isdisjoint(clause.shown_by):
-            return CannotTell(f"the bundle has only a truncated copy of the {names}", context.node)
+            return CannotTell(f"the {names} in the bundle is truncated", context.node)
         return (
             CLEAR
             if any(map(context.facts.holds, clause.shown_by))
-            else CannotTell(f"the bundle has no {names}", context.node)
+            else CannotTell(describe_missing_input(names), context.node)
         )
     return _not_found(clause.on, window, context, peers=clause.seen_by_peers)
 
@@ -213,7 +215,7 @@ def _lasts_long_enough(clause: clauses.StateClause, match: FactMatch, index: Fac
         return CLEAR
     too_short = clause.min_s is not None and seconds < clause.min_s
     if (match.start is None or match.end is None) and (too_short or clause.max_s is not None):
-        return CannotTell("the log ends before the duration can be determined", match.node)
+        return CannotTell("the duration is unknown, because the start or the end was not detected", match.node)
     return CLEAR if too_short else Holds()
 
 
@@ -287,13 +289,13 @@ def _evaluate_setting(clause: clauses.SettingClause, _: TimeWindow, context: Rul
         for match in facts.dated
     ]
     if not stated:
-        return CannotTell(f"the bundle has no configuration file for the setting {clause.key}", context.node)
+        return CannotTell(describe_missing_input(f"setting {clause.key}"), context.node)
     if clause.differs:
         every = [match for facts in by_node.values() for match in facts.dated]
         if len({match.fields["state"] for match in every}) > 1:
             return Holds(tuple(every))
         bare = [node for node in context.facts.nodes if node not in by_node]
-        return CannotTell(f"the bundle has no configuration of {bare[0]}", bare[0]) if bare else CLEAR
+        return CannotTell(describe_missing_input(f"setting {clause.key} of {bare[0]}"), bare[0]) if bare else CLEAR
     where = fill_tests((("state", clause.test),) if clause.test else (), context.sentence_words)
     found = tuple(match for match in stated if check_fields(where, match.fields) is Passes.YES)
     return Holds(found) if found else CLEAR
@@ -303,7 +305,7 @@ def _nodes_without_key(clause: clauses.SettingClause, context: RuleContext, stat
     """Fired on nodes whose configuration has the section but not the key."""
     configured = context.facts.configured(clause.key.partition(".")[0])
     if not configured:
-        return CannotTell(f"the bundle has no configuration file for the setting {clause.key}", context.node)
+        return CannotTell(describe_missing_input(f"setting {clause.key}"), context.node)
     nodes = nodes_to_look_at(clause.on, context)
     bare = sorted(node for node in configured - stated if nodes is None or node in nodes)
     return Holds(tuple(FactMatch(node, None, None, {"state": ""}, what=clause.key) for node in bare)) if bare else CLEAR

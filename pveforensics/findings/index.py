@@ -199,9 +199,11 @@ class FactIndex:
 
     def describe_missing_log(self, node: str) -> str:
         """Return what the bundle lacks for a node without a complete system log."""
+        if node == "unknown":
+            return "the logs that name no node are too short or too selective for this check"
         if node in self.in_bundle or node in self.extent:
-            return f"the bundle has only excerpts of the log of {node}"
-        return f"the bundle has no log of {node}"
+            return f"the logs of {node} are too short or too selective for this check"
+        return f"no log of {node} could be identified in the bundle"
 
     def covers(self, node: str, low: float, high: float) -> bool:
         """True if the node's whole logs show the span; an open end reaches as far as the log does."""

@@ -21,5 +21,5 @@ def attempt(notes: list[str], nothing: Answer, make: Callable[..., Answer], *giv
         if os.environ.get(STRICT):
             raise
         name = f"{make.__module__.rpartition('.')[2]}.{make.__qualname__}"
-        notes.append(f"tracker {name} failed ({type(error).__name__}: {error}): what it would have told is missing")
+        notes.append(f"The tracker {name} failed ({type(error).__name__}: {error}), so findings may be missing")
         return nothing

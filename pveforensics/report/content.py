@@ -98,8 +98,19 @@ class ReportContent:
     @property
     def subject(self) -> tuple[str, str, str]:
         """What the report is about, as the words before its name, the name, and the words after it."""
+        before, name, after = self._name_subject()
+        assumed = sort_names(node.name for node in self.doc.nodes if node.name_basis in ("assumed", "placeholder"))
+        if not assumed:
+            return before, name, after
+        if len(assumed) > 1:
+            return before, name, f"{after} (the node names {join_names(assumed)} are assumed from file paths)"
+        which = "name" if name == assumed[0] else f"the node name {assumed[0]} is"
+        return before, name, f"{after} ({which} assumed from a file path)"
+
+    def _name_subject(self) -> tuple[str, str, str]:
         count, name = self.summary.node_count, self.doc.cluster.name
-        names = [node.name for node in self.doc.nodes if node.name != UNKNOWN_NODE]
+        members = (node for node in self.doc.nodes if node.name_basis != "placeholder")
+        names = [node.name for node in members if node.name != UNKNOWN_NODE]
         if name:
             return "Cluster ", name, f", {count_words(count, 'node')}" if count else ""
         if count <= 1:

@@ -7,8 +7,9 @@ from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
-from pveforensics.model import join_names
+from pveforensics.model import NotRead, join_names
 from pveforensics.report.clock import timestamp
+from pveforensics.report.clock_bases import describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
@@ -19,6 +20,7 @@ from pveforensics.wording import count_words, guest_label, sort_names
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})
 _MOST_GUESTS = 20
+_REMARK = "note: "  # Marks an entry of `not_read` that is only a remark on a file.
 
 
 class Row(NamedTuple):
@@ -81,7 +83,7 @@ def unrecognized_errors(report: ReportContent) -> Fold:
 
 def benign_messages(report: ReportContent) -> Fold:
     """Return the alarming messages that have a harmless explanation."""
-    rows = [Row(quoted=each.text, text=as_sentence(each.why), lines=each.evidence) for each in report.doc.benign]
+    rows = [Row(as_sentence(each.text), as_sentence(each.why), lines=each.evidence) for each in report.doc.benign]
     return Fold("benign-messages", "Benign messages", count_words(len(rows), "kind"), rows)
 
 
@@ -103,7 +105,8 @@ def checks_passed(report: ReportContent) -> Fold:
     checks = [check for check in report.doc.checks if check.outcome == "clear"]
     rows = [Row(f"{name}:", names) for name, names in _checks_by_class(checks)]
     result = f"{_count_checks(checks)} found nothing in the files provided"
-    return Fold("checks-passed", "Checks passed", result, rows)
+    limit = Row(text="A passed check means only that the messages or settings that it looks for were not found.")
+    return Fold("checks-passed", "Checks passed", result, [limit, *rows] if rows else [])
 
 
 def checks_not_run(report: ReportContent) -> Fold:
@@ -115,7 +118,7 @@ def checks_not_run(report: ReportContent) -> Fold:
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
     return Fold(
-        "checks-not-run", "Checks not run", f"{_count_checks(checks)} could not be run on the files provided", rows
+        "checks-not-run", "Checks not run", f"{_count_checks(checks)} could not be run, or not for every node", rows
     )
 
 
@@ -129,11 +132,14 @@ def _checks_by_class(checks: Iterable[schema.Check]) -> list[tuple[str, str]]:
     return [(name, _list_checks(members)) for name, members in sorted(by_class.items())]
 
 
-def _list_checks(checks: Iterable[schema.Check]) -> str:
+def _list_checks(checks: Sequence[schema.Check]) -> str:
+    """Return the names of checks, with their nodes unless the reason already names those."""
+    names_nodes = not all(check.node in check.reason.split() for check in checks)
     nodes_by_name = group_by_key((check.name or f"`{check.rule}`", check.node) for check in checks)
     names = []
     for name, nodes in sorted(nodes_by_name.items()):
-        names.append(f"{name} ({join_names(sort_names(nodes))})" if all(nodes) else name)
+        is_for_nodes = names_nodes and all(nodes) and UNKNOWN_NODE not in nodes
+        names.append(f"{name} ({join_names(sort_names(nodes))})" if is_for_nodes else name)
     return as_sentence("; ".join(names))
 
 
@@ -237,34 +243,46 @@ def _trigger(report: ReportContent) -> Row:
 def sources(report: ReportContent) -> Fold:
     """Return the files that could not be read, the notes, how the clocks were read, and the files that were."""
     doc = report.doc
-    damaged = [Row("Not read completely:", as_sentence(each.reason), each.path) for each in doc.not_read if each.damage]
+    # A file that is both a log and command output has two entries.
+    files = group_by_key((source.path, source) for source in doc.sources).values()
+    dated = {source.node for source in doc.sources if source.first}
+    damaged = [each for each in doc.not_read if each.damage]
     rows = [
-        *damaged,
+        *map(_not_read_row, damaged),
         *(Row("Note:", as_sentence(note)) for note in doc.notes),
-        *(_clock_row(node) for node in doc.nodes if node.in_bundle),
-        *map(_source_row, doc.sources),
-        *(Row("Not read:", as_sentence(each.reason), each.path) for each in doc.not_read if not each.damage),
+        *(_clock_row(node) for node in doc.nodes if node.coverage or node.name in dated),
+        *map(_source_row, files),
+        *(_not_read_row(each) for each in doc.not_read if not each.damage),
     ]
-    lines = sum(source.lines for source in doc.sources)
-    result = f"{count_words(len(doc.sources), 'file')}, {count_words(lines, 'line')}"
+    result = f"{count_words(len(files), 'file')}, {count_words(sum(map(_count_lines, files)), 'line')}"
     if damaged:
-        result += f"; {count_words(len(damaged), 'file')} could not be read completely"
+        result += f"; {count_words(len({each.path for each in damaged}), 'file')} could not be read completely"
     return Fold("sources", "Sources", result, rows)
 
 
-def _source_row(source: schema.Source) -> Row:
-    facts = (source.kind.replace("_", " "), count_words(source.lines, "line"), size_in_decimal(source.size))
+def _not_read_row(entry: NotRead) -> Row:
+    if entry.reason.startswith(_REMARK):
+        return Row("Note:", f"({entry.reason.removeprefix(_REMARK)})", entry.path)
+    return Row("Not read completely:" if entry.damage else "Not read:", f"({entry.reason})", entry.path)
+
+
+def _count_lines(readings: Sequence[schema.Source]) -> int:
+    return max(source.lines for source in readings)
+
+
+def _source_row(readings: Sequence[schema.Source]) -> Row:
+    source = readings[0]
+    kinds = " and ".join(dict.fromkeys(each.kind.replace("_", " ") for each in readings if each.kind))
+    facts = (kinds, count_words(_count_lines(readings), "line"), size_in_decimal(source.size))
     return Row(quoted=source.path, text=f"{', '.join(filter(None, facts))}, SHA-256 `{source.sha256[:16] or '?'}`")
 
 
 def _clock_row(node: schema.Node) -> Row:
-    parts = [f"Time zone: {node.timezone or 'unknown'}" + (f" ({node.timezone_basis})" if node.timezone_basis else "")]
-    if node.year_basis:
-        parts.append(f"Source of the year: {node.year_basis}")
+    parts = [describe_time_zone(node), describe_year(node)]
     if abs(node.clock_offset_s) >= 0.1:
         direction = "ahead" if node.clock_offset_s > 0 else "behind"
-        parts.append(f"The clock was {duration_words(abs(node.clock_offset_s))} {direction}")
-    return Row("Clock:" if node.name == UNKNOWN_NODE else f"Clock of {node.name}:", " ".join(map(as_sentence, parts)))
+        parts.append(f"The clock was about {duration_words(abs(node.clock_offset_s))} {direction}.")
+    return Row("Clock:" if node.name == UNKNOWN_NODE else f"Clock of {node.name}:", " ".join(filter(None, parts)))
 
 
 AFTER_OTHER_FINDINGS = (

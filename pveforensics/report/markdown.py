@@ -73,7 +73,7 @@ class _Ticket:
             self._headline(),
             f"**Status: {_plain(report.status, 20)}.** {severity}",
             self._status_line(),
-            f"{_plain(''.join(report.subject), 120)}. {clock.day_line}. {clock.zone_line}.",
+            f"{_plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._actions(),
             self._facts(),
             self._impact(extent.guests),

@@ -3,7 +3,7 @@
 import itertools
 import re
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import TypeVar
 
 from msgspec.structs import replace
@@ -86,14 +86,61 @@ def name_nodes(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> No
         ),
     )
     notes = tuple(
-        f"folder {hint!r} holds logs of {node}"
+        f"The files under {hint!r} were attributed to {node}"
         for hint, node in sorted(folders.items())
         if hint and not _NOT_A_NODE.fullmatch(hint) and hint != node
     )
     aliases |= {
         node: node for node in aliases.values()
     }  # as the folder writes it: exact and lower-case look-ups both succeed
-    return NodeNames(nodes, frozenset(node for node in nodes_with_logs if node), node_of_path, aliases, ids, notes)
+    bases = _find_assumed_names(scans, documents, members, node_of_path)
+    return NodeNames(nodes, frozenset(filter(None, nodes_with_logs)), node_of_path, aliases, ids, notes, bases)
+
+
+def _find_assumed_names(
+    scans: Sequence[ScannedLog],
+    documents: Sequence[Document],
+    members: Mapping[str, Member],
+    node_of_path: Mapping[str, str],
+) -> dict[str, str]:
+    """Return the basis of each node name that no file confirms."""
+    unconfirmed = {node.lower(): node for node in {*node_of_path.values()} - {UNKNOWN, *members}}
+    for name in _stated_names(scans, documents):
+        unconfirmed.pop(short_host_name(name).lower(), None)
+        if not unconfirmed:
+            return {}
+    # The node that printed a membership table is one of its rows.
+    listed = {node_of_path[document.path] for document in documents if _member_names(document)}
+    return {node: "placeholder" if members or node in listed else "assumed" for node in unconfirmed.values()}
+
+
+def _stated_names(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> Iterator[str]:
+    """Yield every name that the content of a file gives to a node."""
+    for scan in scans:
+        yield from scan.hosts
+    for document in documents:
+        yield document.hostname
+        yield from document.aliases.values()
+        yield from (snapshot.node.removeprefix(DOUBTFUL) for snapshot in document.snapshots)
+        yield from _member_names(document)
+    yield from _nodes_under_ha(documents)
+    for scan in scans:
+        yield from (record.fields.get("node", "") for record in scan.records)
+
+
+def _member_names(document: Document) -> set[str]:
+    """Return the lower-case node names in the membership tables of a document."""
+    names = (name for _, name, _ in _membership_rows(document))
+    return {short_host_name(name).lower() for name in names if name and not is_address(name)}
+
+
+def _name_stated_by(document: Document, hints_with_hosts: Collection[str], members: Mapping[str, Member]) -> str:
+    """Return the node that a document calls its own. `(local)` counts only where nothing else confirms the folder."""
+    if document.hostname:
+        return short_host_name(document.hostname)
+    hint = document.node_hint
+    is_confirmed = hint in members or hint in hints_with_hosts or hint.lower() in _member_names(document)
+    return _local_name(document) if _NOT_A_NODE.fullmatch(hint) or not is_confirmed else ""
 
 
 def _addresses(
@@ -222,11 +269,10 @@ def _folders(
     logged: dict[str, Counter[str]] = defaultdict(Counter)
     hints: dict[str, str] = {}
     confirmed: set[str] = set()
+    hints_with_hosts = {scan.node_hint for scan in scans if scan.hosts}
     for document in documents:
         hints.setdefault(document.node_hint, document.path)
-        name = short_host_name(document.hostname) or (
-            _local_name(document) if _NOT_A_NODE.fullmatch(document.node_hint) else ""
-        )
+        name = _name_stated_by(document, hints_with_hosts, members)
         if name and not _PLACEHOLDER.fullmatch(name):
             stated[document.node_hint][aliases.get(name.lower(), name)] += 1
     logs = {scan.node_hint for scan in scans if scan.runs}

@@ -272,7 +272,7 @@ class _MemberReader:
 
     def read_deferred(self, job: ReadJob) -> tuple[_MemberReading, int, str, tuple[NotRead, ...]]:
         """Read a file by itself, as a pure function of the file; its size, hash and what was not read."""
-        gone = _MemberReading(skipped=NotRead(job.origin.path, "it is no file any more"))
+        gone = _MemberReading(skipped=NotRead(job.origin.path, "it is no longer a regular file"))
         try:
             reading, tally, not_read = read_deferred_file(
                 job, lambda member: self.read(member, long=True) if member is not None else gone
@@ -304,7 +304,9 @@ class _MemberReader:
     def _read(self, stored: TextMember, *, long: bool) -> _MemberReading:
         stored_head = stored.head(HEAD) if not stored.link_target else b""
         if is_own_output(stored_head):
-            return _MemberReading(skipped=NotRead(stored.path, "written by this program, so no evidence", damage=False))
+            return _MemberReading(
+                skipped=NotRead(stored.path, "written by this program, so it is not evidence", damage=False)
+            )
         member = restore_member(stored) if stored_head and not is_stored_task_log(stored.path) else stored
         head = member.head(HEAD) if stored_head else b""
         if not head:
@@ -346,7 +348,7 @@ class _MemberReader:
             reason = (
                 reason_not_read(stored_head, stored.path)
                 if len(start) < LONGEST_DOCUMENT
-                else "longer than any list or configuration that is read"
+                else "larger than the limit for configuration files and command output"
             )
             return _MemberReading(skipped=NotRead(stored.path, next(iter(problems), reason), damage=False))
         if scan is not None:

@@ -228,6 +228,8 @@ class NodeNames(Struct, frozen=True):
     aliases: Mapping[str, str] = field(default_factory=dict)
     ids: Mapping[int, str] = field(default_factory=dict)
     notes: tuple[str, ...] = ()
+    name_bases: Mapping[str, str] = field(default_factory=dict)
+    """`assumed` or `placeholder` for each node whose name comes only from a path; see NodeInfo."""
 
     def node_of_line(self, host: str, path: str) -> str:
         """The node of a line: its host column through the aliases (exact, lower-case, short), else the node of its file."""

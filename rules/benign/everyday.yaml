@@ -6,8 +6,8 @@
       - {threshold: {event: totem_retransmit, on: same, between: [line.at - 60s, line.at + 60s]}, count: 5, within: 60s}
       - {threshold: {event: totem_retransmit, on: same, between: [line.at - 10m, line.at + 10m]}, count: 20, within: 10m}
       - {event: [totem_token_lost, totem_token_warning, totem_failed_to_receive], on: any, between: [line.at - 30s, line.at + 30s]}
-  text: "corosync asked for a message again"
-  why: "single repetitions are the protocol at work; they count from about five a minute, or together with a late token"
+  text: "corosync retransmitted messages"
+  why: "Occasional retransmits are part of normal operation. They indicate a problem only if they are frequent or come with token timeouts."
   examples:
     - name: two within an hour
       lines:
@@ -28,8 +28,8 @@
 - id: vanished-web-client
   event: service.proxy_client_gone
   unless: {threshold: {event: service.proxy_client_gone, on: same, between: [line.at - 60s, line.at + 60s]}, count: 10, within: 60s}
-  text: "pveproxy saw a client vanish"
-  why: "a browser or a peer closed its connection before the answer came; many at once would mean that calls hang"
+  text: "pveproxy reported a vanished client connection"
+  why: "This message means that a browser or another node closed its connection before the response arrived. Only many of them at once indicate hanging API calls."
   examples:
     - name: once
       lines:
@@ -45,8 +45,8 @@
   event: clock_stepped
   where: {seconds: {below: 1}}
   unless: {event: clock_stepped, where: {seconds: {below: -1}}, on: same, between: [line.at, line.at]}
-  text: "chrony stepped the clock by {line.fields.seconds} seconds"
-  why: "less than a second moves no timeout of the cluster; watchdog-mux compares whole seconds and allows 60"
+  text: "chrony stepped the clock by one second or less"
+  why: "A step of this size is far below the 60 s timeout of the HA watchdog."
   examples:
     - name: half a second
       lines:
@@ -61,8 +61,8 @@
 - id: guest-agent-silent
   event: guest.agent_silent
   unless: {event: guest.files_held, on: same, between: [line.at - 10m, line.at + 10m]}
-  text: "the agent in a guest did not answer"
-  why: "the agent is switched on in the guest's options, but not installed or not running in it; a backup is then as after a power cut, a shutdown goes by ACPI"
+  text: "A QEMU guest agent command failed"
+  why: "This usually means that the agent is not installed, not running or busy. Without the agent, a backup is only crash-consistent."
   examples:
     - name: a ping
       lines:
@@ -77,8 +77,8 @@
 - id: daemon-started-twice
   event: service.daemon_already_running
   unless: {state: service.down, on: same, between: [line.at - 60s, line.at + 60s]}
-  text: "a daemon was started a second time"
-  why: "the first one runs and goes on; the second gave up"
+  text: "A daemon was started while it was already running"
+  why: "The second instance exits and does not affect the first one."
   examples:
     - name: pvestatd by hand
       lines:
@@ -92,8 +92,8 @@
       expect: {fires: false}
 - id: second-corosync
   event: corosync_already_running
-  text: "a second corosync was started and gave up"
-  why: "the first one runs and serves the cluster as before"
+  text: "corosync was started while it was already running"
+  why: "The second instance exits and does not affect the first one."
   examples:
     - name: by hand, beside the one that runs
       lines:
@@ -112,8 +112,8 @@
   event: pmxcfs_start_failed
   where: {lock: pmxcfs}
   unless: {state: service.down, where: {unit: pve-cluster}, on: same, between: [line.at - 60s, line.at + 60s]}
-  text: "a second pmxcfs was started and gave up"
-  why: "the first one runs, holds the lock and serves /etc/pve as before"
+  text: "pmxcfs could not acquire its lock at startup"
+  why: "This message means that another instance of pmxcfs holds the lock. It does not affect that instance."
   examples:
     - name: by hand, beside the one that runs
       lines:
@@ -128,8 +128,8 @@
       expect: {fires: false}
 - id: client-without-permission
   event: [pmxcfs_ipc_rejected, corosync_ipc_denied]
-  text: "a program without permission asked the cluster stack, and was refused"
-  why: "only root and www-data may ask pmxcfs and corosync; a monitoring agent or a shell of another user is not heard, and nothing else is touched"
+  text: "pmxcfs or corosync rejected an unprivileged client"
+  why: "Both services accept connections only from privileged users. A rejected connection does not affect the cluster."
   examples:
     - name: a line of it
       lines:
@@ -143,8 +143,8 @@
       expect: {fires: false}
 - id: ha-command-refused
   event: crm_command_error
-  text: "a command to HA was refused"
-  why: "it named a node that is off or a service that is not under HA; nothing was changed"
+  text: "The HA manager rejected a command"
+  why: "It rejects commands that name an offline node or an unknown resource. A rejected command changes nothing."
   examples:
     - name: a line of it
       lines:
@@ -158,8 +158,8 @@
       expect: {fires: false}
 - id: write-at-the-loss-of-quorum
   event: [pmxcfs_write_not_quorate, pmxcfs_left_group]
-  text: "pmxcfs joined its group anew"
-  why: "it does so after each loss of quorum or of corosync and then compares all data; what it lost is told by that loss"
+  text: "pmxcfs left its process group or requested a resync"
+  why: "pmxcfs does this to synchronize again, usually after it has lost quorum or its connection to corosync. The message is not a separate fault."
   examples:
     - name: a line of it
       lines:
@@ -174,8 +174,8 @@
 - id: one-ha-round-failed
   event: [ha_unexpected_error, crm_state_read_failed, lrm_state_read_failed]
   unless: {threshold: {event: [ha_unexpected_error, crm_state_read_failed, lrm_state_read_failed], on: same, between: [line.at - 5m, line.at + 5m]}, count: 3, within: 5m}
-  text: "a round of HA failed"
-  why: "the next round, some seconds later, made it good; it counts if three fail within five minutes"
+  text: "An HA service reported an error in its work loop"
+  why: "The loop runs again every few seconds, so an isolated error usually has no effect."
   examples:
     - name: a line of it
       lines:
@@ -192,8 +192,8 @@
 - id: long-ha-round
   event: ha_loop_too_long
   where: {seconds: {below: 45}}
-  text: "a round of HA took {line.fields.seconds} seconds"
-  why: "its watchdog allows 60; it counts from 45 on"
+  text: "An HA service reported a slow work loop of less than 45 s"
+  why: "This is below the 60 s timeout of the HA watchdog."
   examples:
     - name: a line of it
       lines:
@@ -208,8 +208,8 @@
 - id: thin-pool-has-room
   event: storage.thin_filling
   where: {percent: {below: 90}}
-  text: "a thin pool filled up to {line.fields.percent} %"
-  why: "LVM warns from 80 % on; it counts from 90 %"
+  text: "LVM reported a thin pool usage below 90%"
+  why: "LVM starts to warn at 80%. At this level, the pool still accepts writes."
   examples:
     - name: a line of it
       lines:
@@ -223,8 +223,8 @@
       expect: {fires: false}
 - id: backup-waited-for-another
   event: lock.vzdump_waiting
-  text: "a backup waited for another one"
-  why: "a node runs one backup job at a time; the second one began afterwards"
+  text: "A backup job waited for the global backup lock"
+  why: "A node runs only one backup job at a time, so overlapping jobs wait for each other."
   examples:
     - name: a line of it
       lines:
@@ -238,8 +238,8 @@
       expect: {fires: false}
 - id: guest-ended-by-signal
   event: guest.process_ended
-  text: "the process of a guest ended on a signal"
-  why: "Proxmox VE or somebody at the shell stopped the guest so"
+  text: "A QEMU process terminated on a signal"
+  why: "QEMU logs this when another process asks it to exit, which is also part of a normal VM stop."
   examples:
     - name: a line of it
       lines:
@@ -254,8 +254,8 @@
 - id: clock-source-changed
   event: vm_pause_or_tsc
   unless: {state: [clock.stepped, node.paused], on: same, between: [line.at - 2m, line.at + 2m]}
-  text: "the kernel no longer trusts the processor for its time"
-  why: "it takes another source of time, which is slower to read and as exact"
+  text: "The kernel marked a clock source as unstable"
+  why: "The kernel then switches to another clock source, which can be slower to read."
   examples:
     - name: a line of it
       lines:
@@ -270,8 +270,8 @@
 - id: few-throttled-processors
   event: thermal_throttle
   unless: {threshold: {event: thermal_throttle, on: same, between: [line.at - 1h, line.at + 1h]}, count: 20, within: 1h}
-  text: "a processor was throttled for its heat"
-  why: "for moments it does so under full load; it counts from 20 reports an hour on"
+  text: "The kernel reported CPU thermal throttling"
+  why: "Brief throttling can occur under full load. Only frequent throttling indicates a cooling problem."
   examples:
     - name: a line of it
       lines:
@@ -286,8 +286,8 @@
 - id: short-lock-of-a-file
   event: [lock.file_lock_timeout, lock.file_lock_open_error]
   unless: {threshold: {event: [lock.file_lock_timeout, lock.file_lock_open_error], on: same, between: [line.at - 30m, line.at + 30m]}, count: 3, within: 30m}
-  text: "an action gave up waiting for another one on the same guest"
-  why: "one action at a time may change a guest; it counts from three within half an hour"
+  text: "An operation could not lock or open a file"
+  why: "An isolated message usually means that two operations overlapped. The operation that logged it may have to be repeated."
   examples:
     - name: a line of it
       lines:
@@ -302,8 +302,8 @@
 - id: thin-pool-mark-reached
   event: storage.thin_filling
   where: {percent: ""}
-  text: "a thin pool told LVM that it fills up"
-  why: "the kernel asks LVM to look, which then says how full the pool is"
+  text: "A thin pool reached its low water mark"
+  why: "The kernel sends this event so that LVM checks the usage of the pool. It does not mean that the pool is full."
   examples:
     - name: a line of it
       lines:
@@ -318,8 +318,8 @@
 - id: guest-agent-silent-before
   event: guest.qmp_error
   where: {cmd: [guest-ping, guest-fsfreeze-freeze, guest-fsfreeze-status, guest-network-get-interfaces, guest-get-osinfo]}
-  text: "the agent in a guest did not answer"
-  why: "the agent is switched on for the guest, but not installed or not running in it; a backup is then as after a power cut"
+  text: "A QEMU guest agent command failed"
+  why: "This usually means that the agent is not installed, not running or busy. Without the agent, a backup is only crash-consistent."
   examples:
     - name: a line of it
       lines:
@@ -334,8 +334,8 @@
 - id: console-closed
   event: command.failed
   where: {command: {contains: termproxy}}
-  text: "a console ended"
-  why: "somebody closed its window, or did not open it within ten seconds"
+  text: "A console proxy (termproxy) exited with an error"
+  why: "This usually means that the console window was closed or did not connect in time."
   examples:
     - name: a line of it
       lines:
@@ -350,8 +350,8 @@
 - id: few-corrected-bus-errors
   event: [hardware.pcie_corrected, hardware.controller_complaint]
   unless: {state: device.failing, where: {how: {not: few}}, on: same, between: [line.at - 1h, line.at + 1h]}
-  text: "a card or disk controller corrected an error"
-  why: "single ones are made good at once; they count if they go on"
+  text: "The kernel reported a corrected PCIe error or a SAS controller event"
+  why: "Isolated messages of this kind usually have no effect. Only recurring ones indicate a hardware problem."
   examples:
     - name: a line of it
       lines:
@@ -365,26 +365,48 @@
       expect: {fires: false}
 - id: sata-link-reset
   event: storage.disk_error
-  where: {what: [hard resetting link, SATA link down]}
+  where: {what: hard resetting link}
   unless: {state: disk.failing, on: same, between: [line.at - 1h, line.at + 1h]}
-  text: "a SATA link was reset"
-  why: "an empty port or a disk that wakes up looks the same; it counts with errors of the disk itself"
+  text: "The kernel reset a SATA link"
+  why: "An isolated reset can occur when a disk wakes up or is plugged in. It indicates a fault if the disk also reports errors."
   examples:
     - name: a line of it
       lines:
         alpha: |
-          Mar 14 02:13:07 alpha kernel: ata3: SATA link down (SStatus 0 SControl 300)
+          Mar 14 02:13:07 alpha kernel: ata3: hard resetting link
       expect: {fires: true}
+    - name: an empty port
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha kernel: ata3: SATA link down (SStatus 0 SControl 300)
+      expect: {fires: false}
     - name: nothing of it
       lines:
         alpha: |
           Mar 14 02:00:21 alpha pveproxy[1900]: starting server
       expect: {fires: false}
+- id: sata-link-down
+  event: storage.disk_error
+  where: {what: SATA link down}
+  unless: {state: disk.failing, on: same, between: [line.at - 1h, line.at + 1h]}
+  text: "The kernel reported a SATA link as down"
+  why: "The kernel logs this for every empty port, for example at boot. It indicates a fault only if a disk should be on that port."
+  examples:
+    - name: an empty port
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha kernel: ata3: SATA link down (SStatus 0 SControl 300)
+      expect: {fires: true}
+    - name: a reset
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha kernel: ata3: hard resetting link
+      expect: {fires: false}
 - id: osd-out-of-reach
   event: storage.ceph_osd
   unless: {state: [ceph.unhealthy, storage.offline], on: any, between: [line.at - 10m, line.at + 10m]}
-  text: "a connection to a disk service (OSD) of Ceph was closed, or it came back"
-  why: "Ceph goes on with the copies on other disks; it counts if the cluster itself complains"
+  text: "The Ceph kernel client reported a closed OSD connection or a change of OSD state"
+  why: "The client reconnects automatically. These messages also occur in normal operation."
   examples:
     - name: a line of it
       lines:
@@ -399,8 +421,8 @@
 - id: cluster-message-sent-later
   event: pmxcfs_cpg_retry
   unless: {state: [service.blocked, node.network_trouble], on: any, between: [line.at - 2m, line.at + 2m]}
-  text: "corosync took a message of pmxcfs only at a later try"
-  why: "it is busy for moments while nodes join or leave"
+  text: "pmxcfs retried a request to corosync"
+  why: "corosync can be busy for a short time, for example while nodes join or leave."
   examples:
     - name: a line of it
       lines:
@@ -415,8 +437,8 @@
 - id: kernel-warned-and-ran-on
   event: kernel_warning
   unless: {state: node.kernel_fault, on: same, between: [line.at - 2s, line.at + 60s]}
-  text: "the kernel printed a warning with a trace and ran on"
-  why: "it checks itself and tells what it did not expect; only `BUG`, `Oops` and `panic` stop a thread or the node. One that comes back often belongs in a report to the kernel's makers"
+  text: "The kernel logged a warning"
+  why: "Unlike an oops or a panic, a warning does not normally stop a process or the node. Report it to the kernel maintainers if it recurs."
   examples:
     - name: a warning alone
       lines:
@@ -438,8 +460,8 @@
     any:
       - {absence: {event: migration.finished, where: {result: successfully}, on: same, between: [line.at, line.at + 1h]}, coverage: best_effort}
       - {state: task.failed, where: {how: migration}, on: same, between: [line.at - 1h, line.at + 1m]}
-  text: "a migration broke off"
-  why: "one that began later ended well"
+  text: "A migration reported an error"
+  why: "A migration that was logged on the same node finished successfully within the next hour."
   examples:
     - name: the second try
       files:

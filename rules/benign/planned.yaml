@@ -2,8 +2,8 @@
 - id: watchdog-not-stopped-at-shutdown
   event: kernel_watchdog_not_stopped
   unless: {absence: {state: node.ended, where: {manner: clean}, on: same, between: [line.at - 10s, line.at + 2m]}, coverage: best_effort}
-  text: "the kernel said that a watchdog did not stop"
-  why: "it is among the last lines of an orderly shutdown too: systemd keeps the device running through the reboot"
+  text: "The kernel reported that a watchdog did not stop"
+  why: "The node shut down cleanly at about that time. The message is expected then, because systemd keeps the watchdog running during a reboot."
   examples:
     - name: at an orderly reboot
       lines:
@@ -26,8 +26,8 @@
 - id: fence-words-after-planned-shutdown
   state: node.fence_claimed
   where: {planned: "yes"}
-  text: "the HA manager printed `fence` for a node"
-  why: "the node had been shut down in good order: the CRM uses the same words when it takes over the services of a node that left, and nobody was reset"
+  text: "The HA manager logged fencing messages for a node"
+  why: "That node had been shut down cleanly. The HA manager logs the same messages when it takes over the resources of a node that is shut down."
   references: ["https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_shutdown_policy"]
   examples:
     - name: the lock was free in the same round
@@ -52,8 +52,8 @@
 - id: quorum-word-at-shutdown
   event: [pmxcfs_quorum_lost, pmxcfs_corosync_disconnected]
   unless: {absence: {state: node.ended, where: {manner: clean}, on: same, between: [line.at, line.at + 2m]}, coverage: best_effort}
-  text: "pmxcfs lost quorum or corosync"
-  why: "the node was shutting down in good order: corosync stops before pve-cluster, which says so"
+  text: "pmxcfs reported a loss of quorum or of its connection to corosync"
+  why: "The node shut down cleanly at about that time. pmxcfs logs these messages when corosync stops during a shutdown."
   examples:
     - name: in the middle of a shutdown
       lines:
@@ -73,8 +73,8 @@
 - id: pmxcfs-words-while-corosync-restarts
   event: [pmxcfs_corosync_disconnected, pmxcfs_corosync_unreachable, pmxcfs_cpg_failed, pmxcfs_left_group, pmxcfs_service_init_failed, pmxcfs_quorum_lost]
   unless: {absence: {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [line.at - 5s, line.at + 5s]}, coverage: best_effort}
-  text: "pmxcfs lost corosync and could not reach it"
-  why: "corosync was stopped in good order just then, as every upgrade of it does; pmxcfs tries again each second until it is back"
+  text: "pmxcfs reported corosync errors or a loss of quorum"
+  why: "These messages are expected between a clean stop of corosync and its next start, for example during an upgrade or a reboot."
   examples:
     - name: an upgrade restarts corosync
       lines:
@@ -96,13 +96,13 @@
           Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
       expect: {fires: false}
 - id: links-down-after-planned-leave
-  event: [knet_link_down, knet_no_active_links]
+  event: knet_link_down
   unless:
     any:
       - {state: node.network_trouble, where: {explained_by: ""}, on: any, between: [line.at - 30s, line.at + 30s]}
       - {absence: {any: [{state: node.ended, where: {manner: clean}, on: other, between: [line.at - 60s, line.at + 60s]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 5s]}]}, coverage: best_effort}
-  text: "links to a node went down"
-  why: "that node had left the cluster in good order just before; its links end with it"
+  text: "corosync reported a link as down"
+  why: "A node had left the cluster cleanly or was shutting down at about that time. The links to such a node are expected to go down."
   examples:
     - name: a peer was shut down
       lines:
@@ -122,14 +122,46 @@
           Mar 14 02:12:01 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
           Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
       expect: {fires: false}
+- id: no-active-links-after-planned-leave
+  event: knet_no_active_links
+  unless:
+    any:
+      - {state: node.network_trouble, where: {explained_by: ""}, on: any, between: [line.at - 30s, line.at + 30s]}
+      - {absence: {any: [{state: node.ended, where: {manner: clean}, on: other, between: [line.at - 60s, line.at + 60s]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 5s]}]}, coverage: best_effort}
+      - {event: [corosync_started, knet_link_configured], on: same, between: [line.at - 60s, line.at]}
+  text: "corosync reported a host without active links"
+  why: "A node had left the cluster cleanly or was shutting down at about that time. The links to such a node are expected to go down."
+  examples:
+    - name: a peer was shut down
+      lines:
+        beta: |
+          Mar 14 02:00:21 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+          Mar 14 02:12:00 beta corosync[1532]:   [CFG   ] Node 1 was shut down by sysadmin
+          Mar 14 02:12:00 beta corosync[1532]:   [QUORUM] Sync members[2]: 2 3
+          Mar 14 02:12:00 beta corosync[1532]:   [QUORUM] Sync left[1]: 1
+          Mar 14 02:12:00 beta corosync[1532]:   [TOTEM ] A new membership (2.1e) was formed. Members left: 1
+          Mar 14 02:12:01 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+          Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
+      expect: {fires: true}
+    - name: the line belongs to the start of corosync
+      lines:
+        beta: |
+          Mar 14 02:11:51 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+          Mar 14 02:11:52 beta corosync[1532]:   [KNET  ] host: host: 3 has no active links
+          Mar 14 02:12:00 beta corosync[1532]:   [CFG   ] Node 1 was shut down by sysadmin
+          Mar 14 02:12:00 beta corosync[1532]:   [QUORUM] Sync members[2]: 2 3
+          Mar 14 02:12:00 beta corosync[1532]:   [QUORUM] Sync left[1]: 1
+          Mar 14 02:12:00 beta corosync[1532]:   [TOTEM ] A new membership (2.1e) was formed. Members left: 1
+          Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
+      expect: {fires: false}
 - id: ceph-client-changed-its-monitor
   event: storage.ceph_down
   unless:
     all:
       - {absence: {event: storage.ceph_session_established, on: same, between: [line.at, line.at + 30s]}, coverage: best_effort}
       - {absence: {any: [{state: node.ended, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 2m]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 60s]}]}, coverage: best_effort}
-  text: "the Ceph client lost a server"
-  why: "it went on with another one: that is what happens whenever a node of Ceph, or one of its daemons, is restarted"
+  text: "The Ceph kernel client reported a connection problem with a monitor or a metadata server"
+  why: "These messages are expected when a Ceph daemon or its node is stopped or restarted. The client reconnects automatically."
   examples:
     - name: a monitor is restarted
       lines:
@@ -145,8 +177,8 @@
       expect: {fires: false}
 - id: ha-disarmed-by-command
   event: [ha_disarmed, ha_disarmed_node]
-  text: "HA was disarmed"
-  why: "somebody ordered it (`disarm-ha`); until it is armed again no node fences itself and no service is recovered"
+  text: "An HA service reported that HA was being disarmed or was disarmed"
+  why: "HA is disarmed only on request (`disarm-ha`). While it is disarmed, nodes do not fence themselves and resources are not recovered."
   examples:
     - name: the LRM closes its watchdog on command
       lines:
@@ -163,8 +195,8 @@
 - id: maintenance-by-command
   event: crm_node_state_changed
   where: {to: maintenance}
-  text: "HA put a node into maintenance"
-  why: "somebody ordered it, or the node is being shut down with the policy `migrate`: its services move away before, and nothing failed"
+  text: "The HA manager put a node into maintenance mode"
+  why: "This happens only on request, or when a node shuts down with the `migrate` shutdown policy."
   examples:
     - name: ordered
       lines:
@@ -180,8 +212,8 @@
 - id: paths-of-a-deleted-lun
   event: [storage.path_failed, storage.paths_remaining]
   unless: {absence: {event: storage.lun_deleted, on: any, between: [line.at - 5m, line.at + 1m]}, coverage: best_effort}
-  text: "multipath lost the paths to a LUN that had just been deleted on purpose"
-  why: "its map is left over, no storage is down; `multipath -f` with the name of the map removes it"
+  text: "multipath reported a failed path or a change in the number of paths"
+  why: "A LUN was deleted at about that time, and its paths are expected to fail. `multipath -f` with the name of the map removes the leftover map."
   examples:
     - name: the plugin of the storage deletes a LUN
       lines:
@@ -198,8 +230,8 @@
 - id: osds-of-a-node-that-was-stopped
   state: ceph.unhealthy
   where: {planned: "yes"}
-  text: "Ceph ran without some of its disks (OSD)"
-  why: "they were down with a node that was shut down on purpose; `noout` had been set before, so Ceph waited for them"
+  text: "Ceph reported OSDs as down"
+  why: "A node was shut down cleanly at about that time, and `noout` had been set. The OSDs of such a node are expected to be down."
   examples:
     - name: noout is set, then the node is powered off
       lines:
@@ -225,8 +257,8 @@
         - {event: storage.zed_event, where: {class: vdev_remove}, on: same, between: [line.at - 1h, line.at]}
     coverage: best_effort
   where: {what: {contains: ["SATA link down", disable, "Synchronize Cache"]}}
-  text: "a disk went away"
-  why: "somebody had taken it out of its ZFS pool (`zpool offline` or `zpool replace`), and pulled it then"
+  text: "The kernel reported a disconnected disk or SATA port"
+  why: "ZFS had reported a device as offline or removed on the same node within the previous hour. These messages are expected when that disk is unplugged."
   examples:
     - name: a disk is exchanged
       lines:

@@ -2,8 +2,8 @@
 - id: no-active-links-at-start
   event: knet_no_active_links
   unless: {absence: {event: [corosync_started, knet_link_configured], on: same, between: [line.at - 60s, line.at]}, coverage: best_effort}
-  text: "corosync said that a host has no active links"
-  why: "it says so of every host at its own start, before the first link is up (`starting up` and `Configured link number` stand up to a minute before)"
+  text: "corosync reported a host without active links after a start or a link configuration"
+  why: "corosync logs this for every host until the first link to that host is up."
   references: ["https://pve.proxmox.com/pve-docs/chapter-pvecm.html"]
   examples:
     - name: corosync has just started
@@ -28,12 +28,13 @@
   event: [pmxcfs_corosync_unreachable, pmxcfs_service_init_failed]
   unless:
     any:
+      - {event: pmxcfs_cpg_failed, where: {call: cpg_join, error: [CS_ERR_EXIST, "14"]}, on: same, between: [line.at - 2s, line.at]}
       - {state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [line.at - 60s, line.at]}
       - all:
           - {event: [pmxcfs_corosync_disconnected, pmxcfs_corosync_unreachable, pmxcfs_service_init_failed], on: same, between: [line.at + 20s, line.at + 5m]}
           - {absence: {any: [{event: corosync_started, on: same, between: [line.at - 10s, line.at + 90s]}, {event: [corosync_stopped, corosync_stopping, corosync_shutdown], on: same, between: [line.at - 60s, line.at + 10s]}]}, coverage: best_effort}
-  text: "pmxcfs could not reach corosync"
-  why: "pve-cluster starts before corosync at every boot, and outlives it at every stop; a few seconds of this are normal"
+  text: "pmxcfs could not initialize a corosync service"
+  why: "pmxcfs logs this whenever corosync is not ready, and retries automatically. This is normal at boot, because `pve-cluster` starts before corosync."
   examples:
     - name: before corosync at a boot
       lines:
@@ -50,10 +51,37 @@
           Mar 14 02:13:18 alpha pmxcfs[1411]: [quorum] crit: quorum_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)
           Mar 14 02:13:21 alpha corosync[1632]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
       expect: {fires: false}
+    - name: a failed attempt to rejoin
+      lines:
+        alpha: |
+          Mar 14 02:13:10 alpha pmxcfs[1411]: [dcdb] crit: cpg_join failed: CS_ERR_EXIST
+          Mar 14 02:13:10 alpha pmxcfs[1411]: [dcdb] crit: can't initialize service
+      expect: {fires: false}
+- id: pmxcfs-rejoin-retried
+  event: pmxcfs_service_init_failed
+  unless:
+    any:
+      - {absence: {event: pmxcfs_cpg_failed, where: {call: cpg_join, error: [CS_ERR_EXIST, "14"]}, on: same, between: [line.at - 2s, line.at]}, coverage: best_effort}
+      - {event: pmxcfs_service_init_failed, on: same, between: [line.at + 20s, line.at + 5m]}
+  text: "pmxcfs could not rejoin its process group"
+  why: "corosync refuses the join (`CS_ERR_EXIST`) while it still lists the previous membership of pmxcfs. pmxcfs retries automatically."
+  examples:
+    - name: a failed attempt to rejoin
+      lines:
+        alpha: |
+          Mar 14 02:13:10 alpha pmxcfs[1411]: [dcdb] crit: cpg_join failed: CS_ERR_EXIST
+          Mar 14 02:13:10 alpha pmxcfs[1411]: [dcdb] crit: can't initialize service
+      expect: {fires: true}
+    - name: before corosync at a boot
+      lines:
+        alpha: |
+          Mar 14 02:00:18 alpha pmxcfs[1411]: [quorum] crit: quorum_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)
+          Mar 14 02:00:18 alpha pmxcfs[1411]: [quorum] crit: can't initialize service
+      expect: {fires: false}
 - id: corosync-watchdog-unused
   event: corosync_watchdog_disabled
-  text: "corosync's own watchdog is not in use"
-  why: "on Proxmox VE it never is: watchdog-mux of pve-ha-manager holds the device, and fencing does not depend on this line"
+  text: "corosync reported that its own watchdog is disabled"
+  why: "Proxmox VE does not use this watchdog. HA fencing relies on watchdog-mux instead."
   examples:
     - name: at a start
       lines:
@@ -69,8 +97,8 @@
   event: knet_pmtud_link_change
   where: {old: ["0", "469"]}
   unless: {absence: {event: [corosync_started, knet_link_up, knet_active_links, knet_best_link], on: same, between: [line.at - 3m, line.at + 5s]}, coverage: best_effort}
-  text: "the path MTU of a cluster link changed from {line.fields.old} to {line.fields.new}"
-  why: "every link starts with the smallest packet and is measured as soon as it is up; only a drop in the middle of its life is a fault"
+  text: "corosync raised the path MTU of a link from its initial value"
+  why: "corosync starts each link with a minimal MTU and measures the path once the link is up."
   examples:
     - name: after the link came up
       lines:
@@ -87,8 +115,8 @@
 - id: waiting-for-quorum-at-boot
   event: [quorum_wait_at_boot, cluster_not_ready_error, guests_waiting_for_quorum]
   unless: {absence: {event: [boot_started, corosync_started, pmxcfs_started], on: same, between: [line.at - 5m, line.at]}, coverage: best_effort}
-  text: "services waited for quorum"
-  why: "the node had only just started and its cluster was not joined yet; it counts only if it lasts (see quorum)"
+  text: "A service reported that quorum was not available yet"
+  why: "The node or one of its cluster services had started within the previous five minutes. These messages are expected until the node has joined the cluster."
   examples:
     - name: seconds after the boot
       lines:
@@ -108,8 +136,8 @@
     any:
       - {absence: {event: boot_started, on: same, between: [line.at - 10m, line.at]}, coverage: best_effort}
       - {event: pvestatd_slow, on: same, between: [line.at - 5m, line.at + 5m], count: 4}
-  text: "pvestatd took {line.fields.seconds} seconds for its status"
-  why: "it did so shortly after a boot, while guests and storages start; it counts if it goes on"
+  text: "pvestatd reported a slow status update"
+  why: "The node had booted within the previous ten minutes. Updates are often slow while guests and storages start."
   examples:
     - name: once, two minutes after the boot
       lines:
@@ -126,8 +154,8 @@
 - id: dirty-boot-partition
   event: filesystem_dirty
   unless: {state: node.ended, where: {manner: unclean}, on: same, between: [line.at - 5m, line.at]}
-  text: "the FAT boot partition was not unmounted properly"
-  why: "the mark stays on the EFI partition until somebody runs fsck; this boot followed no unclean end that the logs show"
+  text: "The kernel reported that a FAT volume was not properly unmounted"
+  why: "This flag stays set on a volume, such as the EFI partition, until `fsck` clears it. It does not prove that the last shutdown was unclean."
   examples:
     - name: after an orderly reboot
       lines:

@@ -28,7 +28,17 @@ from pveforensics.clocks.dating.rotated_logs import (
 from pveforensics.clocks.dating.window import clip_coverage, is_in_window, parse_window, window_note, zone_of_cluster
 from pveforensics.clocks.dating.years import STATED, StampYears, infer_years
 from pveforensics.clocks.dating.zones import NodeZone, ZonesByNode, find_zones
-from pveforensics.model import Coverage, Evidence, Interval, NodeClock, Options, Snapshot, SourceInfo, Timeline
+from pveforensics.model import (
+    Coverage,
+    Evidence,
+    Interval,
+    NodeClock,
+    Options,
+    Snapshot,
+    SourceInfo,
+    Timeline,
+    join_names,
+)
 from pveforensics.sources.host_names import find_machines
 from pveforensics.sources.identity import name_said
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog, UndatedSnapshot
@@ -216,18 +226,23 @@ def _notes(
         book, node = books[scan.path], naming.node_of_path.get(scan.path, "unknown")
         zone = zoned.zone(node, scan.path)
         if any(map(has_no_year, stamps)) and "weak" in book.basis:
-            yield f"{scan.path}: the year of its stamps is inferred, {book.basis}"
+            yield f"The year is assumed for timestamps without one in {scan.path}. Use `--year` to set it"
         elif any(map(has_no_year, stamps)) and not book.basis:
-            yield f"{scan.path}: nothing tells the year of its stamps, so its lines have no date (--year would give it)"
+            yield f"The year of {scan.path} is unknown, so its lines are undated. Use `--year` to set it"
         if any(stamp.month is not None and stamp.epoch_us is None and not stamp.zone for stamp in stamps):
             assumed |= {node} if zone.assumed else set()
             if "weak" in zone.basis:
-                yield f"{scan.path}: the zone of its stamps is not told; read as {zone.name} like the other nodes"
+                yield f"The time zone of {scan.path} is unknown. That of the other nodes ({zone.name}) is assumed"
         elif stamps and all(
             stamp.uptime_us is not None and stamp.month is None and stamp.epoch_us is None for stamp in stamps
         ):
-            yield f"{scan.path}: its stamps count seconds since boot; they are dated only where a boot of {node} is"
+            yield f"The timestamps in {scan.path} are seconds since boot. They are dated only if the boot time is known"
         elif scan.format.startswith("time-only"):
-            yield f"{scan.path}: its lines have the time of day alone, so no date: give the log with dates"
+            yield f"The timestamps in {scan.path} have no date. Provide a log with dates"
     if assumed:
-        yield f"zone unknown, stamps read as UTC (--timezone sets it): {', '.join(sorted(assumed))}"
+        yield _describe_assumed_zone(assumed)
+
+
+def _describe_assumed_zone(nodes: set[str]) -> str:
+    names = join_names(sorted(nodes - {"unknown"}), most=None) or "the logs"
+    return f"The time zone of {names} is unknown, so UTC is assumed. Use `--timezone` to set it"

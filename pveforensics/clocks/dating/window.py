@@ -45,7 +45,7 @@ def zone_of_cluster(clocks: Mapping[str, NodeClock]) -> dt.tzinfo:
 def window_note(since: Instant | None, until: Instant | None, zone: dt.tzinfo) -> str:
     """What of the logs was looked at, in the cluster's zone."""
     edges = ((word, each.as_datetime().astimezone(zone)) for word, each in (("from", since), ("to", until)) if each)
-    return f"looked at the logs {' '.join(f'{word} {at:%Y-%m-%d %H:%M:%S %Z}' for word, at in edges)} alone"
+    return f"The analysis is limited to the logs {' '.join(f'{word} {at:%Y-%m-%d %H:%M:%S %Z}' for word, at in edges)}"
 
 
 def _edge(option: str, text: str | None, last: Instant | None, zone: dt.tzinfo) -> Instant | None:

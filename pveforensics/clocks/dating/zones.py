@@ -114,7 +114,9 @@ def find_zones(
         logs = [*by_node[node], *central[node]]
         for path, zone in _copies_in_other_zone(logs, messages, of_node[node], of_path) if len(logs) > 1 else ():
             of_path[path] = zone
-            notes.append(f"{path}: read as the log of {node} that says the same at other hours, in another zone")
+            notes.append(
+                f"The file {path} was read in another time zone, because a log of {node} has the same messages at other hours"
+            )
     return ZonesByNode(of_node, of_path, tuple(notes))
 
 
@@ -284,6 +286,6 @@ def _files_in_other_zone(
         if own is not None and 2 * len(against) > len(proofs[scan.path]):
             odd[scan.path] = own
             notes.append(
-                f"{scan.path}: {against[0].what} shows that its stamps are {own.name}, not {zone.name or 'UTC'}"
+                f"The file {scan.path} was read as {own.name}, because a date in it does not fit {zone.name or 'UTC'}"
             )
     return odd, notes

@@ -25,8 +25,8 @@ def unknown_key_notes(view: TimelineIndex) -> tuple[str, ...]:
             for key, line in list(keys.items())[:8]
         ]
         more = f" and {len(keys) - 8} more" if len(keys) > 8 else ""
-        what = "a key that is" if len(keys) == 1 else "keys that are"
-        notes.append(f"{file}: {what} not known to this version, kept and not interpreted: {', '.join(named)}{more}")
+        what = "An unrecognized key in {} was" if len(keys) == 1 else "Unrecognized keys in {} were"
+        notes.append(f"{what.format(file)} ignored: {', '.join(named)}{more}")
     return tuple(notes)
 
 

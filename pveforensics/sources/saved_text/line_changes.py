@@ -30,7 +30,7 @@ class RecordChange:
     @property
     def problems(self) -> tuple[str, ...]:
         """What could not be read; complete once everything was."""
-        return (f"{self.damaged} entries are not whole",) if self.damaged else ()
+        return (f"{self.damaged} entries are incomplete",) if self.damaged else ()
 
 
 def change_each(change: Callable[[str], str]) -> LineChange:

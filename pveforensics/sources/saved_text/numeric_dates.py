@@ -52,8 +52,8 @@ class NumericDates(RecordChange):
         day_first = _tell_order(dates, self._mtime)
         self.problems = ()
         if day_first is None:
-            problem = f"dates such as {dates[0][0]} were read as month, day, year, and nothing tells whether the day comes first"
-            self.problems = (f"{problem}: if it does, give the log again with dates such as 2026-12-31",)
+            problem = f"dates such as {dates[0][0]} were read as month, day, year, but the day may come first"
+            self.problems = (f"{problem}; if it does, provide the log with dates such as 2026-12-31",)
         for line in itertools.chain(start, source):
             yield _DATE.sub(lambda found: _write_date(found, day_first=bool(day_first)), line)
 

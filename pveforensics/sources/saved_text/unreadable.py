@@ -24,15 +24,15 @@ def is_unread_log(text: bytes) -> bool:
 def reason_not_read(head: bytes, path: str = "") -> str:
     """Why a file that begins so is not read."""
     if _PARTS.search(path):
-        return "a part of an Office file that is not read: save the file as .csv or plain text (.txt) and give that"
+        return "a part of an Office file that is not supported; save the file as .csv or plain text (.txt)"
     if head[4:8] == b"ftyp":
-        return f"a picture or a film; {_INSTEAD}"
+        return f"a picture or a video; {_INSTEAD}"
     if _TABLE_OF_LOG.match(head):
         return "a table with times but without messages: export the column that holds the messages, too"
     if head.startswith(b"BM") and b"\0" in head[:32]:  # a word that begins so is no picture
-        return f"a picture, of which no text is read; {_INSTEAD}"
+        return f"a picture; {_INSTEAD}"
     if _BASE64.match(head):
-        return "a file written as letters (base64): decode it, for example with `base64 -d`, and give that"
+        return "a base64-encoded file; decode it first, for example with `base64 -d`"
     begin = head[:16].decode("latin-1")
     kind = next(
         (reason for reason, starts in _TABLE["kinds"].items() if begin.startswith(tuple(starts))),
@@ -40,10 +40,8 @@ def reason_not_read(head: bytes, path: str = "") -> str:
     )
     kind = kind.format(instead=_INSTEAD)
     if is_unread_log(head):
-        kind = f"a log in a form that is not read, or of which parts are missing; {_INSTEAD}"
-    return (
-        f"{kind}; its lines seem to be wrapped: give the file itself or an attachment" if _seems_wrapped(head) else kind
-    )
+        kind = f"possibly a log in an unsupported or incomplete format; {_INSTEAD}"
+    return f"{kind}; its lines seem to be wrapped: provide the original file" if _seems_wrapped(head) else kind
 
 
 def _seems_wrapped(head: bytes) -> bool:

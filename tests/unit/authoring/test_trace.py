@@ -61,7 +61,7 @@ def test_what_was_in_the_way(rule, second, things, why):
 def test_what_no_log_shows_is_not_covered(rule):
     trial = told(rule, "{as: y, event: expired, between: [x.at, x.at + 1m]}", coverage=[covered("beta")])
     assert trial.outcome == "unknown"
-    assert trial.steps[1].why.startswith("not covered: the bundle ")
+    assert trial.steps[1].why.startswith("not covered: the logs of alpha ")
 
 
 def test_an_optional_step_stands_in_nobodys_way(rule):

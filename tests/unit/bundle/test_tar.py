@@ -108,7 +108,7 @@ def test_a_cut_tar_gives_the_readable_part_of_the_cut_member(tmp_path):
     taken = take_bytes(tmp_path, data[: 512 * 3 + 1000])
     assert taken.files == {"a": b"a\n", "syslog": LOG[:1000]}
     assert taken.not_read == (taken.not_read[0],)
-    assert taken.reason("syslog") == f"cut off: 1,000 of {len(LOG):,} bytes are there"
+    assert taken.reason("syslog") == f"cut off: 1,000 of {len(LOG):,} bytes are present"
     assert taken.damage == ["syslog"]
 
 

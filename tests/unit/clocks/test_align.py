@@ -131,7 +131,7 @@ def test_scattered_anchors_shift_nothing_and_are_told():
     ]
     told = align_timeline(timeline(*rings("alpha", 0, MOMENTS), *late))
     assert told.clocks["beta"].offset_s == 0.0
-    assert any("cannot be compared" in note for note in told.notes)
+    assert any("is unknown, because events shared" in note for note in told.notes)
 
 
 def test_a_ring_id_that_came_back_after_a_restart_is_paired_with_its_own_round():

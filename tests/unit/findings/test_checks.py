@@ -7,10 +7,11 @@ from facts import covered, event, facts, span
 from msgspec.structs import replace
 from written import HEAD, parsed
 
+from pveforensics.findings.checks import qualify_checks
 from pveforensics.findings.components import COMPONENT_SIGNS, find_components
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.manual import MANUAL, manual_section
-from pveforensics.model import Outcome, Snapshot
+from pveforensics.model import Cause, Check, Outcome, Snapshot
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.load import PARSERS
 from pveforensics.rulepack.vocabulary import COMPONENTS, vocabulary
@@ -93,3 +94,29 @@ def test_a_comparison_does_not_pass_with_one_of_its_two_inputs():
     dumps = [Snapshot("pveversion", node, None) for node in ("alpha", "beta")]
     assert outcomes(rule, facts(snapshots=dumps[:1])) == [Outcome.COULD_NOT_CHECK]
     assert outcomes(rule, facts(snapshots=dumps)) == [Outcome.CLEAR]
+
+
+def test_a_claimed_cause_contradicts_the_checks_of_its_class():
+    memory = replace(NAMED, class_="resource_exhaustion")
+    crash = replace(PLAIN, id="crash", class_="unclean_boot")
+    (finding,) = apply_rules([crash], [], facts(event("wanted", second=5))).findings
+    for confidence, outcome in ((0.9, Outcome.NOT_APPLICABLE), (0.1, Outcome.CLEAR)):
+        explained = replace(finding, causes=(Cause("out_of_memory", confidence),))
+        (check,) = qualify_checks([Check(memory.id, Outcome.CLEAR, "")], [memory, crash], [explained], facts())
+        assert check.outcome is outcome
+
+
+def test_a_check_with_messages_below_its_threshold_is_neither_passed_nor_not_run():
+    find = "find: [{as: x, threshold: {event: wanted}, count: 3, within: 5m}]\n"
+    rule = replace(parsed(HEAD + "confidence: 0.9\n" + find, PARSERS["findings"]), check="Timeouts")
+    assert outcomes(rule, facts()) == [Outcome.CLEAR]
+    assert outcomes(rule, facts(event("wanted", second=5))) == [Outcome.NOT_APPLICABLE]
+    assert outcomes(rule, facts(event("wanted", second=5), coverage=[])) == [Outcome.NOT_APPLICABLE]
+
+
+def test_the_backup_check_does_not_pass_while_a_backup_has_no_result():
+    rule = replace(NAMED, id="backup-task-failed")
+    fields = {"upid": "UPID:alpha:00000001:00000002:00000003:vzdump::root@pam:"}
+    start, end = (replace(event(kind, second=5), fields=fields) for kind in ("task.start", "task.end"))
+    assert outcomes(rule, facts(start)) == [Outcome.COULD_NOT_CHECK]
+    assert outcomes(rule, facts(start, end)) == [Outcome.CLEAR]

@@ -48,13 +48,13 @@ def test_a_missing_log_is_no_clear(rule, verdicts):
     assert not said.findings
     (check,) = said.checks
     assert (check.outcome, check.node) == (Outcome.COULD_NOT_CHECK, "alpha")
-    assert "does not cover the entire period" in check.reason
+    assert "needs log lines of alpha" in check.reason
 
 
 def test_a_log_of_one_unit_proves_nothing_about_others(rule, verdicts):
     said = verdicts(rule(EXPIRY_AFTER_LOSS), facts(LOSS, coverage=[covered(whole=False)], nodes=("alpha",)))
     assert outcomes(said) == {(Outcome.COULD_NOT_CHECK, "alpha")}
-    assert "excerpts" in said.checks[0].reason
+    assert "too selective" in said.checks[0].reason
 
 
 def test_without_a_primary_the_node_without_log_is_told(rule, verdicts):
@@ -62,7 +62,7 @@ def test_without_a_primary_the_node_without_log_is_told(rule, verdicts):
         rule(EXPIRY_AFTER_LOSS), facts(coverage=[covered("alpha")], nodes=("alpha", "beta"), in_bundle=["alpha"])
     )
     assert outcomes(said) == {(Outcome.CLEAR, ""), (Outcome.COULD_NOT_CHECK, "beta")}
-    assert "no log of beta" in next(check.reason for check in said.checks if check.node)
+    assert "No log of beta" in next(check.reason for check in said.checks if check.node)
 
 
 def test_no_log_at_all_could_not_be_checked(rule, verdicts):
@@ -345,7 +345,7 @@ def test_status_dumps(rule, verdicts):
     assert verdicts(rule(text), facts(snapshots=[dump])).findings
     assert not verdicts(rule(text.replace("'0'", "'2'")), facts(snapshots=[dump])).findings
     said = verdicts(rule(text), facts(nodes=("alpha",)))
-    assert "no output of pvecm_status" in said.checks[0].reason
+    assert "No output of pvecm_status" in said.checks[0].reason
 
 
 def test_all_and_any(rule, verdicts):

@@ -149,7 +149,7 @@ def test_of_more_than_anybody_reads_the_newest_are_told(rule, verdicts, monkeypa
         losses(*(("alpha", start, start + 10) for start in (100, 900, 5000))),
     )
     assert [finding.start.us for finding in said.findings] == [at(900).us, at(5000).us]
-    assert "3 occurrences; the newest 2" in said.notes[0]
+    assert "3 occurrences. The newest 2" in said.notes[0]
 
 
 def test_windows_that_are_equal_on_all_nodes_are_one_finding(rule, verdicts):
@@ -280,12 +280,12 @@ unless: {state: node.inquorate, where: {opened_by: lost}, between: [line.at - 10
         for second, node in ((10, "alpha"), (11, "alpha"), (12, "beta"))
     ]
     (told,) = verdicts([], facts(*lines), benign=[benign(text)]).benign
-    assert told.text == "No quorum after a start (3 times, on alpha and beta)"
+    assert told.text == "No quorum after a start (at least 3 lines on alpha and beta)"
     assert told.why == "At 02:00:10 UTC corosync had not formed a ring yet."
     assert (told.rule, len(told.evidence)) == ("boot-noise", 3)
     lost = span("node:alpha", "inquorate", 5, 60, opened_by="lost")
     (told,) = verdicts([], facts(*lines, lost), benign=[benign(text)]).benign
-    assert told.text == "No quorum after a start (once, on beta)"
+    assert told.text == "No quorum after a start (on beta)"
     assert not verdicts([], facts(), benign=[benign(text)]).benign
 
 

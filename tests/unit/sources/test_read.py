@@ -106,7 +106,7 @@ def test_a_binary_journal_that_lost_its_head_is_known_by_its_name():
     result = read_sources(FakeBundle(a=LINE, j=FakeMember("alpha/system.journal~", bytes(8) + b"\1" * 300)), SIGNATURES)
     (skipped,) = result.not_read
     assert skipped.damage
-    assert skipped.reason == "its header is damaged; 0 entries were found by their shape"
+    assert skipped.reason == "its header is damaged; 0 entries were recovered by scanning"
 
 
 @pytest.mark.parametrize(

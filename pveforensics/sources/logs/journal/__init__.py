@@ -84,20 +84,20 @@ def _problems(
 ) -> Iterator[str]:
     """What is missing or damaged, as far as the file itself says what it should hold."""
     if unpacker.failed:
-        yield f"{unpacker.failed:,} packed fields are damaged or too large and were not searched"
+        yield f"{unpacker.failed:,} compressed fields are damaged or too large and were not searched"
     if unpacker.skipped:
-        yield f"{unpacker.skipped:,} packed fields were not searched: the file unpacks to too much"
+        yield f"{unpacker.skipped:,} compressed fields were not searched, because the size limit was reached"
     if header is None:
-        yield f"its header is damaged; {entries:,} entries were found by their shape"
+        yield f"its header is damaged; {entries:,} entries were recovered by scanning"
         return
     if header.unknown:
-        yield f"its header names features that are not known ({header.unknown:#x}); {entries:,} entries were found by their shape"
+        yield f"its header names features that are not known ({header.unknown:#x}); {entries:,} entries were recovered by scanning"
     if header.stated_size > size:
-        yield f"cut off: {size:,} of {header.stated_size:,} bytes are there, with {entries:,} entries"
+        yield f"cut off: {size:,} of {header.stated_size:,} bytes are present, with {entries:,} entries"
     if entries < header.entries:
         yield f"{header.entries - entries:,} of {header.entries:,} entries are lost or damaged"
     elif entries < shapes:
-        yield f"{shapes - entries:,} damaged entries were left out"
+        yield f"{shapes - entries:,} damaged entries were skipped"
 
 
 def _clock_step_records(

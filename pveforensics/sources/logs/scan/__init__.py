@@ -84,16 +84,14 @@ def scan_log(
 def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
     problems: list[str] = []
     if scan.cut:
-        problems.append(f"{scan.cut} lines are longer than 1 MiB and were read only so far")
+        problems.append(f"{scan.cut} lines are longer than 1 MiB and were truncated")
     if scan.collector.lost:
-        problems.append(
-            f"{scan.collector.lost} further events were left out: the file has more than any log of a fault needs"
-        )
+        problems.append(f"{scan.collector.lost} further events were skipped, because the limit per file was reached")
     if scan.coverage.full:
-        problems.append("the stamps jump so often that coverage was cut short")
+        problems.append("the timestamps jump too often to determine the whole period covered")
     everyday = scan.collector.everyday
     if everyday is not None and everyday.lost:
-        problems.append(f"{everyday.lost} further lines of ordinary operation were left out")
+        problems.append(f"{everyday.lost} further routine lines were skipped")
     names = sorted(scan.formats, key=lambda name: (-scan.formats[name], name)) or list(seen.formats)
     return ScannedLog(
         path=path,

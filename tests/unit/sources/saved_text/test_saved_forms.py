@@ -487,7 +487,7 @@ def test_messages_that_a_log_server_cut_are_told():
     text = "timestamp,source,message\n" + "".join('{},{},"{}"\n'.format(*line[:73].split(" ", 2)) for line in LINES)
     member = restore_member(MadeMember("export.csv", text.encode(), None, ""))
     assert isinstance(member, RestoredMember)
-    assert "whole messages" in member.problems[0]
+    assert "complete messages" in member.problems[0]
 
 
 def test_commas_make_no_table_of_a_log():

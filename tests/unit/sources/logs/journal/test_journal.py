@@ -243,7 +243,7 @@ def test_impossible_sizes_cost_their_field_only(packing, body, monkeypatch):
     monkeypatch.setitem(__import__("journal_files").PACK, packing, lambda _: body)
     made = scan(written([entry(0, "corosync", "x" * 500), entry(1)], packing=packing))
     assert made.lines == 2
-    assert made.problems == ("1 packed fields are damaged or too large and were not searched",)
+    assert made.problems == ("1 compressed fields are damaged or too large and were not searched",)
 
 
 @settings(max_examples=60)
