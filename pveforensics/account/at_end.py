@@ -60,8 +60,6 @@ def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> Iterator[Fin
 
 def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:
     """Return the failure after which a node did not come back, if there is one."""
-    returns = [boot.start for boot in index.nodes[node.name].boots]
-    returns += [loss.end for loss in index.intervals(f"node:{node.name}", "unreachable")]
-    last_return = max(filter(None, returns), default=None)
+    last_return = max(index.returns_of(node.name), default=None)
     ends = [each for each in failures if each.class_ in NODE_ENDING_CLASSES and node.name in each.nodes]
     return [each for each in ends if last_return is None or (each.start and each.start.us > last_return.us)][-1:]

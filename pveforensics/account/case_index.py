@@ -40,6 +40,12 @@ class CaseIndex:
         """Return a node's events of the given kinds."""
         return [event for kind in kinds for event in self._events.get((node, kind), ())]
 
+    def returns_of(self, node: str) -> list[Instant]:
+        """Return when a node booted or rejoined. A loss that ended because its observer stopped is no return."""
+        losses = self.intervals(f"node:{node}", "unreachable")
+        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", "joined") == "joined"]
+        return list(filter(None, (*(boot.start for boot in self.nodes[node].boots), *rejoins)))
+
     def has_current_log(self, node: str) -> bool:
         """Return whether the node's log reaches the end of the logs."""
         return self.end is not None and node in self.log_ends and self.end.us - self.log_ends[node].us < CURRENT_US

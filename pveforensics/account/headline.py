@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.account.failures import LIKELY, NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, failure_time, is_failure
 from pveforensics.account.impact import describe_impact
 from pveforensics.account.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.account.root_cause import Explanation
@@ -119,8 +119,8 @@ def write_headline(
 ) -> Sentence:
     """Return the fullest headline that fits. The reason goes first, except for guests that are down or lost data."""
     failure = state_failure(index, view.group, times)
-    if view.head.confidence < LIKELY:
-        failure = (Phrase("Not confirmed: "), *failure)
+    if qualifier := _qualifier(view.head):
+        failure = (Phrase(qualifier), *failure)
     short = (*failure, Phrase("."))
     full = short
     if explanation is not None:
@@ -134,6 +134,13 @@ def write_headline(
     # The log's own words and a known bug explain more than a guest that the first sentence already names.
     options = options + extra_options if not view.head.headline.known else extra_options + options
     return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _qualifier(head: Finding) -> str:
+    """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
+    if head.confidence < LIKELY:
+        return "Not confirmed: "
+    return "Likely: " if head.class_ == "fencing" and head.confidence < CONFIRMED else ""
 
 
 def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:

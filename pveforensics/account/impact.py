@@ -110,15 +110,36 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         ongoing=_is_still_affected(index, guest, finding),
         evidence=finding.proof or finding.evidence[:3],
     )
-    # The span of a finding about several guests at several times is not the span of any one of them.
-    is_shared = finding.intermittent and len(finding.guests) > 1
+    if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
+        end = None if row.ongoing else own.end
+        return replace(row, start=own.start, end=end, bound="at_least", evidence=own.evidence[:3])
+    # The span of a finding about several guests is not that of each, unless their common node or storage failed.
+    is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
     if is_shared or not index.is_from_logs(finding):
         return row
-    row = replace(row, start=failure_time(finding))
+    return _with_span_of(finding, replace(row, start=failure_time(finding)))
+
+
+def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the end of its finding, if the effect is known and lasted for that whole span."""
     is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
-    if effect == "unknown" or not is_continuous or finding.end is None:
+    if row.effect == "unknown" or not is_continuous or finding.end is None:
         return row
     return replace(row, end=finding.end, bound="exact" if finding.ending is Ending.RECOVERY else "at_least")
+
+
+def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
+    """Return the one span in which a guest itself did not respond during a finding, if there is exactly one."""
+    spans = [each for node in finding.nodes for each in index.intervals(f"guest:{guest}@{node}", "unresponsive")]
+    during = [
+        each
+        for each in spans
+        if each.start
+        and finding.start
+        and finding.start <= each.start
+        and not (finding.end and finding.end < each.start)
+    ]
+    return during[0] if len(during) == 1 and during[0].start != during[0].end else None
 
 
 def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:

@@ -53,7 +53,7 @@ def summarize_impact(rows: Sequence[ImpactRow]) -> str:
     """Return the impact in a few sentences. Without a row it is unknown, because silence does not prove no impact."""
     sentences = describe_impact(rows)
     if named := [row.guest for row in rows if row.effect == "unknown"]:
-        sentences.append(f"The downtime of {list_guests(named)}, if any, is unknown.")
+        sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
     return " ".join(sentences) or "Unknown. No affected guest was identified."
 
 

@@ -98,7 +98,8 @@ class _NodeSteps:
     def _rejoin_seen_by_peers(self) -> Iterator[Milestone]:
         for loss in self.index.intervals(f"node:{self.node}", "unreachable"):
             is_this_loss = loss.start is not None and abs(loss.start.us - self.ended.us) <= _FENCE_US
-            if is_this_loss and loss.end and loss.end.us > self.ended.us and not self._lost_observer(loss.end):
+            has_rejoined = loss.end in self.index.returns_of(self.node)
+            if is_this_loss and has_rejoined and loss.end and not self._lost_observer(loss.end):
                 yield from self._at(loss.end, _REJOINED, reversed(loss.evidence), is_recovery=True)
                 return
 

@@ -65,7 +65,9 @@ class _Node:
         if not losses or any(loss.end is None for loss in losses):
             return None
         last = losses[-1]
-        if last.end is None or (self.log_end is not None and self.log_end.us > last.end.us):
+        if last.end is None or last.end not in self.index.returns_of(self.name):
+            return None
+        if self.log_end is not None and self.log_end.us > last.end.us:
             return None
         peers = last.fields.get("seen_by", "").split()
         if not any(self._sees_cluster(peer, last.end) for peer in peers):

@@ -39,9 +39,7 @@ def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:
     for name in finding.nodes:
         if states.get(name) not in (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED):
             return False
-        returns = [boot.start for boot in index.nodes[name].boots]
-        returns += [loss.end for loss in index.intervals(f"node:{name}", "unreachable")]
-        if not any(at is not None and at.us >= moment.us for at in returns):
+        if not any(at.us >= moment.us for at in index.returns_of(name)):
             return False
     return True
 

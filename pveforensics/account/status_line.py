@@ -47,7 +47,7 @@ _Patterns = dict[str, tuple[str, str]]
 
 def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
     """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
-    at_end = index.case.at_end
+    at_end = _without_placeholders(index)
     size = index.count_nodes()
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_nodes(at_end, _BAD_NODES, size)]
@@ -56,7 +56,7 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
     unknown = [*_nodes(at_end, _UNKNOWN, size), *_guests(at_end, _UNKNOWN)]
     if at_end.at is None and not good and not bad:
-        unknown = ["The state of the nodes is unknown, because the bundle has no log with usable timestamps."]
+        unknown = ["The bundle has no system log that dates the state of the nodes."]
     if status is Status.UNKNOWN and leading:
         is_task = all(each.class_ == "task_failure" for each in leading)
         bad.append("It is unknown whether a later attempt succeeded." if is_task else "No full recovery was detected.")
@@ -87,6 +87,13 @@ def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) ->
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):
         yield f"{count_words(others, 'more finding')} {'is' if others == 1 else 'are'} ongoing."
+
+
+def _without_placeholders(index: CaseIndex) -> AtEnd:
+    """Leave out names that only stand for a directory of the bundle and are not members of the cluster."""
+    at_end = index.case.at_end
+    nodes = (node for node in at_end.nodes if index.nodes[node.name].name_basis != "placeholder")
+    return replace(at_end, nodes=tuple(nodes))
 
 
 def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:

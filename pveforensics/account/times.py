@@ -15,10 +15,14 @@ def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
     seen = [node for node in nodes if node.in_bundle] or nodes
     zones = Counter(node.timezone for node in seen if node.timezone and _has_stated_zone(node))
     zone = min(zones, key=lambda name: (-zones[name], name), default="UTC")
-    is_year_assumed = bool(seen) and all("assum" in node.year_basis or "mtime" in node.year_basis for node in seen)
+    is_year_assumed = bool(seen) and all(map(_has_assumed_year, seen))
     if zone in ("Etc/UTC", "Etc/GMT"):
         zone = "UTC"
     return WallClock(zone, assumed=bool(seen) and not zones, year_assumed=is_year_assumed)
+
+
+def _has_assumed_year(node: NodeInfo) -> bool:
+    return any(word in node.year_basis for word in ("assum", "mtime", "(weak)"))
 
 
 def _has_stated_zone(node: NodeInfo) -> bool:

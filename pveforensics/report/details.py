@@ -237,7 +237,7 @@ def _trigger(report: ReportContent) -> Row:
     trigger = incident.trigger if incident else ""
     if trigger in report.findings:
         return Row("Trigger:", as_sentence(report.findings[trigger].title), near=report.near([trigger]))
-    return Row("Trigger:", quoted=trigger) if trigger else Row("Trigger:", "Not in the logs.")
+    return Row("Trigger:", quoted=trigger) if trigger else Row("Trigger:", "Not determined.")
 
 
 def sources(report: ReportContent) -> Fold:

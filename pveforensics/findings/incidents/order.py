@@ -82,10 +82,15 @@ def _trigger(
         ]
         if later:
             return max(later, key=lambda each: (start_us(each), each.id)).id
-    if root.class_ in LASTING:
-        acute = [each for each in came_of[root.id] if each.class_ not in LASTING]
-        return min(acute, key=time_order).id if acute else ""
-    return _event_text(root)
+    return _own_trigger(root, came_of[root.id])
+
+
+def _own_trigger(root: Finding, consequences: Sequence[Finding]) -> str:
+    """Return the root's first line. A standing condition has none, so the first failure that it allowed stands in."""
+    if root.class_ not in LASTING or root.start is not None:
+        return _event_text(root)
+    acute = [each for each in consequences if each.class_ not in LASTING]
+    return min(acute, key=time_order).id if acute else ""
 
 
 def _event_text(root: Finding) -> str:

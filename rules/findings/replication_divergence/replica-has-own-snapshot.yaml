@@ -7,7 +7,7 @@ headline:
   says: "had a snapshot of its own"
   since: "has had a snapshot of its own"
   now: "has a snapshot of its own"
-  consequence: "The next replication run[[, scheduled for {lost.fields.next_run},]] destroys that snapshot."
+  consequence: "The next replication run destroys that snapshot."
 check: "Snapshots created on replicas"
 component: replication
 course: fault

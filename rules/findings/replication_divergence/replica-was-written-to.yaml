@@ -7,7 +7,7 @@ headline:
   says: "was modified"
   since: "has held changes of its own"
   now: "holds changes of its own"
-  consequence: "The next replication run[[, scheduled for {lost.fields.next_run},]] discards those changes."
+  consequence: "The next replication run discards those changes."
 check: "Writes to replicas"
 component: replication
 course: fault

@@ -46,7 +46,7 @@ press:
     where: {reason: {contains: ["No space left", "out of space"]}}
   - text: "Detach the local ISO image from the VM, or move it to a shared storage"
     where: {reason: {contains: "local cdrom image"}}
-  - text: "Fix the error that stopped the migration[[ ({task.fields.reason})]], then migrate the guest again"
+  - text: "Fix the error that stopped the migration[[ (“{task.fields.reason}”)]], then migrate the guest again"
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on

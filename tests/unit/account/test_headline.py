@@ -116,3 +116,7 @@ def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_c
     assert [fault for check in ACCOUNT_CHECKS for fault in check(case)] == []
     if span == (600, None):
         assert (" have had " if size > 1 else " has had ") in case.summary.headline
+
+
+def test_a_fence_that_is_not_confirmed_is_marked_as_likely():
+    assert headline(reset(confidence=0.8), nodes=[rebooted("alpha")]).startswith("Likely: alpha was reset")

@@ -154,3 +154,25 @@ def test_recent_command_output_shows_a_node_without_a_log_as_online(listed_at, e
 def test_a_node_that_is_cut_off_is_not_called_online():
     at_end = account(finding(end=None)).at_end
     assert (at_end.statement, at_end.detail) == ("alpha has no quorum.", "beta and gamma are online.")
+
+
+def test_a_loss_that_ended_with_its_observer_is_no_return():
+    lost = interval("node:alpha", "unreachable", 600, 900, "beta", side="quorate", seen_by="beta", closed_by="stopped")
+    assert account(reset(), intervals=[lost], nodes=[node("alpha", log_end=None)]).at_end.nodes[0].state == "unknown"
+
+
+def test_each_hung_guest_has_its_own_times():
+    hung = finding(end=900, class_="service_failure", guests=("vm:7", "vm:8"), impact=GuestEffect("hung", "Hung"))
+    spans = [
+        interval("guest:vm:7@alpha", "unresponsive", 600, 800),
+        interval("guest:vm:8@alpha", "unresponsive", 650, 900),
+    ]
+    assert [(row.start, row.duration_s) for row in account(hung, intervals=spans).impact] == [
+        (at(600), 200),
+        (at(650), 250),
+    ]
+
+
+def test_a_year_that_only_the_file_time_suggests_is_declared_as_assumed():
+    nodes = [node(name, year_basis="file time only (weak)") for name in ("alpha", "beta", "gamma")]
+    assert account(nodes=nodes).summary.clock.year_assumed
