@@ -21,6 +21,7 @@ from pveforensics.wording import sort_names
 _TABLES = read_table(__file__, "checks.toml")
 _CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as a possible one.
 _GENERAL_COMPONENTS = ("", "cluster")
+_LOGGED_WITHOUT_FINDING = "Matching messages were logged, but do not amount to a finding"
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
 
@@ -50,10 +51,28 @@ def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
         return None
     clause = rule.find[0].clause
     if isinstance(clause, clauses.ThresholdClause) and run.first_matches(clause.inner).matches:
-        return Check(rule.id, Outcome.NOT_APPLICABLE, "Matching messages were logged, but do not amount to a finding")
+        return Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
     if rule.id in _TABLES["backup_checks"] and _has_unfinished_backup(run.index):
         return Check(rule.id, Outcome.COULD_NOT_CHECK, "The result of at least one backup task was not detected")
     return None
+
+
+def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun) -> tuple[Check, ...]:
+    """Return the rows of a rule. It does not pass if the messages that its first step looks for were logged."""
+    has_passed = any(check.outcome is Outcome.CLEAR for check in checks)
+    if not (has_passed and _is_qualified(rule) and _has_messages(rule.find[0].clause, run)):
+        return tuple(checks)
+    withheld = Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
+    return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
+
+
+def _has_messages(clause: Clause, run: RuleRun) -> bool:
+    """Return whether messages that a clause looks for were logged, however few. A state or a setting is no message."""
+    if isinstance(clause, clauses.AnyClause):
+        return any(_has_messages(part, run) for part in clause.parts)
+    if isinstance(clause, clauses.ThresholdClause):
+        return bool(run.first_matches(clause.inner).matches)
+    return isinstance(clause, clauses.EventClause) and bool(run.first_matches(clause).matches)
 
 
 def _has_unfinished_backup(index: FactIndex) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
-from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, write_checks
+from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, withhold_pass, write_checks
 from pveforensics.findings.context import CannotTell, DoesNotHold
 from pveforensics.findings.evaluate import evaluate, holds
 from pveforensics.findings.incidents.links import time_order
@@ -74,7 +74,7 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     if not findings and (inconclusive := find_inconclusive_check(rule, run)):
         return Verdicts(checks=(inconclusive,), notes=tuple(notes))
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
-    return Verdicts(tuple(findings), checks=tuple(checks), notes=tuple(notes))
+    return Verdicts(tuple(findings), checks=withhold_pass(rule, checks, run), notes=tuple(notes))
 
 
 def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:

@@ -168,10 +168,13 @@ def location_of(line: schema.Evidence) -> str:
 
 
 def describe_occurrences(error: schema.UnexplainedLine) -> str:
-    """Return which program logged an unrecognized error, how often, where and when."""
+    """Return which program logged an unrecognized error, how often, where and when.
+
+    Lines near a finding are not counted, so the count is a lower bound and the time may not be the first.
+    """
     nodes = join_names(sort_names(node for node in error.nodes if node != UNKNOWN_NODE))
-    parts = ["Logged", "once" if error.count == 1 else f"{error.count:,} times"]
+    parts = ["Logged at least", "once" if error.count == 1 else f"{error.count:,} times"]
     parts += [f"by {error.program}"] if error.program else []
     parts += [f"on {nodes}"] if nodes else []
-    when = f"{'' if error.count == 1 else ', first'} at {timestamp(error.start)}" if error.start else ""
+    when = f"{'' if error.count == 1 else ', including'} at {timestamp(error.start)}" if error.start else ""
     return f"{' '.join(parts)}{when}."

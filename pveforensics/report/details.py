@@ -256,14 +256,14 @@ def sources(report: ReportContent) -> Fold:
     ]
     result = f"{count_words(len(files), 'file')}, {count_words(sum(map(_count_lines, files)), 'line')}"
     if damaged:
-        result += f"; {count_words(len({each.path for each in damaged}), 'file')} could not be read completely"
+        result += f"; {count_words(len({each.path for each in damaged}), 'file')} with a reading problem"
     return Fold("sources", "Sources", result, rows)
 
 
 def _not_read_row(entry: NotRead) -> Row:
     if entry.reason.startswith(_REMARK):
         return Row("Note:", f"({entry.reason.removeprefix(_REMARK)})", entry.path)
-    return Row("Not read completely:" if entry.damage else "Not read:", f"({entry.reason})", entry.path)
+    return Row("Reading problem:" if entry.damage else "Not read:", f"({entry.reason})", entry.path)
 
 
 def _count_lines(readings: Sequence[schema.Source]) -> int:

@@ -1,7 +1,10 @@
 # Alarming lines that belong to a start of the node or of its cluster stack.
 - id: no-active-links-at-start
   event: knet_no_active_links
-  unless: {absence: {event: [corosync_started, knet_link_configured], on: same, between: [line.at - 60s, line.at]}, coverage: best_effort}
+  unless:
+    any:
+      - {absence: {event: [corosync_started, knet_link_configured], on: same, between: [line.at - 60s, line.at]}, coverage: best_effort}
+      - {event: knet_link_down, on: same, between: [line.at - 2s, line.at]}
   text: "corosync reported a host without active links after a start or a link configuration"
   why: "corosync logs this for every host until the first link to that host is up."
   references: ["https://pve.proxmox.com/pve-docs/chapter-pvecm.html"]
@@ -18,6 +21,13 @@
           Mar 14 02:00:22 alpha corosync[1532]:   [TOTEM ] Configured link number 0: local addr: 192.0.2.11, port=5405
           Mar 14 02:00:22 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
       expect: {fires: true}
+    - name: a link is lost soon after the start
+      lines:
+        alpha: |
+          Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+          Mar 14 02:00:40 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+          Mar 14 02:00:40 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+      expect: {fires: false}
     - name: in the middle of its life
       lines:
         alpha: |

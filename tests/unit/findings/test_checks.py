@@ -35,6 +35,26 @@ def test_a_check_has_a_name_a_class_and_a_reason():
     assert checks(PLAIN, facts())[0].name == "A rule"
 
 
+@pytest.mark.parametrize(
+    "first",
+    [
+        "event: wanted",
+        "any: [{event: other}, {event: wanted}]",
+        "any: [{event: other}, {threshold: {event: wanted}, count: 3, within: 1m}]",
+    ],
+)
+def test_a_check_does_not_pass_if_its_messages_were_logged(first):
+    later = "{as: y, event: other, between: [x.start, x.start + 1m]}"
+    rule = parsed(HEAD + f"confidence: 0.9\nfind: [{{as: x, {first}}}, {later}]\n", PARSERS["findings"])
+    rule = replace(rule, check="Lock timeouts")
+    assert outcomes(rule, facts(event("wanted", second=5))) == [Outcome.NOT_APPLICABLE]
+    assert outcomes(rule, facts()) == [Outcome.CLEAR]
+
+
+def test_no_summary_claims_a_first_sign():
+    assert [rule.id for rule in load_pack().rules if "first sign" in repr(rule.summary)] == []
+
+
 def test_a_check_needs_a_sign_of_its_component():
     rule = replace(NAMED, component="ceph")
     assert outcomes(rule, facts(coverage=[])) == outcomes(rule, facts()) == [Outcome.NOT_APPLICABLE]

@@ -1,0 +1,26 @@
+"""The rows under "Details" claim no more than the analysis knows."""
+
+import cases
+from msgspec.structs import replace
+
+from pveforensics.case import document, schema
+from pveforensics.model import NotRead
+from pveforensics.report.content import describe_occurrences, read_report
+from pveforensics.report.details import sources
+
+
+def test_the_count_of_an_unrecognized_error_is_a_lower_bound():
+    error = schema.UnexplainedLine(text="it broke", program="pvestatd", nodes=["alpha"])
+    assert describe_occurrences(error) == "Logged at least once by pvestatd on alpha."
+    repeated = describe_occurrences(replace(error, count=3, start="2026-03-14T02:00:00Z"))
+    assert repeated.startswith("Logged at least 3 times")
+    assert "first" not in repeated
+
+
+def test_a_file_with_ambiguous_dates_is_not_called_incomplete():
+    problem = NotRead("alpha/syslog", "dates such as 03/04/2026 were read as month, day, year")
+    report = read_report(document.case_document(next(iter(cases.ALL.values()))()))
+    report.doc = replace(report.doc, not_read=[problem])
+    fold = sources(report)
+    assert fold.rows[0].name == "Reading problem:"
+    assert fold.result.endswith("1 file with a reading problem")
