@@ -207,7 +207,12 @@ def _lost_peers(view: TimelineIndex, episode: _NetworkEpisode) -> list[str]:
 def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
     links = {sign.link for sign in signs if sign.link}
     numbers = {link.rpartition("/")[2] for link in links} - {ALL_LINKS}
-    return {"links": _sorted_names(links), "numbers": join_names(sorted(numbers))}
+    has_returned = any(sign.kind == "link" and sign.until is not None for sign in signs)
+    return {
+        "links": _sorted_names(links),
+        "numbers": join_names(sorted(numbers)),
+        "link_state": "unstable" if has_returned else "down",
+    }
 
 
 def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:

@@ -115,7 +115,7 @@ class _QuorumReader(Struct):
             self._close(change, _CLOSED_BY[what])
         elif what in _OPENED_BY:
             if what != "start" or not self.is_cut:  # the word that quorum came is a long one
-                self._open(change, _OPENED_BY[what])
+                self._open(change, self._opened_by(what))
         elif what == "pmxcfs_joined":
             if unknown:
                 self._open(change, "start")
@@ -124,6 +124,10 @@ class _QuorumReader(Struct):
                 self._open(change, "first_line")  # until then it had none
             self._close(change, "gained")
             self.quorate = True
+
+    def _opened_by(self, what: str) -> str:
+        """Return what opens the window. A failure of corosync is a loss only if the node was seen with quorum."""
+        return "corosync_failed" if what == "crash" and not self.quorate else _OPENED_BY[what]
 
     def _is_start(self, change: _QuorumChange) -> bool:
         return self.is_cut or self.starts.any_between(change.at.us - _SILENT_US, change.at.us + _SILENT_US // 2)

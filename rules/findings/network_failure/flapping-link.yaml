@@ -6,6 +6,7 @@ title: "A corosync link of {nodes} {trouble.fields.shape}"
 summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
+  trouble.fields.link_state: {"": "unreliable"}
   trouble.fields.redundancy:
     held: "No loss of all links to a node was detected at that time."
     lost: "For a time, at least one node was unreachable on all links."
@@ -13,8 +14,8 @@ phrases:
 headline:
   subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]]"
   says: "{trouble.fields.shape}"
-  since: "has been down or unstable"
-  now: "is down or unstable"
+  since: "has been {trouble.fields.link_state}"
+  now: "is {trouble.fields.link_state}"
   recovered: "came up again"
   reason: "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
 criticality: high

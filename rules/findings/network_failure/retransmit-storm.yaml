@@ -2,13 +2,13 @@ id: retransmit-storm
 class: network_failure
 check: "Corosync retransmits"
 component: cluster
-title: "Corosync retransmitted many messages[[ ({nodes})]]"
-summary: "Corosync repeatedly logged retransmit lists[[ between {trouble.start} and {trouble.end}]]. Cluster messages were lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
+title: "Corosync logged repeated retransmits"
+summary: "Corosync repeatedly logged retransmit lists.[[ The errors were logged between {trouble.start} and {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
 headline:
   subject: "Corosync"
-  says: "retransmitted many messages"
-  since: "has been retransmitting many messages"
-  now: "is retransmitting many messages"
+  says: "logged repeated retransmits"
+  since: "has been logging repeated retransmits"
+  now: "is logging repeated retransmits"
   consequence: "Packets on the cluster network were lost or delayed."
   reason: "packets on the cluster network were lost or delayed"
 criticality: high

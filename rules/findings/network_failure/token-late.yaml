@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync token delays"
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
-summary: "Corosync reported a delayed token[[ at {trouble.start}]]. Packet loss or a node that is short of CPU time can cause such a delay."
+summary: "Corosync reported a delayed token[[ at {token.at}]]. Packet loss or a node that is short of CPU time can cause such a delay."
 headline:
   subject: "The corosync token"
   says: "was delayed"
@@ -20,6 +20,8 @@ per: node
 merge: {within: 5s, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: token, explained_by: ""}, on: same}
+  - {as: token, event: [totem_token_warning, totem_token_lost], on: any, between: [trouble.start, trouble.end], pick: first, optional: true}
+proof: [token, trouble]
 causes:
   - name: network
     cause: network
@@ -31,7 +33,8 @@ causes:
     cause: starved_host
     prior: 0.3
     for:
-      - {weight: 3.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
+      - {weight: 1.0, because: "a pause of corosync coincided with the delay", state: node.paused, on: any, between: [trouble.start - 2s, trouble.end]}
+      - {weight: 2.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 30s, trouble.start + 30s]}
       - {weight: 1.0, because: "corosync was not scheduled on a node within five minutes of the delay", state: node.paused, on: any, between: [trouble.start - 5m, trouble.end + 5m]}
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: any, between: [trouble.start - 1m, trouble.end + 30s]}
     decided_by: "the load and memory history of all nodes"

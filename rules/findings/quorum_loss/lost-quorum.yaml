@@ -8,6 +8,7 @@ phrases:
   loss.fields.opened_by:
     lost: "lost quorum"
     corosync_down: "lost quorum"
+    corosync_failed: "had no quorum"
     ha: "lost quorum"
     quote: "lost quorum"
     first_line: "had no quorum"
@@ -37,12 +38,18 @@ confidence_when:
   - {add: -0.2, because: "the finding is based on log lines without timestamps", when: {state: node.inquorate, where: {opened_by: quote}, on: same}}
   - {add: -0.15, because: "the finding is based on the state of the HA manager alone", when: {state: node.inquorate, where: {opened_by: ha}, on: same, between: [loss.start, loss.start]}}
 criticality_when:
-  - {to: medium, because: "corosync on the node was stopped or restarted cleanly at that time", when: {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.end]}}
+  - to: medium
+    because: "corosync on the node was stopped or restarted cleanly at that time"
+    when:
+      all:
+        # Without a known start, the window would be open to a stop at any time.
+        - {state: node.inquorate, where: {opened_by: [lost, corosync_down, corosync_failed, ha]}, on: same, between: [loss.start, loss.start]}
+        - {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.start + 10s]}
   - to: high
     because: "quorum returned within a minute, and no node reset was detected"
     when:
       all:
-        - {state: node.inquorate, where: {closed_by: gained, opened_by: [lost, corosync_down, ha]}, max: 60s, on: same, between: [loss.start, loss.start]}
+        - {state: node.inquorate, where: {closed_by: gained, opened_by: [lost, corosync_down, corosync_failed, ha]}, max: 60s, on: same, between: [loss.start, loss.start]}
         - {absence: {any: [{state: node.ended, where: {manner: unclean}, on: any, between: [loss.start, loss.end + 2m]}, {event: watchdog_expired, on: any, between: [loss.start, loss.end + 2m]}]}, coverage: best_effort}
 per: node
 merge: {within: 0s, on: any, edges: both}
@@ -147,6 +154,13 @@ examples:
         Mar 14 02:13:14 alpha corosync[1532]:   [TOTEM ] A new membership (1.1e) was formed. Members left: 2 3
         Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
         Mar 14 02:14:20 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    expect: {fires: {nodes: [alpha], criticality: catastrophic}}
+  - name: corosync is stopped hours after the loss
+    lines:
+      alpha: |
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 05:13:50 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting normally
     expect: {fires: {nodes: [alpha], criticality: catastrophic}}
   - name: a brief loss that resets nothing
     lines:

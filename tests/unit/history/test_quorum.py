@@ -180,3 +180,7 @@ Mar 14 02:30:00 alpha CRON[2202]: (root) CMD (true)
         (": 1 2\nMar 14 02:20:14 alpha corosync[1502]:   [QUORUM] Members[2]: 1 2", True),
     ):
         assert ("lost-quorum" in fired({**files, "alpha/var/log/syslog": log.format(cut)})) is lost
+
+
+def test_failure_of_corosync_is_no_loss_if_the_node_was_never_seen_with_quorum():
+    assert windows({"alpha": [(50, "failed_unit")]}) == [(50, None, "corosync_failed", "")]
