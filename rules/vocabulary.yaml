@@ -49,7 +49,7 @@ files:  # by the kind of dump, or the section of settings, that is read from the
 states:
   node:
     running: {fields: boot_id kernel}
-    ended: {fields: manner by who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
+    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
     outlived_log: {}
     stopping: {fields: by}
     no_log: {fields: logs, seen_by: any}

@@ -41,6 +41,7 @@ ShutdownMarks = list[tuple[Instant, Event]]
 _MARKS = read_table(__file__, "shutdown_marks.toml")
 CLEAN: dict[str, float] = _MARKS["worth"]
 FINAL, DAEMONS, ORDERS = (frozenset(_MARKS[name].split()) for name in ("final", "daemons", "orders"))
+_MERE_REQUESTS = frozenset(_MARKS["mere_requests"].split())
 REQUEST_US = 1800 * SECOND
 _REQUESTS = ("clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested", *NODE_SHUTDOWN)
 
@@ -149,6 +150,11 @@ class BootEnd(Struct, frozen=True):
     asked: Instant | None = None
     cut: bool = False
     """A shutdown had begun and did not come to its end."""
+
+    @property
+    def is_only_requested(self) -> bool:
+        """Whether the logs show a request for a shutdown, but nothing of the shutdown itself."""
+        return bool(self.markers) and _MERE_REQUESTS.issuperset(self.markers)
 
 
 _ENOUGH = 3.0
@@ -274,7 +280,10 @@ def _clean(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bool) 
     if recorded is not None and recorded.what == "shutdown":
         kinds, evidence = (*kinds, "wtmp_shutdown"), (*evidence, *recorded.evidence)
     by = way_of_shutdown(event for _, event in marks)
-    return BootEnd("clean", why, by, name_of_asker(marks), kinds, (), expired, evidence[:5], _when_asked(marks))
+    ending = BootEnd("clean", why, by, name_of_asker(marks), kinds, (), expired, evidence[:5], _when_asked(marks))
+    if ending.is_only_requested:
+        return replace(ending, why="a shutdown was requested before the log of this boot ends")
+    return ending
 
 
 def _when_asked(marks: ShutdownMarks) -> Instant | None:

@@ -255,6 +255,8 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
     return {
         "manner": ending.manner,
         "by": ending.by,
+        "outcome": f"{ending.by}_requested" if ending.is_only_requested else ending.by,
+        "carried_out": "yes" if ending.manner == "clean" and not ending.is_only_requested else "",
         "who": ending.who,
         "trigger": _TRIGGERS.get(ending.who, ""),
         "silent_ups": _silent_ups(view, life) if ending.who == "its UPS" else "",

@@ -5,7 +5,7 @@ summary: "Compared with {off.fields.against}, the clock of {node} {off.fields.wa
 headline:
   subject: "The clock[[ of {node}]]"
   says: "drifted by {off.fields.rate} s per hour"
-  since: "has been drifting by {off.fields.rate} s per hour"
+  since: "has shown a drift of {off.fields.rate} s per hour"
   now: "is drifting by {off.fields.rate} s per hour"
   reason: "the clock[[ of {elsewhere}]] drifted"
 course: fault

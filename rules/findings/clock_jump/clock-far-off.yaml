@@ -5,7 +5,7 @@ summary: "The timestamps of {node} differ from those of {off.fields.against} by 
 headline:
   subject: "The clock[[ of {node}]]"
   says: "was off by {off.fields.duration}"
-  since: "has been off by {off.fields.duration}"
+  since: "has shown an offset of {off.fields.duration}"
   now: "is off by {off.fields.duration}"
   recovered: "returned to the correct time"
   reason: "the clock[[ of {elsewhere}]] was off by {off.fields.duration}"

@@ -5,7 +5,7 @@ summary: "The BMC event log of {node} has this entry[[ at {record.start}]]: {rec
 headline:
   subject: "The BMC[[ of {node}]]"
   says: "recorded {record.fields.part}"
-  since: "has been reporting {record.fields.part}"
+  since: "has recorded {record.fields.part}"
   now: "reports {record.fields.part}"
   detail: "{record.fields.record}"
   reason: "the node[[ {elsewhere}]] had {record.fields.part}"

@@ -5,7 +5,7 @@ summary: "The BMC of {node} reported this event[[ at {record.start}]]: {record.f
 headline:
   subject: "The BMC[[ of {node}]]"
   says: "reported a hardware fault"
-  since: "has been reporting a hardware fault"
+  since: "has reported a hardware fault"
   now: "reports a hardware fault"
   reason: "the node[[ {elsewhere}]] had a hardware fault"
   detail: "{record.fields.event}"

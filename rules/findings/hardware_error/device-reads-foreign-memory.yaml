@@ -5,7 +5,7 @@ summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.f
 headline:
   subject: "PCI device[[ {part.fields.device}]][[ on {node}]]"
   says: "caused IOMMU faults"
-  since: "has been causing IOMMU faults"
+  since: "has caused IOMMU faults"
   now: "is causing IOMMU faults"
   reason: "a PCI device[[ on {elsewhere}]] caused IOMMU faults"
 course: fault

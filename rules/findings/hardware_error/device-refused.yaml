@@ -5,10 +5,11 @@ summary: 'The driver[[ {part.fields.driver}]] failed to initialize a device[[ ({
 headline:
   subject: "Device[[ {part.fields.device}]][[ on {node}]]"
   says: "was rejected by its driver[[ ({part.fields.driver})]]"
-  since: "has been rejected by its driver[[ ({part.fields.driver})]]"
+  since: "has had a driver initialization failure[[ ({part.fields.driver})]]"
   now: "is rejected by its driver[[ ({part.fields.driver})]]"
   reason: "a driver[[ on {elsewhere}]] failed to initialize a device"
 course: fault
+intermittent: true
 criticality: medium
 severity_reason: "a device without a working driver cannot be used"
 confidence: 0.85

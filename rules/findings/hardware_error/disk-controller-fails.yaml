@@ -5,7 +5,7 @@ summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors
 headline:
   subject: "Disk controller[[ {part.fields.device}]][[ on {node}]]"
   says: "failed"
-  since: "has been failing"
+  since: "has had failures"
   now: "is failing"
   reason: "a disk controller[[ on {elsewhere}]] failed"
 course: fault

@@ -5,7 +5,7 @@ summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fiel
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "reported {disk.fields.how} (SMART)"
-  since: "has been reporting {disk.fields.how} (SMART)"
+  since: "has reported {disk.fields.how} (SMART)"
   now: "reports {disk.fields.how} (SMART)"
   reason: "disk {disk.fields.dev}[[ on {elsewhere}]] reported {disk.fields.how}"
 phrases:

@@ -5,10 +5,11 @@ summary: 'The kernel of {node} lost disk {disk.fields.dev}[[ at {disk.start}]][[
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "disappeared"
-  since: "has been missing or unstable"
+  since: "has disappeared at least once"
   now: "is missing or unstable"
   reason: "disk {disk.fields.dev}[[ on {elsewhere}]] disappeared"
 course: fault
+intermittent: true
 criticality: high
 severity_reason: "a missing disk costs its pool redundancy or data"
 confidence: 0.9

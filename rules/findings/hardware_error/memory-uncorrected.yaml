@@ -4,12 +4,13 @@ title: "The memory of {node} had an uncorrected error"
 summary: "{node} reported a memory error that was not corrected[[ at {error.start}]][[: {error.fields.label}]]."
 headline:
   says: "had an uncorrected memory error"
-  since: "has had faulty memory"
-  since_many: "have had faulty memory"
+  since: "has had at least one uncorrected memory error"
+  since_many: "have had uncorrected memory errors"
   now: "has faulty memory"
   now_many: "have faulty memory"
   reason: "the node[[ {elsewhere}]] had an uncorrected memory error"
 course: fault
+intermittent: true
 criticality: high
 severity_reason: "an uncorrected memory error can corrupt data or crash the node"
 confidence: 0.95

@@ -5,10 +5,11 @@ summary: 'A PCI passthrough device[[ ({part.fields.device})]] on {node} did not 
 headline:
   subject: "PCI passthrough device[[ {part.fields.device}]][[ on {node}]]"
   says: "stopped responding after a reset"
-  since: "has not responded to resets"
+  since: "has had at least one failed reset"
   now: "does not respond after a reset"
   reason: "a passthrough device[[ on {elsewhere}]] stopped responding"
 course: fault
+intermittent: true
 criticality: medium
 severity_reason: "a guest cannot use a passthrough device that does not respond"
 confidence: 0.95

@@ -5,7 +5,7 @@ summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for de
 headline:
   subject: "PCIe device[[ {part.fields.device}]][[ on {node}]]"
   says: "reported {part.fields.how} bus errors"
-  since: "has been reporting {part.fields.how} bus errors"
+  since: "has reported {part.fields.how} bus errors"
   now: "reports {part.fields.how} bus errors"
   reason: "a PCIe device[[ on {elsewhere}]] reported bus errors"
 course: fault

@@ -5,7 +5,7 @@ summary: "The CPUs of {node} repeatedly reported thermal throttling[[ from {heat
 headline:
   subject: "The CPUs[[ of {node}]]"
   says: "overheated and were throttled"
-  since: "have been overheating"
+  since: "have had episodes of overheating"
   now: "are overheating"
   reason: "the CPUs[[ of {elsewhere}]] overheated"
 course: fault

@@ -5,7 +5,7 @@ summary: "Different processes on {node} ({core.fields.programs}) crashed at leas
 headline:
   subject: "Processes[[ on {node}]]"
   says: "crashed repeatedly on one core (CPU {core.fields.cpu})"
-  since: "have been crashing on one core (CPU {core.fields.cpu})"
+  since: "have crashed repeatedly on one core (CPU {core.fields.cpu})"
   now: "are crashing on one core (CPU {core.fields.cpu})"
   consequence: "The CPU is probably faulty."
   reason: "a CPU core[[ of {elsewhere}]] malfunctioned"

@@ -5,7 +5,7 @@ summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.f
 headline:
   subject: "{store.fields.kind} {store.fields.storage}[[ on {node}]]"
   says: "reported {store.fields.how}"
-  since: "has had {store.fields.how}"
+  since: "has reported {store.fields.how}"
   now: "has {store.fields.how}"
   recovered: "recovered"
   reason: "{store.fields.kind} {store.fields.storage}[[ on {elsewhere}]] reported {store.fields.how}"

@@ -5,7 +5,7 @@ summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of ea
 headline:
   subject: "Disks {disk.fields.devs}[[ on {node}]]"
   says: "failed together"
-  since: "have been failing together"
+  since: "have had failures"
   now: "are failing together"
   consequence: "Suspect a shared controller, cable or power supply."
   reason: "several disks[[ on {elsewhere}]] failed together"

@@ -5,7 +5,7 @@ summary: "{hub.fields.number} USB devices on {node} ({hub.fields.ports}) repeate
 headline:
   subject: "USB hub {hub.fields.hub}[[ on {node}]]"
   says: "repeatedly disconnected {hub.fields.number} devices"
-  since: "has been disconnecting its devices"
+  since: "has repeatedly disconnected its devices"
   now: "keeps disconnecting its devices"
   reason: "USB hub {hub.fields.hub}[[ on {elsewhere}]] disconnected its devices"
   weight: 5

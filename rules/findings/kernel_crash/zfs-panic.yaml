@@ -5,7 +5,7 @@ summary: "The ZFS module on {node} panicked[[ at {panic.start}]]. After such a p
 headline:
   subject: "ZFS[[ on {node}]]"
   says: "panicked"
-  since: "has been in a panic state"
+  since: "has panicked at least once"
   now: "is in a panic state"
   reason: "ZFS[[ on {elsewhere}]] panicked"
   consequence: "I/O to the pool usually hangs until the node is rebooted."

@@ -1,13 +1,22 @@
 id: orderly-shutdown
 class: planned_shutdown
-title: "{node} was {end.fields.by} cleanly"
-summary: "{node} was {end.fields.by} cleanly.[[ The shutdown was first logged at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The last log line of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
+title: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]]"
+summary: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]].[[ The shutdown was first logged at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The last log line of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
-  says: "was {end.fields.by} {end.fields.trigger}"
-  many: "were {end.fields.by} {end.fields.trigger}"
-  reason: "the node[[ {elsewhere}]] was {end.fields.by} {end.fields.trigger}"
+  says: "was {end.fields.outcome} {end.fields.trigger}"
+  many: "were {end.fields.outcome} {end.fields.trigger}"
+  reason: "the node[[ {elsewhere}]] was {end.fields.outcome} {end.fields.trigger}"
 phrases:
-  end.fields.by: {reboot: "rebooted", kexec: "rebooted", poweroff: "powered off", unknown: "shut down"}
+  end.fields.outcome:
+    reboot: "rebooted"
+    kexec: "rebooted"
+    poweroff: "powered off"
+    unknown: "shut down"
+    reboot_requested: "asked to reboot"
+    kexec_requested: "asked to reboot"
+    poweroff_requested: "asked to shut down"
+    unknown_requested: "asked to shut down"
+  end.fields.carried_out: {"yes": "cleanly"}
   end.fields.who: {"power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
     "": "as planned"
@@ -18,7 +27,7 @@ phrases:
     cron: "as planned by a cron job"
 course: event
 criticality: info
-severity_reason: "the node shut down cleanly"
+severity_reason: "a shutdown or reboot was requested"
 confidence: 0.97
 check: "Planned shutdown or reboot"
 per: node

@@ -1,15 +1,17 @@
 id: shut-down-by-ups
 class: planned_shutdown
-title: "{node} was shut down by its UPS monitor"
+title: "{node} was {end.fields.carried_out} by its UPS monitor"
 summary: "[[The UPS reported a power failure at {battery.start}. ]]The UPS monitor on {node} requested a shutdown[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The last log line of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]]"
 headline:
-  says: "was shut down by its UPS monitor"
-  many: "were shut down by their UPS monitors"
+  says: "was {end.fields.carried_out} by its UPS monitor"
+  many: "were {end.fields.carried_out} by their UPS monitors"
   consequence: "[[The monitor had lost contact with {end.fields.silent_ups}.]]"
-  reason: "the UPS monitor shut down the node[[ {elsewhere}]]"
+  reason: "the node[[ {elsewhere}]] was {end.fields.carried_out} by its UPS monitor"
+phrases:
+  end.fields.carried_out: {"yes": "shut down", "": "asked to shut down"}
 course: event
 criticality: low
-severity_reason: "the shutdown was clean, but no administrator planned it"
+severity_reason: "a UPS monitor requested a shutdown that no administrator planned"
 confidence: 0.97
 check: "Shutdown by a UPS monitor"
 component: ups
