@@ -125,8 +125,8 @@ def _damaged_files(index: CaseIndex) -> list[str]:
         return []
     first = f"{damaged[0].path} ({damaged[0].reason.rstrip('.')})"
     if len(damaged) == 1:
-        return [f"1 file could not be read completely: {first}."]
-    return [f"{len(damaged)} files could not be read completely, including {first}."]
+        return [f"1 file had a reading problem: {first}."]
+    return [f"{len(damaged)} files had a reading problem, including {first}."]
 
 
 def _deciding_evidence(finding: Finding) -> str:

@@ -33,11 +33,12 @@ _YEAR_BASES = {
 
 def describe_time_zone(node: schema.Node) -> str:
     """Return a sentence with the node's time zone and its source."""
-    if not node.timezone:
-        is_assumed = node.timezone_basis in ("", "assumed UTC")
-        return "The time zone is unknown, so UTC is assumed." if is_assumed else "The name of the time zone is unknown."
-    basis = _ZONE_BASES.get(node.timezone_basis)
-    return f"The time zone is {node.timezone}" + (f" ({basis})." if basis else ".")
+    if not node.timezone and node.timezone_basis in ("", "assumed UTC"):
+        return "The time zone is unknown, so UTC is assumed."
+    zone = f"The time zone is {node.timezone}" if node.timezone else "The name of the time zone is unknown"
+    # A basis without a display name, as an earlier release may have stored it, is shown as it is.
+    basis = _ZONE_BASES.get(node.timezone_basis, node.timezone_basis)
+    return f"{zone} ({basis})." if basis else f"{zone}."
 
 
 def describe_year(node: schema.Node) -> str:
@@ -45,4 +46,4 @@ def describe_year(node: schema.Node) -> str:
     if not node.year_basis:
         return ""
     sentences = (sentence for basis, sentence in _YEAR_BASES.items() if node.year_basis.startswith(basis))
-    return next(sentences, "Missing years were inferred from other dates in the bundle.")
+    return next(sentences, f"Missing years were inferred from other dates in the bundle ({node.year_basis}).")

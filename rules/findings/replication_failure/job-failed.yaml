@@ -106,7 +106,7 @@ examples:
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
-        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: ssh: connect to host 192.0.2.2 port 22: No route to host
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: No route to host
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], cause: network}}
   - name: exit code 255 alone does not show a cause
