@@ -320,7 +320,7 @@
   effects: [service_failure, fencing, near_miss, unclean_boot]
   shared: same
   within: 5m
-  because: services fail or stall when their node runs out of memory, disk space or another resource
+  because: a shortage of memory, disk space or another resource can make services or the kernel fail
 
 - causes: resource_exhaustion
   effects: stuck_lock

@@ -22,7 +22,7 @@ _WATCHDOG_EVENTS: dict[str, _Sentences] = {
 }
 _LOST_LOCK = ("The LRM on {} reported the loss of its lock", "The LRMs on {} reported the loss of their locks")
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
-_BOOTED = ("{} booted",) * 2
+_BOOTED = ("{} was booting", "{} were booting")
 _QUORATE = ("{} had quorum again",) * 2
 _REJOINED = ("{} rejoined the cluster",) * 2
 

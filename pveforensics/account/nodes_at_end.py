@@ -11,6 +11,8 @@ _LAST_LINES_US = MINUTE
 
 _STALLED_BOOTS = ("boot.emergency_mode", "boot.rescue_mode")
 
+_NODE_OUTAGES = NODE_ENDING_CLASSES | {"quorum_loss", "network_failure"}
+
 _REBOOT_US = 5 * MINUTE
 """A node that was reset may need this long to rejoin. Before that, its absence does not show that it stayed down."""
 
@@ -47,12 +49,13 @@ class _Node:
         return state
 
     def _as_listed(self) -> NodeAtEnd | None:
-        """A node is online if recent command output lists it as a member, and nothing failed on it afterward."""
+        """A node is online if recent command output lists it as a member, and it had no outage afterward."""
         end = self.index.end
+        outages = [each for each in self.failures if each.class_ in _NODE_OUTAGES]
         for listing in reversed(self.index.intervals(f"node:{self.name}", "listed")):
             at = listing.start
             is_recent = end is None or (at is not None and end.us - at.us < CURRENT_US)
-            if is_recent and all(at and each.end and each.end.us < at.us for each in self.failures):
+            if is_recent and all(at and each.end and each.end.us < at.us for each in outages):
                 return self._state(NodeState.ONLINE, None, listing.evidence)
         return None
 

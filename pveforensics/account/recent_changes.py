@@ -19,7 +19,7 @@ def describe_recent_changes(index: CaseIndex, before: Instant | None, *, has_inc
     period = "the week before the incident" if has_incident else "the last week of the logs"
     changes = [each for each in index.case.history.changes if not {each.kind, each.topic} & set(_NOT_CHANGES)]
     if before is None:
-        detail = "The incident has no timestamp." if has_incident else "The bundle has no timestamped logs."
+        detail = "The incident could not be dated." if has_incident else "The bundle has no dated system log."
         return KeyFact("changes", "Unknown.", detail)
     recent = [(each.at, each) for each in changes if each.at and 0 <= before.us - each.at.us <= _LOOK_BACK_US]
     if not recent:

@@ -117,7 +117,15 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     elif not lines:
         why = "The time is derived from the cited lines."
     evidence = tuple(dict.fromkeys(_lines_of(group))) if why else lines
+    text += _spread_words(filter(None, map(failure_time, group)))
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+
+
+def _spread_words(moments: Iterable[Instant]) -> str:
+    """Return ` (within 3 s)` for a row that joins events from different seconds."""
+    seconds = [moment.us // SECOND for moment in moments]
+    spread = max(seconds, default=0) - min(seconds, default=0)
+    return f" (within {spread + 1} s)" if spread else ""
 
 
 def _why_node_end_is_inferred(index: CaseIndex, finding: Finding) -> str:
@@ -164,6 +172,7 @@ def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
     names = list_guests(guests) if guests else list_nodes(nodes, cluster_size)
     singular, plural = first.sentences
     text = (plural if len(guests or nodes) > 1 else singular).replace("{}", names)
+    text += _spread_words(each.at for each in group)
     lines = tuple(each.line for each in group)
     priority = _IMPORTANT if first.is_recovery else _SUPPORTING
     return _Entry(first.at, start_with_nodes(text), first.finding, lines, priority, nodes, guests)

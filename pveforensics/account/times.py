@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from pveforensics.model import NodeInfo, Phrase, WallClock
-from pveforensics.timebase import DAY, MINUTE, Instant, load_zone
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, load_zone
 from pveforensics.wording import date_words, is_same_day, time_words
 
 Sentence = tuple[Phrase, ...]
@@ -52,8 +52,8 @@ class TimePhrases:
         return (Phrase(f" as of {self._date_and_time(moment)}"), *self._in_utc(moment))
 
     def between(self, first: Instant, last: Instant) -> Sentence:
-        """Return ` between 02:16 and 02:40`, or one time if both are less than a minute apart."""
-        if last.us - first.us < MINUTE:
+        """Return ` between 02:16 and 02:40`, or one time if both fall within the same minute or a few seconds."""
+        if first.us // MINUTE == last.us // MINUTE or last.us - first.us <= 5 * SECOND:
             return self.at("at", first)
         if is_same_day(first, last, self.clock):
             date = f" on {date}" if (date := self._date(first)) else ""

@@ -12,10 +12,9 @@ from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactIndex, start_us
 from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
-from pveforensics.findings.sentences import SentenceWords
+from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
 from pveforensics.model import Benign, Check, Facts, Outcome, Verdicts, join_names
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
-from pveforensics.sources.identity import UNKNOWN
 from pveforensics.wording import count_words, sort_names
 
 STRICT = (
@@ -87,7 +86,7 @@ def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:
     if not explained:
         return Verdicts()
     explained.sort(key=lambda match: (start_us(match), match.node))
-    nodes = join_names(sort_names({match.node for match in explained} - {"", UNKNOWN}), most=None)
+    nodes = join_names(sort_names({match.node for match in explained} - {"", UNKNOWN_NODE}), most=None)
     times = sum(match.count for match in explained)
     wording = SentenceWords(
         {name: explained[0]}, {"node": nodes, "nodes": nodes, "times": str(times)}, dated=run.index.several_days

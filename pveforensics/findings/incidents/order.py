@@ -35,7 +35,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     places = {finding.id: index for index, finding in enumerate(order)}
     start, end = time_of_findings(group)
     worst = max(came_of[root.id], key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
-    led_to = f", which led to: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
+    led_to = f", followed by: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
     return Incident(
         title=f"{root.title}{led_to}",
         root=root.id,

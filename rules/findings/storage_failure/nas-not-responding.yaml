@@ -1,7 +1,7 @@
 id: nas-not-responding
 class: storage_failure
 title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
-summary: "The kernel of {node} reported that storage {store.fields.storage} ({store.fields.kind}) was unavailable.[[ This was first logged at {store.start}.]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ This was first logged at {store.start}.]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"

@@ -12,7 +12,7 @@ course: event
 impact: {effect: down, text: "Start failed"}
 proof: [failed, said, damage]
 criticality: low
-severity_reason: "one start of a guest failed, which does not affect other guests"
+severity_reason: "a failed start affects only that guest"
 confidence: 0.93
 per: node
 merge: 1h

@@ -9,7 +9,7 @@ headline:
 check: "Guest operations"
 course: event
 criticality: low
-severity_reason: "a single operation on a guest failed"
+severity_reason: "a failed operation affects only that guest"
 confidence: 0.9
 per: node
 merge: 10m

@@ -12,7 +12,7 @@ impact: {effect: unknown, text: "Start failed"}
 phrases:
   guests: {"": "A guest"}
 criticality: low
-severity_reason: "one start of a guest failed, which does not affect other guests"
+severity_reason: "a failed start affects only that guest"
 confidence: 0.95
 per: node
 merge: 1m

@@ -10,7 +10,7 @@ check: "Errors in the task list"
 course: event
 impact: {effect: unknown, text: "Task failed"}
 criticality: low
-severity_reason: "a single task failed"
+severity_reason: "a failed task normally leaves the node and other guests running"
 confidence: 0.95
 per: node
 merge: 1m

@@ -68,7 +68,7 @@ phrases:
     wipedisk: A disk wipe
     auth-realm-sync: The realm sync
 criticality: low
-severity_reason: "a single task failed"
+severity_reason: "a failed task normally leaves the node and other guests running"
 confidence: 0.95
 per: node
 merge: 1m

@@ -120,3 +120,12 @@ def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_c
 
 def test_a_fence_that_is_not_confirmed_is_marked_as_likely():
     assert headline(reset(confidence=0.8), nodes=[rebooted("alpha")]).startswith("Likely: alpha was reset")
+
+
+def test_events_in_different_minutes_are_not_given_one_time():
+    events = [finding(name, start, start, course=Course.EVENT) for name, start in (("alpha", 655), ("beta", 664))]
+    assert headline(*events) == "alpha and beta lost quorum between 02:10 and 02:11."
+
+
+def test_a_timeline_row_that_joins_different_seconds_says_so():
+    assert account(finding(), finding("beta", 602)).story[0].text == "alpha and beta lost quorum (within 3 s)."
