@@ -121,6 +121,11 @@ OUTPUTS = (
 )
 
 
+def below_the_heading(fields):
+    """Return the fields with their line numbers moved down by the two lines of the heading."""
+    return {key: str(int(value) + 2) if key.endswith("_line") else value for key, value in fields.items()}
+
+
 @given(
     st.lists(st.one_of(st.sampled_from(OUTPUTS), st.text(max_size=40).map(lambda text: text + "\n")), max_size=3).map(
         "".join
@@ -136,7 +141,7 @@ def test_around_any_output_the_heading_changes_no_more_than_time_and_place(outpu
         return
     assert headed.kind == bare.kind
     assert [(dump.kind, dump.fields, len(dump.rows)) for dump in headed.snapshots] == [
-        (dump.kind, dump.fields, len(dump.rows)) for dump in bare.snapshots
+        (dump.kind, below_the_heading(dump.fields), len(dump.rows)) for dump in bare.snapshots
     ]
     assert all(dump.epoch_us is not None or dump.local for dump in headed.snapshots)
     assert [dump.line for dump in headed.snapshots] == [dump.line + 2 for dump in bare.snapshots]
