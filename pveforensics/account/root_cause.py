@@ -98,7 +98,9 @@ def _restates(cause: Finding, head: Finding) -> bool:
 
 
 def _is_only_lost_contact(cause: Finding, head: Finding) -> bool:
-    """Return whether a network finding shows no more than that a node stopped responding, which explains nothing."""
+    """Return whether a finding shows no more than that the node stopped responding, which explains nothing."""
+    if cause.class_ == "node_lost" and head.class_ in NODE_ENDING_CLASSES:
+        return set(cause.nodes) <= set(head.nodes)
     if cause.class_ != "network_failure" or head.class_ not in NODE_ENDING_CLASSES:
         return False
     is_weighed_as_other = bool(cause.causes) and cause.causes[0].cause != "network"

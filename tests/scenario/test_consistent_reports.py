@@ -57,3 +57,15 @@ def test_the_report_of_a_random_cut_agrees_with_itself(name, seed, tmp_path):
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_bytes(data)
     assert find_contradictions(analyze([str(tmp_path)], PACK)) == []
+
+
+def test_the_timeline_names_only_the_lost_node_and_not_the_peers_that_reported_it():
+    rule = next(each for each in PACK.rules if each.id == "ring-missed-dead-node")
+    case = case_of_example(next(each for each in rule.examples if each.nodes == ("alpha", "beta")), PACK)
+    assert [row.text for row in case.story if "dropped out" in row.text] == ["alpha dropped out of the cluster."]
+
+
+def test_the_loss_of_a_node_is_not_given_as_the_reason_for_its_fence(scenarios):
+    case = analyze([str(scenarios / "armed-by-a-peers-copy" / "bundle")], PACK)
+    root = next(each for each in case.findings if each.id == case.summary.root_cause)
+    assert root.class_ == "fencing"

@@ -5,9 +5,10 @@ component: cluster
 title: "Corosync lost {trouble.node} because the node went down"
 summary: "Corosync reported the loss of {trouble.node}.[[ The first error was logged at {trouble.start}.]] The node went down unexpectedly at about that time, which explains these errors."
 headline:
+  subject: "{trouble.node}"
   says: "dropped out of the cluster"
   because: "the node went down"
-  reason: "the node[[ {elsewhere}]] went down"
+  reason: "{trouble.node} went down"
 criticality: info
 severity_reason: "these corosync errors are expected when a node goes down"
 confidence: 0.9
@@ -17,6 +18,8 @@ find:
   - {as: trouble, state: node.network_trouble, where: {explained_by: boot_end}, on: same}
   - {as: end, state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 2m, trouble.start + 10s]}
   - {as: seen, event: [totem_token_lost, totem_leave_not_received, totem_token_warning, knet_no_active_links], on: other, between: [trouble.start - 5s, trouble.start + 30s], optional: true}
+# The errors are in the logs of the peers, so the finding concerns them too. Its sentences name only the lost node.
+nodes: [seen]
 causes:
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the finding about the node's unclean shutdown"}
 look:
@@ -53,7 +56,7 @@ examples:
         Mar 14 02:13:14 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     files: {beta/etc/corosync/corosync.conf: "totem {\n  cluster_name: demo\n  version: 2\n}\nnodelist {\n  node {\n    name: alpha\n    nodeid: 1\n    quorum_votes: 1\n    ring0_addr: 192.0.2.11\n  }\n  node {\n    name: beta\n    nodeid: 2\n    quorum_votes: 1\n    ring0_addr: 192.0.2.12\n  }\n  node {\n    name: gamma\n    nodeid: 3\n    quorum_votes: 1\n    ring0_addr: 192.0.2.13\n  }\n}\nquorum {\n  provider: corosync_votequorum\n}\n"}
-    expect: {fires: {nodes: [alpha]}}
+    expect: {fires: {nodes: [alpha, beta]}}
   - name: a link fails while both live
     lines:
       alpha: |
