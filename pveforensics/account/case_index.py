@@ -6,9 +6,6 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
-UNKNOWN_NODE = "unknown"
-"""The node of a log that does not identify its host."""
-
 CURRENT_US = 15 * MINUTE
 """A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
 

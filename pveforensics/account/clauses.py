@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import Literal
 
-from pveforensics.account.case_index import UNKNOWN_NODE
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Finding
 from pveforensics.wording import list_guests, list_nodes, name_guests, start_with_nodes
 

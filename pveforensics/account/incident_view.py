@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_problem
+from pveforensics.findings.incidents.links import start_us
 from pveforensics.model import Criticality, Finding, Incident
 from pveforensics.timebase import MINUTE
 
@@ -54,7 +55,7 @@ class IncidentView:
         self.guests = [each for each in incident.guests if each.planned is not True]
         self.problems = list(filter(is_problem, findings)) or list(findings[:1])
         weights = {finding.id: self._weigh(finding) for finding in self.problems}
-        self.head = max(self.problems, key=lambda each: (weights[each.id], each.confidence, -_start_us(each)))
+        self.head = max(self.problems, key=lambda each: (weights[each.id], each.confidence, -start_us(each)))
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         is_guest_missing = any(guest.down_to is None for guest in self.guests)
         self.weight = weights[self.head.id] + _WITHOUT_END * is_guest_missing
@@ -78,11 +79,7 @@ class IncidentView:
 def _supersedes(node_end: Finding, finding: Finding) -> bool:
     """Return whether a node's end came after a finding, or says why a node that the finding misses was lost."""
     explains_loss = finding.class_ == "node_lost" and node_end.class_ != "node_lost"
-    return explains_loss or _start_us(node_end) > _start_us(finding)
-
-
-def _start_us(finding: Finding) -> int:
-    return finding.start.us if finding.start else 0
+    return explains_loss or start_us(node_end) > start_us(finding)
 
 
 def is_same_failure(one: Finding, other: Finding) -> bool:

@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 
-from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, describe, title_of
 from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
 from pveforensics.account.headline import quote_within
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.account.root_cause import Explanation, cause_name, claimed_causes
 from pveforensics.findings.incidents.links import CLASSES
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Criticality, Finding, KeyFact, Outcome, Status, join_names
 from pveforensics.wording import count_words, list_nodes, sort_names
 

@@ -4,10 +4,11 @@ from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
-from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.impact import downtime_interval
 from pveforensics.account.incident_view import IncidentView
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Course, Evidence, Finding
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

@@ -1,7 +1,8 @@
 """What was changed in the week before an incident: packages, kernels, configuration and administrative tasks."""
 
-from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Change, KeyFact
 from pveforensics.timebase import DAY, HOUR, Instant
 from pveforensics.wording import count_words, list_nodes

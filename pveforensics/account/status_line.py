@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, title_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import is_same_failure, weigh_finding
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import AtEnd, Course, Finding, GuestState, NodeAtEnd, NodeState, Status
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes

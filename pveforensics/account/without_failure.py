@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.account.case_index import UNKNOWN_NODE, CaseIndex
+from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.headline import (
     MOST_WORDS,
     count_headline_words,
@@ -15,6 +15,7 @@ from pveforensics.account.headline import (
 from pveforensics.account.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.account.status import has_recovered
 from pveforensics.account.times import Sentence, TimePhrases
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Criticality, Finding, Phrase, Status, StoryRow
 from pveforensics.timebase import HOUR, Instant, parse_moment

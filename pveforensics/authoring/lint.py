@@ -148,7 +148,7 @@ def _check_ids(pack: LintedPack) -> Iterator[LintProblem]:
             yield LintProblem(each.path, each.line, f"id: expected the file's name '{path.stem}'; got '{each.id}'")
         if isinstance(each, Rule) and path.parent.name != each.class_:
             yield LintProblem(
-                each.path, each.line, f"class: the rule lies in {path.parent.name}/, its class is '{each.class_}'"
+                each.path, each.line, f"class: the rule is stored in {path.parent.name}/, its class is '{each.class_}'"
             )
 
 

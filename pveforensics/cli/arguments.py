@@ -53,7 +53,9 @@ Bundles = Annotated[
 Timezone = Annotated[
     str | None,
     typer.Option(
-        metavar="NAME", help="Zone of stamps that carry none, where the bundle does not tell.", callback=check_zone
+        metavar="NAME",
+        help="Time zone for timestamps without one, if the bundle does not show it.",
+        callback=check_zone,
     ),
 ]
 Jobs = Annotated[
@@ -64,7 +66,12 @@ Jobs = Annotated[
 ]
 Year = Annotated[
     int | None,
-    typer.Option(metavar="N", min=1990, max=2200, help="Year of the newest stamp without one, where nothing tells."),
+    typer.Option(
+        metavar="N",
+        min=1990,
+        max=2200,
+        help="Year of the newest timestamp without one, if the bundle does not show it.",
+    ),
 ]
 Since = Annotated[
     str | None, typer.Option(metavar="T", help="Look only from here: -2h, 'yesterday 22:00', 09:00, 2026-11-22T09:00Z.")

@@ -1,7 +1,7 @@
 """Keys for findings whose rule predates `course` and the verb forms of `headline`.
 
-Such a rule has one verb phrase, and earlier releases inflected it. This is the only place that still looks at the
-grammar of a sentence. It serves users' older rules and the JSON reports of earlier releases, never the shipped rules.
+Such a rule has one verb phrase, and earlier releases inflected it. This module does the same for such rules.
+It serves users' older rules and the JSON reports of earlier releases, never the shipped rules.
 """
 
 import re

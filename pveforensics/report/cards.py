@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.failures import POSSIBLE, confidence_word
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import join_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.labels import CLASSES, ROLES, label_of

@@ -3,10 +3,10 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.migration import complete_document
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp

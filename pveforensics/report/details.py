@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import NotRead, join_names
 from pveforensics.report.clock import timestamp

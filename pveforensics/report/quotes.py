@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import location_of
 from pveforensics.report.safe_text import shorten, split_at_match
 

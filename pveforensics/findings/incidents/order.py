@@ -86,7 +86,7 @@ def _trigger(
 
 
 def _own_trigger(root: Finding, consequences: Sequence[Finding]) -> str:
-    """Return the root's first line. A standing condition has none, so the first failure that it allowed stands in."""
+    """Return the root's first line, or the id of the first resulting failure if the root is an undated condition."""
     if root.class_ not in LASTING or root.start is not None:
         return _event_text(root)
     acute = [each for each in consequences if each.class_ not in LASTING]

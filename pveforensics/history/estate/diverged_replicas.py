@@ -25,9 +25,8 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
 from pveforensics.timebase import SECOND, Instant, duration_words
 
-SLACK_S = (
-    900  # a run of which nothing is recorded is over this long after its beginning; a longer run shows as not told
-)
+# A run without a record is assumed to end this long after its start. A longer run is reported as unknown.
+SLACK_S = 900
 NEVER = 1 << 40
 
 _SIZE = re.compile(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)

@@ -267,7 +267,7 @@ def _from_pmxcfs(view: TimelineIndex, node: str, stops: SortedTimes) -> Iterator
 
 
 def _add_dumps(view: TimelineIndex, node: str, windows: list[Interval], changes: list[_QuorumChange]) -> list[Interval]:
-    """Add status dumps as evidence for the window they lie in, or as a window of their own where the log is silent."""
+    """Add command output as evidence for the window that contains it, or as its own window if the log has none."""
     found = list(windows)
     for dump in _usable_dumps(view, node):
         at = dump.at

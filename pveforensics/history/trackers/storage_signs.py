@@ -118,7 +118,7 @@ def _read_server(event: Event) -> StorageSign | None:
             return StorageSign(f"iscsi-session{session}", "session", "iscsi", state, "kernel") if session else None
         case "cfs_lock_error" if found := _NOT_ONLINE.search(
             reason
-        ):  # the lock could not be used because the storage itself is away
+        ):  # The lock failed because the storage itself is unreachable.
             return StorageSign(found["id"], "id", "", "offline")
         case "command.failed" if reason == "got timeout":
             tool = meaning_of("tool", fields.get("command", ""))

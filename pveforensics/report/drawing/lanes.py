@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.account.case_index import UNKNOWN_NODE
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import duration_text

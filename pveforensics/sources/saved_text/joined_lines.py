@@ -38,9 +38,7 @@ def find_running_text(lines: list[str]) -> LineChange | None:
     if not pairs or any(line.startswith("{") for line in lines[:_MANY]):  # objects without blanks fill their lines, too
         return None
     places = [found.start() for line in lines if (found := _BEGIN.search(line))]
-    if (
-        len(set(places)) <= _MANY and len(places) * 10 >= len(lines) * 9
-    ):  # a mark of one width stands before each record
+    if len(set(places)) <= _MANY and len(places) * 10 >= len(lines) * 9:  # Each record has a prefix of the same width.
         return None
     if starts * 2 >= len(lines) or len(_BEGIN.findall(" ".join(lines))) < starts + _MANY:
         return None

@@ -53,7 +53,7 @@ def test_a_good_rule_passes(tmp_path):
             "distinct: b has no field 'pid'",
         ),
         ("id: a-rule", "id: b-rule", "expected the file's name 'a-rule'"),
-        ("class: quorum_loss", "class: fencing", "the rule lies in quorum_loss/, its class is 'fencing'"),
+        ("class: quorum_loss", "class: fencing", "the rule is stored in quorum_loss/, its class is 'fencing'"),
         ("class: quorum_loss", "class: lost", "class: expected one of"),
         ("why:", "causes: no-such\nwhy:", "there is no question 'no-such'"),
         ("{x.start}", "{x.fields.colour}", "the step has no field 'colour'"),
