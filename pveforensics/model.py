@@ -525,6 +525,7 @@ class Headline(Struct, frozen=True):
     consequence: str = ""
     reason_elsewhere: str = ""
     about: str = "nodes"
+    node_state: str = ""
 
 
 class GuestEffect(Struct, frozen=True):

@@ -7,7 +7,11 @@ from collections.abc import Iterable
 from pveforensics.model import WallClock, join_names
 from pveforensics.timebase import Instant, load_zone
 
-_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+MONTHS = (
+    *("January", "February", "March", "April", "May", "June"),
+    *("July", "August", "September", "October", "November", "December"),
+)
+"""The names of the months. Those of the standard library follow the locale, and reports are in English."""
 
 # Code and quotations come first, so that a guest id inside them is matched as a part of them and stays as it is.
 _GUEST_ID = re.compile(r"`[^`]*`|“[^”]*”|(?<![\w/'\"-])(vm|ct)[: ](\d+)\b")
@@ -76,7 +80,7 @@ def time_words(moment: Instant, clock: WallClock = WallClock(), *, seconds: bool
 def date_words(moment: Instant, clock: WallClock = WallClock(), *, year: bool = False) -> str:
     """Return `14 Mar` or `14 Mar 2026`."""
     local = local_time(moment, clock)
-    date = f"{local.day} {_MONTHS[local.month - 1]}"
+    date = f"{local.day} {MONTHS[local.month - 1][:3]}"
     return f"{date} {local.year}" if year else date
 
 

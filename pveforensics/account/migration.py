@@ -21,6 +21,9 @@ _FIRST_RELEASE_HEADLINES = {
 }
 """The first release had no headlines. These two findings were in nearly every report; others use their titles."""
 
+_NODE_STATES = {"lost-quorum": "no_quorum", "start-without-quorum": "no_quorum", "corosync-crashed": "cluster_stopped"}
+"""The `node_state` that the headlines of these rules have today."""
+
 _EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
 _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 
@@ -41,6 +44,7 @@ def _upgrade_finding(finding: Finding, case: Case) -> Finding:
     headline = finding.headline
     if not headline.says:
         headline = _FIRST_RELEASE_HEADLINES.get(finding.rule, headline)
+    headline = replace(headline, node_state=_NODE_STATES.get(finding.rule, ""))
     if headline.subject:
         headline = replace(headline, about="thing")
     if headline.known:

@@ -10,7 +10,7 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import is_same_failure, weigh_finding
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import AtEnd, Course, Finding, GuestState, NodeAtEnd, NodeState, Status
+from pveforensics.model import AtEnd, Course, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, Status
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
 _MOST_FAILURES = 2
@@ -20,28 +20,22 @@ _BAD_NODES = {
     "down": ("{} is down.", "{} are down."),
     "absent": ("{} has not rejoined the cluster.", "{} have not rejoined the cluster."),
     "no_quorum": ("{} has no quorum.", "{} have no quorum."),
-    "cluster_stopped": ("Corosync is not running on {}.", "Corosync is not running on {}."),
+    "cluster_stopped": ("Corosync is stopped on {}.", "Corosync is stopped on {}."),
 }
 _GOOD_NODES = {
     "online": ("{} is online.", "{} are online."),
     "shut_down": ("{} was shut down.", "{} were shut down."),
 }
-_UNKNOWN = {"unknown": ("The state of {} is unknown.", "The state of {} is unknown.")}
+_UNKNOWN_NODES = {"unknown": ("It is unknown whether {} is online.", "It is unknown whether {} are online.")}
 _BAD_GUESTS = {
     "down": ("{} is down.", "{} are down."),
     "hung": ("{} is not responding.", "{} are not responding."),
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
+_UNKNOWN_GUESTS = {"unknown": ("It is unknown whether {} is running.", "It is unknown whether {} are running.")}
 
 _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 """While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
-
-_STATES_OF_RULES = {
-    "lost-quorum": "no_quorum",
-    "start-without-quorum": "no_quorum",
-    "corosync-crashed": "cluster_stopped",
-}
-"""Rules whose ongoing findings say the same as the state of their node."""
 
 _Patterns = dict[str, tuple[str, str]]
 
@@ -52,17 +46,25 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     size = index.count_nodes()
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_nodes(at_end, _BAD_NODES, size)]
-    bad += _guests(_without_described_guests(at_end, failures[:_MOST_FAILURES]), _BAD_GUESTS)
+    at_end = _without_described_guests(at_end, failures[:_MOST_FAILURES])
+    bad += _guests(at_end, _BAD_GUESTS)
     at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
     good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
-    unknown = [*_nodes(at_end, _UNKNOWN, size), *_guests(at_end, _UNKNOWN)]
+    unknown = [*_nodes(at_end, _UNKNOWN_NODES, size), *_guests(at_end, _UNKNOWN_GUESTS)]
     if at_end.at is None and not good and not bad:
         unknown = ["The bundle has no system log that dates the state of the nodes."]
     if status is Status.UNKNOWN and leading:
-        is_task = all(each.class_ == "task_failure" for each in leading)
-        bad.append("It is unknown whether a later attempt succeeded." if is_task else "No full recovery was detected.")
+        bad.append(_describe_unknown_outcome(leading))
     statement, *rest = [part for part in (bad, good, unknown) if part] or [["The state of the nodes is unknown."]]
     return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+
+
+def _describe_unknown_outcome(leading: Sequence[Finding]) -> str:
+    if all(each.class_ == "task_failure" for each in leading):
+        return "It is unknown whether a later attempt succeeded."
+    if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
+        return "A full recovery could not be confirmed."
+    return "It is unknown whether the problem persists."
 
 
 def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> list[list[Finding]]:
@@ -103,10 +105,17 @@ def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -
 
 
 def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
-    """Leave out the guests that are the subject of a sentence about an ongoing failure."""
-    findings = (each for group in groups for each in group if each.headline.about == "guests")
-    described = {guest for each in findings if each.impact.effect in ("down", "hung") for guest in each.guests}
-    return replace(at_end, guests=tuple(each for each in at_end.guests if each.guest not in described))
+    """Leave out the guests that are the subject of a sentence about an ongoing failure, unless their state adds to it."""
+    findings = [each for group in groups for each in group if each.headline.about == "guests"]
+    subjects = {guest for each in findings for guest in each.guests}
+    impaired = {guest for each in findings if each.impact.effect in ("down", "hung") for guest in each.guests}
+
+    def adds_news(guest: GuestAtEnd) -> bool:
+        if guest.state in (GuestState.DOWN, GuestState.HUNG):
+            return guest.guest not in impaired
+        return guest.guest not in subjects
+
+    return replace(at_end, guests=tuple(filter(adds_news, at_end.guests)))
 
 
 def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
@@ -114,8 +123,8 @@ def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
     if finding.course is Course.EVENT:
         return True
     labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
-    if finding.rule in _STATES_OF_RULES:
-        return _STATES_OF_RULES[finding.rule] in labels
+    if finding.headline.node_state:
+        return finding.headline.node_state in labels
     is_about_nodes = finding.class_ in NODE_ENDING_CLASSES or finding.class_ == "network_failure"
     return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
 

@@ -5,9 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
-from pveforensics.account.clauses import describe, nodes_of, title_of, write_clause
+from pveforensics.account.clauses import describe, nodes_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_risk
-from pveforensics.account.headline import was_seen_by_peers
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.account.milestones import Milestone, find_milestones
 from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
@@ -113,10 +112,11 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
         text = write_clause(group, "present", index.count_nodes()) or text
         why = "This is when the state was recorded. It may have begun earlier."
     elif is_node_end and (first.class_ == "fencing" or index.is_end_unseen(first)):
-        why = _why_node_end_is_inferred(index, first)
+        lines = lines or _peer_lines_at(index, first, at)
+        why = _why_node_end_is_inferred(first, lines)
     elif not lines:
         why = "The time is derived from the cited lines."
-    evidence = tuple(dict.fromkeys(_lines_of(group))) if why else lines
+    evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
     text += _spread_words(filter(None, map(failure_time, group)))
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
 
@@ -128,14 +128,21 @@ def _spread_words(moments: Iterable[Instant]) -> str:
     return f" (within {spread + 1} s)" if spread else ""
 
 
-def _why_node_end_is_inferred(index: CaseIndex, finding: Finding) -> str:
-    if any(node not in index.log_ends for node in finding.nodes):
-        return "This is when the other nodes noticed that the node was missing. Its own log is not in the bundle."
+def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evidence, ...]:
+    """Return the lines in which other nodes report the loss of the finding's nodes at a time."""
+    losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
+    return index.lines_at(at, (line for loss in losses for line in loss.evidence))
+
+
+def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> str:
+    """Return what the time of a node's end rests on, given the lines that were written at that time."""
+    if not lines:
+        return "No log line shows the exact time."
+    if not any(line.node in finding.nodes for line in lines):
+        return "The time is that of another node's message. No log line shows the exact time."
     if finding.class_ == "fencing":
         return "A reset leaves no log line. It happened at this time or shortly afterward."
-    if was_seen_by_peers(index, finding):
-        return "This is the node's last sign of life."
-    return "This is the node's last sign of life. It went down between then and the next boot."
+    return "No log line shows the exact time. The node went down at this time or later."
 
 
 def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:
@@ -147,7 +154,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
     if first.ending is Ending.RECOVERY:
         text = write_clause(group, "recovered", index.count_nodes())
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
-        text = f"Last message of this finding: {title_of(first)}"
+        text = f"Last related message: {describe(group, index.count_nodes())}"
     lines = index.lines_at(at, reversed(_lines_of(group)))
     return _Entry(at, text, first, lines, priority, tuple(nodes_of(group))) if text else None
 

@@ -139,7 +139,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: boo
     """Report the last planned shutdown, or a restart that only the uptime shows."""
     findings = index.case.findings
     planned = [each for each in findings if each.class_ == "planned_shutdown" and each.start]
-    stops = planned or [each for each in findings if each.rule in ("started-unseen", "boot-end-unknown")]
+    stops = planned or list(filter(_is_unexplained_restart, findings))
     if not stops:
         return None
     group = [each for each in stops if is_same_failure(stops[-1], each) and _is_same_round(each, stops[-1])]
@@ -152,6 +152,11 @@ def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: boo
         )
     plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
     return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=group)
+
+
+def _is_unexplained_restart(finding: Finding) -> bool:
+    """Return whether a gap in the evidence is about something that a node did, which is to boot or to go down."""
+    return finding.class_ == "evidence_gap" and bool(finding.headline.says) and finding.headline.about == "nodes"
 
 
 def _nothing_to_judge(case: Case) -> Opening | None:

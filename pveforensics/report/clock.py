@@ -7,13 +7,9 @@ from pveforensics.case import schema
 from pveforensics.model import WallClock
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
-from pveforensics.wording import date_words, local_time, time_words
+from pveforensics.wording import MONTHS, date_words, local_time, time_words
 
 _WEEKDAYS = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
-_MONTHS = (
-    *("January", "February", "March", "April", "May", "June"),
-    *("July", "August", "September", "October", "November", "December"),
-)
 
 
 class ReportClock:
@@ -49,6 +45,11 @@ class ReportClock:
         """Return `02:16` or `02:16:05`."""
         return time_words(Instant(us), self.wall, seconds=seconds)
 
+    def zone_if_different(self, us: int) -> str:
+        """Return ` CEST` for a time on the other side of a daylight saving change, and otherwise nothing."""
+        is_same_zone = self.day is None or self._zone_name(us) == self._zone_name(self.day)
+        return "" if is_same_zone else f" {self._zone_name(us)}"
+
     def date(self, us: int) -> str:
         """Return `14 Mar`, with the year if it is not that of the report."""
         is_other_year = self.day is None or self.local(us).year != self.local(self.day).year
@@ -61,7 +62,7 @@ class ReportClock:
 
     def stamp(self, us: int) -> str:
         """Return `02:16:05` or `13 Mar 23:58:00`."""
-        return f"{self.date_if_different(us)} {self.time(us, seconds=True)}".lstrip()
+        return f"{self.date_if_different(us)} {self.time(us, seconds=True)}{self.zone_if_different(us)}".lstrip()
 
     def with_utc(self, us: int) -> str:
         """Return `14 Mar 02:31 (01:31 UTC)`; the date is repeated if it is another one in UTC."""
@@ -78,7 +79,7 @@ class ReportClock:
         if self.day is None:
             return "Date unknown"
         local = self.local(self.day)
-        date = f"{local.day} {_MONTHS[local.month - 1]} {local.year}"
+        date = f"{local.day} {MONTHS[local.month - 1]} {local.year}"
         return f"{date} (year assumed)" if self.wall.year_assumed else f"{_WEEKDAYS[local.weekday()]} {date}"
 
     @property

@@ -28,6 +28,7 @@ headline:
   now: "has no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
   now_many: "have no quorum"
   recovered: "regained quorum"
+  node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: catastrophic
 severity_reason: "without quorum no guest can be started, and a node with active HA is fenced"

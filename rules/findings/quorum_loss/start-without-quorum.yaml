@@ -19,6 +19,7 @@ headline:
   now: "is waiting for quorum"
   now_many: "are waiting for quorum"
   recovered: "reached quorum"
+  node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: high
 severity_reason: "guests cannot start until the node has quorum"

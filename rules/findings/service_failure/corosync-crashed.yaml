@@ -11,6 +11,7 @@ headline:
   since: "failed and has been down"
   now: "is not running"
   recovered: "was running again"
+  node_state: cluster_stopped
   consequence: "A node has no quorum without corosync."
   detail: "[[{refused.quote}]]"
   reason: "corosync[[ on {elsewhere}]] failed"

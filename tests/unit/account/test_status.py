@@ -74,7 +74,7 @@ def test_a_node_that_only_an_isolated_node_misses_is_online():
 
 def test_a_node_with_stopped_corosync_is_not_called_online():
     at_end = account(finding(), intervals=[interval("service:corosync@alpha", "down", 3000, None)]).at_end
-    assert at_end.statement == "Corosync is not running on alpha."
+    assert at_end.statement == "Corosync is stopped on alpha."
 
 
 def test_a_planned_shutdown_leaves_the_node_shut_down_and_is_no_failure():
@@ -176,3 +176,24 @@ def test_each_hung_guest_has_its_own_times():
 def test_a_year_that_only_the_file_time_suggests_is_declared_as_assumed():
     nodes = [node(name, year_basis="file time only (weak)") for name in ("alpha", "beta", "gamma")]
     assert account(nodes=nodes).summary.clock.year_assumed
+
+
+def test_a_guest_that_an_ongoing_failure_describes_gets_no_second_sentence():
+    queued = Headline(subject="{guests}", about="guests", says="stayed queued", now="is queued in HA")
+    case = account(finding(end=None, class_="ha_failure", course=Course.FAULT, headline=queued, guests=("vm:100",)))
+    assert case.at_end.statement == "VM 100 is queued in HA."
+    assert "VM 100" not in case.at_end.detail
+
+
+@pytest.mark.parametrize(
+    ("witness", "note"),
+    [
+        ("alpha", "No log line shows the exact time. The node went down at this time or later."),
+        ("beta", "The time is that of another node's message. No log line shows the exact time."),
+    ],
+)
+def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, note):
+    lines = (line("alpha", 720), line(witness, 600))
+    crash = finding(end=720, class_="unclean_boot", course=Course.EVENT, evidence=lines, proof=lines[:1])
+    row = account(crash, nodes=[rebooted("alpha")]).story[0]
+    assert (row.why, row.evidence[0]) == (note, lines[1])
