@@ -74,6 +74,10 @@ class SourceInfo(Struct, frozen=True):
     recognized: int = 0
 
 
+REMARK = "note: "
+"""Begins the reason of a `NotRead` entry that is only a remark on a file."""
+
+
 class NotRead(Struct, frozen=True):
     """A member that was not read, or not to its end, and why. `damage` is False for a file of unknown kind."""
 
@@ -268,11 +272,49 @@ class ClockOffset(Struct, frozen=True):
     pairs: tuple[AnchorPair, ...] = ()
 
 
+class YearSource(enum.StrEnum):
+    """Where the year of a log's timestamps comes from."""
+
+    STATED = "stated"
+    UNKNOWN = "unknown"
+    OPTION = "option"
+    PATH = "path"
+    OTHER_DATES = "other_dates"
+    EARLIER_DATES = "earlier_dates"
+    FILE_TIME = "file_time"
+    KERNEL_BUILD = "kernel_build"
+
+    @property
+    def is_assumed(self) -> bool:
+        """Whether nothing in the bundle confirms the year. Copying a file changes its modification time."""
+        return self in (YearSource.EARLIER_DATES, YearSource.FILE_TIME, YearSource.KERNEL_BUILD)
+
+
+_YEAR_BASES_OF_OLDER_REPORTS = {
+    "stated": YearSource.STATED,
+    "unknown": YearSource.UNKNOWN,
+    "--year": YearSource.OPTION,
+    "file time": YearSource.FILE_TIME,
+    "date in its name": YearSource.PATH,
+    "after the kernel": YearSource.KERNEL_BUILD,
+    "first year after": YearSource.EARLIER_DATES,
+    "": YearSource.OTHER_DATES,
+}
+
+
+def read_year_sources(stored: Sequence[str], basis: str) -> tuple[YearSource, ...]:
+    """Return the sources of a node's years. A JSON report of an earlier release has only the text of `year_basis`."""
+    if stored or not basis:
+        return tuple(YearSource(each) for each in stored if each in tuple(YearSource))
+    return (next(source for text, source in _YEAR_BASES_OF_OLDER_REPORTS.items() if text in basis),)
+
+
 class NodeInfo(Struct, frozen=True):
     """One node of the cluster, whether or not the bundle has its logs.
 
     `name_basis` is `stated` if a file names the node, and `assumed` if the name comes only from a path. Such a name is
     a `placeholder` if the members of the cluster are known by other names. A placeholder is not counted as a member.
+    `year_sources` are values of `YearSource`. The one that dates the most lines comes first.
     """
 
     name: str
@@ -288,6 +330,7 @@ class NodeInfo(Struct, frozen=True):
     coverage: tuple[tuple[Instant, Instant], ...] = ()
     last_line: Evidence | None = None
     name_basis: str = ""
+    year_sources: tuple[str, ...] = ()
 
 
 class Group(Struct, frozen=True):
@@ -328,6 +371,7 @@ class NodeClock(Struct, frozen=True):
     offset_s: float = 0.0
     error_s: float = 0.0
     offsets: tuple[ClockOffset, ...] = ()
+    year_sources: tuple[str, ...] = ()
 
 
 class Timeline(Struct, frozen=True):

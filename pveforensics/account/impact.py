@@ -144,7 +144,7 @@ def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Inte
 
 def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
     at_end = index.case.at_end
-    if finding.id not in at_end.ongoing:
+    if finding.id not in at_end.ongoing or finding.impact.effect == "unknown":
         return False
     if finding.impact.effect not in ("down", "hung"):
         return True

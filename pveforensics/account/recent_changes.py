@@ -37,7 +37,7 @@ def _most_relevant(index: CaseIndex, recent: list[tuple[Instant, Change]], perio
     detail = f"This was logged {'first ' if len(same) > 1 else ''}at {first.utc_words()}"
     detail += f", on {nodes}." if nodes else "."
     if others := len(recent) - len(same):
-        detail += f" The logs show {count_words(others, 'more change')} in {period}."
+        detail += f" The logs show at least {count_words(others, 'more change')} in {period}."
     return KeyFact("changes", as_sentence(change.what), detail, evidence=change.evidence[:1])
 
 
@@ -51,4 +51,4 @@ def _no_change(index: CaseIndex, period: str) -> KeyFact:
     missing = [name for name, parts in _LOGS_OF_CHANGES.items() if not any(part in kinds for part in parts)]
     if missing:
         return KeyFact("changes", "Unknown.", f"The bundle has no {' or '.join(missing)} logs.")
-    return KeyFact("changes", "None found.", f"The package and task logs show no change in {period}.")
+    return KeyFact("changes", "None found.", f"No change in {period} was detected in the package and task logs.")

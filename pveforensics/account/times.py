@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from pveforensics.model import NodeInfo, Phrase, WallClock
+from pveforensics.model import NodeInfo, Phrase, WallClock, read_year_sources
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, load_zone
 from pveforensics.wording import date_words, is_same_day, time_words
 
@@ -13,21 +13,13 @@ Sentence = tuple[Phrase, ...]
 def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
     """Return the time zone of most nodes that have logs, or UTC if the bundle shows none."""
     seen = [node for node in nodes if node.in_bundle] or nodes
-    zones = Counter(node.timezone for node in seen if node.timezone and _has_stated_zone(node))
+    zones = Counter(node.timezone for node in seen if node.timezone and load_zone(node.timezone) is not None)
     zone = min(zones, key=lambda name: (-zones[name], name), default="UTC")
-    is_year_assumed = bool(seen) and all(map(_has_assumed_year, seen))
+    years = [main for node in seen for main in read_year_sources(node.year_sources, node.year_basis)[:1]]
+    is_year_assumed = bool(years) and all(source.is_assumed for source in years)
     if zone in ("Etc/UTC", "Etc/GMT"):
         zone = "UTC"
     return WallClock(zone, assumed=bool(seen) and not zones, year_assumed=is_year_assumed)
-
-
-def _has_assumed_year(node: NodeInfo) -> bool:
-    return any(word in node.year_basis for word in ("assum", "mtime", "(weak)"))
-
-
-def _has_stated_zone(node: NodeInfo) -> bool:
-    is_assumed = any(word in node.timezone_basis.lower() for word in ("assum", "default", "unknown"))
-    return not is_assumed and load_zone(node.timezone or "") is not None
 
 
 class TimePhrases:

@@ -121,6 +121,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         timezone=clock.timezone,
         timezone_basis=clock.timezone_basis,
         year_basis=clock.year_basis,
+        year_sources=clock.year_sources,
         clock_offset_s=clock.offset_s,
         clock_error_s=clock.error_s,
         clock_offsets=clock.offsets,

@@ -93,6 +93,7 @@ class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     timezone: str | None = None
     timezone_basis: str = ""
     year_basis: str = ""
+    year_sources: list[str] = []
     clock_offset_s: float = 0.0
     clock_error_s: float = 0.0
     clock_offsets: list[ClockOffset] = []

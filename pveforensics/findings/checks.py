@@ -12,6 +12,7 @@ from pveforensics.findings.components import COMPONENT_SIGNS, find_components
 from pveforensics.findings.context import CannotTell, describe_missing_input
 from pveforensics.findings.index import FactIndex
 from pveforensics.findings.rule_run import RuleRun
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Check, Facts, Finding, Outcome, join_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import clauses
@@ -21,7 +22,8 @@ from pveforensics.wording import sort_names
 _TABLES = read_table(__file__, "checks.toml")
 _CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as a possible one.
 _GENERAL_COMPONENTS = ("", "cluster")
-_LOGGED_WITHOUT_FINDING = "Matching messages were logged, but do not amount to a finding"
+_LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
+_ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
 
@@ -38,11 +40,17 @@ def write_checks(
         passed, unproven = _pass_where_provable(rule, checked, index)
         rows += passed
         reasons.update(unproven)
-    rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in sorted(reasons))
+    unchecked = sorted(reasons.keys() - _nodes_with_result(findings))
+    rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in unchecked)
     if rows:
         return rows
     reason = "No data for this check was identified" if index.nodes else "No log of any node was identified"
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
+
+
+def _nodes_with_result(findings: Sequence[Finding]) -> set[str]:
+    """Return the nodes for which a rule with these findings has run. A row without a node would deny any finding."""
+    return {"", UNKNOWN_NODE}.union(*(finding.nodes for finding in findings)) if findings else set()
 
 
 def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
@@ -57,22 +65,35 @@ def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
     return None
 
 
-def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun) -> tuple[Check, ...]:
-    """Return the rows of a rule. It does not pass if the messages that its first step looks for were logged."""
-    has_passed = any(check.outcome is Outcome.CLEAR for check in checks)
-    if not (has_passed and _is_qualified(rule) and _has_messages(rule.find[0].clause, run)):
+def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matched: bool) -> tuple[Check, ...]:
+    """Return the rows of a rule. It passes only if the bundle has nothing of what its first step looks for."""
+    if not _is_qualified(rule):
         return tuple(checks)
-    withheld = Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
-    return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
+    outcomes = {check.outcome for check in checks}
+    if Outcome.CLEAR in outcomes and (has_matched or _is_in_logs(rule.find[0].clause, run.index)):
+        withheld = Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
+        return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
+    if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(_TABLES["task_checks"].get(rule.id, ()), run.index):
+        return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
+    return tuple(checks)
 
 
-def _has_messages(clause: Clause, run: RuleRun) -> bool:
-    """Return whether messages that a clause looks for were logged, however few. A state or a setting is no message."""
-    if isinstance(clause, clauses.AnyClause):
-        return any(_has_messages(part, run) for part in clause.parts)
+def _is_in_logs(clause: Clause, index: FactIndex) -> bool:
+    """Return whether any node logged what a clause is about, whatever its fields, count, duration or outcome."""
+    if isinstance(clause, clauses.AnyClause | clauses.AllClause):
+        return any(_is_in_logs(part, index) for part in clause.parts)
     if isinstance(clause, clauses.ThresholdClause):
-        return bool(run.first_matches(clause.inner).matches)
-    return isinstance(clause, clauses.EventClause) and bool(run.first_matches(clause).matches)
+        return _is_in_logs(clause.inner, index)
+    if isinstance(clause, clauses.EventClause):
+        return _has_events(set(clause.kinds).difference(_TABLES["general_kinds"]), index)
+    if isinstance(clause, clauses.StateClause) and not clause.shown_by:
+        states = set(clause.states).difference(_TABLES["general_kinds"])
+        return any(facts.dated or facts.undated for state in states for facts in index.states.of_kind(state, None))
+    return False
+
+
+def _has_events(kinds: Iterable[str], index: FactIndex) -> bool:
+    return any(facts.dated or facts.undated for kind in kinds for facts in index.events.of_kind(kind, None))
 
 
 def _has_unfinished_backup(index: FactIndex) -> bool:
@@ -103,6 +124,8 @@ def qualify_checks(
             row = Check(rule.id, Outcome.NOT_APPLICABLE, reason)
         elif check.outcome is Outcome.CLEAR and (opposite := _find_opposite(rule, ranked, by_id)):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {opposite.title}")
+        elif check.outcome is Outcome.COULD_NOT_CHECK and (answer := _find_answer(rule, check.node, ranked, by_id)):
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {answer.title}")
         rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
     return tuple(dict.fromkeys(rows))
 
@@ -144,6 +167,15 @@ def _find_opposite(rule: Rule, findings: Sequence[Finding], rules: Mapping[str, 
     opposites += (finding for finding in findings if finding.class_ in overlapping)
     opposites += (finding for finding in findings if rule.class_ in _TABLES["causes"].get(_claimed_cause(finding), ()))
     return next(iter(opposites), None)
+
+
+def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapping[str, Rule]) -> Finding | None:
+    """Return a finding of another rule on the same subject and node, next to which "not run" would read as a denial."""
+    if not _is_qualified(rule) or rule.class_ in _TABLES["independent_classes"] or not _needs_log(rule.find[0].clause):
+        return None
+    others = (finding for finding in findings if finding.rule != rule.id and (not node or node in finding.nodes))
+    subject = (rule.class_, rule.component)
+    return next((finding for finding in others if (finding.class_, rules[finding.rule].component) == subject), None)
 
 
 def _claimed_cause(finding: Finding) -> str:

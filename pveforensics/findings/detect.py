@@ -13,7 +13,7 @@ from pveforensics.findings.index import FactIndex, start_us
 from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
-from pveforensics.model import Benign, Check, Facts, Outcome, Verdicts, join_names
+from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Outcome, Verdicts, join_names
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
 from pveforensics.wording import count_words, sort_names
 
@@ -54,9 +54,16 @@ def apply_rules(
     return Verdicts(
         findings=tuple(findings),
         checks=qualify_checks((check for each in by_rule for check in each.checks), rules, findings, facts),
-        benign=tuple(row for each in by_rule for row in each.benign),
+        benign=_drop_disputed([row for each in by_rule for row in each.benign], findings),
         notes=tuple(note for each in by_rule for note in each.notes),
     )
+
+
+def _drop_disputed(benign: Sequence[Benign], findings: Sequence[Finding]) -> tuple[Benign, ...]:
+    """Return the benign messages that no finding cites as evidence of a problem."""
+    problems = (finding for finding in findings if finding.criticality is not Criticality.INFO)
+    cited = {(line.path, line.line) for finding in problems for line in finding.evidence}
+    return tuple(row for row in benign if cited.isdisjoint((line.path, line.line) for line in row.evidence))
 
 
 def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
@@ -73,7 +80,8 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     if not findings and (inconclusive := find_inconclusive_check(rule, run)):
         return Verdicts(checks=(inconclusive,), notes=tuple(notes))
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
-    return Verdicts(tuple(findings), checks=withhold_pass(rule, checks, run), notes=tuple(notes))
+    rows = withhold_pass(rule, checks, run, has_matched=bool(primaries.matches))
+    return Verdicts(tuple(findings), checks=rows, notes=tuple(notes))
 
 
 def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:

@@ -61,6 +61,14 @@ def add_stopwatch(findings: Sequence[Finding], facts: Facts) -> tuple[Finding, .
     )
 
 
+def is_on_time(measured_s: float | None, expected_s: Range) -> bool:
+    """Return whether a step took the expected time. Both are rounded as they are printed, so a reader can verify it."""
+    if measured_s is None:
+        return False
+    low, high = (round(edge) for edge in expected_s)
+    return low <= round(measured_s, 1 if measured_s < 10 else 0) <= high
+
+
 class _Stopwatch:
     """The dated events of a case by time, and its intervals by subject and state: of hundreds of fences each looks at what is near."""
 

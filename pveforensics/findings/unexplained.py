@@ -38,6 +38,7 @@ _MOST = 4_096
 
 _QUOTED_LINES = 30  # so few lines are no log: somebody has picked them
 _JUDGED = "task.end"  # tasks that ended in error have rules of their own: what those pass over is no news
+_QUOTE = re.compile(r"“([^”…]{20,})")  # A shorter quotation may be part of an unrelated message.
 _VARYING = re.compile(r"UPID:\S+|'[^']*'|\"[^\"]*\"|`[^`]*`|(?<![\w/])/[\w./@+-]+|\b(?=\w*\d)[\w.:-]+")
 
 
@@ -109,7 +110,14 @@ def find_unexplained_lines(
         kinds.values(),
         key=lambda group: (-max(alarm.weight for alarm in group), min(_us(alarm.event.at) for alarm in group)),
     )
-    return tuple(_row(group) for group in ranked)
+    return _rows_not_quoted(ranked, verdicts.findings)
+
+
+def _rows_not_quoted(groups: Iterable[Sequence[_Alarm]], findings: Iterable[Finding]) -> tuple[Event, ...]:
+    """Return a row for each kind of line, unless a finding quotes it. A finding can do that without citing the line."""
+    quotes = {quote for finding in findings for quote in _QUOTE.findall(finding.summary)}
+    rows = map(_row, groups)
+    return tuple(row for row in rows if not any(quote in row.fields["text"] for quote in quotes))
 
 
 def _find_alarms(

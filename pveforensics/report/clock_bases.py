@@ -1,6 +1,7 @@
 """Display names for where the time zone and the year of a node's timestamps come from."""
 
 from pveforensics.case import schema
+from pveforensics.model import YearSource, read_year_sources
 
 _ZONE_BASES = {
     "--timezone": "set with `--timezone`",
@@ -17,18 +18,14 @@ _ZONE_BASES = {
     "the other nodes' zone (weak)": "assumed from the other nodes",
 }
 
-_YEAR_BASES = {
-    "stated": "The timestamps include the year.",
-    "unknown": "The year of some timestamps is unknown.",
-    "--year": "Missing years were set with `--year`.",
-    "file time only": "Missing years were assumed from the modification time of the file.",
-    "file time": "Missing years were inferred from the modification time of the file.",
-    "rotation": "Missing years were inferred from the order of the rotated logs.",
-    "date in its name": "Missing years were inferred from a date in the file path.",
-    "first year after the kernel": "Missing years were assumed from the build date of the kernel.",
-    "first year after": "Missing years were assumed from other dates in the bundle.",
+_YEAR_SOURCES = {
+    YearSource.OPTION: "set with `--year`",
+    YearSource.PATH: "inferred from a date in the file path",
+    YearSource.OTHER_DATES: "inferred from other dates in the bundle",
+    YearSource.EARLIER_DATES: "assumed from earlier dates in the bundle",
+    YearSource.FILE_TIME: "assumed from the modification time of the file",
+    YearSource.KERNEL_BUILD: "assumed from the build date of the kernel",
 }
-"""Sentences by the beginning of `year_basis`. The first match counts."""
 
 
 def describe_time_zone(node: schema.Node) -> str:
@@ -42,8 +39,13 @@ def describe_time_zone(node: schema.Node) -> str:
 
 
 def describe_year(node: schema.Node) -> str:
-    """Return a sentence with the source of the year, or nothing if the node has no log."""
-    if not node.year_basis:
-        return ""
-    sentences = (sentence for basis, sentence in _YEAR_BASES.items() if node.year_basis.startswith(basis))
-    return next(sentences, f"Missing years were inferred from other dates in the bundle ({node.year_basis}).")
+    """Return the sources of the year, or nothing if the node has no dated log."""
+    sources = read_year_sources(node.year_sources, node.year_basis)
+    if sources == (YearSource.STATED,):
+        return "The timestamps include the year."
+    ways = [_YEAR_SOURCES[source] for source in sources if source in _YEAR_SOURCES]
+    scope = "Depending on the file, missing" if len(ways) > 1 else "Missing"
+    sentences = [f"{scope} years were {' or '.join(ways)}."] if ways else []
+    if YearSource.UNKNOWN in sources:
+        sentences.append("The year of some timestamps is unknown.")
+    return " ".join(sentences)

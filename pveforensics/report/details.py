@@ -1,13 +1,14 @@
 """The folds under "Details" that are plain lists. Each states its result in one line while it is closed."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.findings.stopwatch import is_on_time
 from pveforensics.grouping import group_by_key
-from pveforensics.model import NotRead, join_names
+from pveforensics.model import REMARK, NotRead, join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.clock_bases import describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
@@ -20,7 +21,6 @@ from pveforensics.wording import count_words, guest_label, sort_names
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})
 _MOST_GUESTS = 20
-_REMARK = "note: "  # Marks an entry of `not_read` that is only a remark on a file.
 
 
 class Row(NamedTuple):
@@ -49,18 +49,11 @@ def fencing_timing(report: ReportContent) -> Fold:
     timed = [finding for finding in findings if finding.stopwatch]
     rows = [_timing_row(each, step, names_node=len(timed) > 1) for each in timed for step in each.stopwatch]
     measured = [step for each in timed for step in each.stopwatch if step.measured_s is not None]
-    result = f"{sum(map(_is_on_time, measured))} of {count_words(len(measured), 'measured step')} as expected"
+    on_time = sum(is_on_time(step.measured_s, step.expected_s) for step in measured)
+    result = f"{on_time} of {count_words(len(measured), 'measured step')} as expected"
     if len(rows) > len(measured):
         result += f"; {len(rows) - len(measured)} could not be measured"
     return Fold("fencing-timing", "Fencing timing", result, rows if measured else [])
-
-
-def _is_on_time(step: schema.Measure) -> bool:
-    """Return whether a measured step is inside its range, with both rounded as they are printed."""
-    low, high = (round(edge) for edge in step.expected_s)
-    if step.measured_s is None:
-        return False
-    return low <= round(step.measured_s, 1 if step.measured_s < 10 else 0) <= high
 
 
 def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bool) -> Row:
@@ -68,7 +61,7 @@ def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bo
     expected = f"{low} s" if low == high else f"{low} to {high} s"
     text = f"Not measured (expected: {expected})."
     if step.measured_s is not None:
-        verdict = "" if _is_on_time(step) else " This is outside the expected range."
+        verdict = "" if is_on_time(step.measured_s, step.expected_s) else " This is outside the expected range."
         text = f"Measured {duration_words(step.measured_s)} (expected: {expected}).{verdict}"
     node = f" ({join_names(finding.nodes)})" if names_node and finding.nodes else ""
     return Row(f"{step.step}{node}:", f"{text} {as_sentence(step.note)}".strip(), near=time_us(finding.start))
@@ -101,10 +94,20 @@ def causes_ruled_out(report: ReportContent) -> Fold:
 
 
 def checks_passed(report: ReportContent) -> Fold:
-    """Return the checks that applied and found nothing."""
-    checks = [check for check in report.doc.checks if check.outcome == "clear"]
-    rows = [Row(f"{name}:", names) for name, names in _checks_by_class(checks)]
+    """Return the checks that applied and found nothing. Those that were not run for some nodes name these nodes."""
+    not_run = group_by_key((each.rule, each.node) for each in report.doc.checks if each.outcome == "could_not_check")
+    clear = (check for check in report.doc.checks if check.outcome == "clear")
+    # A check whose exception has no name appears only under "Checks not run".
+    checks = [check for check in clear if {"", UNKNOWN_NODE}.isdisjoint(not_run.get(check.rule, ()))]
+    by_exception = group_by_key((join_names(sort_names(not_run.get(each.rule, ())), None), each) for each in checks)
+    rows = [Row(f"{name}:", names) for name, names in _checks_by_class(by_exception.pop("", []))]
+    rows += (
+        Row(f"Not run for {nodes}, and passed for the other nodes:", items=_list_by_class(members))
+        for nodes, members in sorted(by_exception.items())
+    )
     result = f"{_count_checks(checks)} found nothing in the files provided"
+    if partial := sum(map(len, by_exception.values())):
+        result += f"; {partial} of them could not be run for every node"
     limit = Row(text="A passed check means only that the messages or settings that it looks for were not found.")
     return Fold("checks-passed", "Checks passed", result, [limit, *rows] if rows else [])
 
@@ -114,7 +117,8 @@ def checks_not_run(report: ReportContent) -> Fold:
     checks = [check for check in report.doc.checks if check.outcome == "could_not_check"]
     by_reason = group_by_key((check.reason, check) for check in checks)
     rows = [
-        Row(capitalize(as_sentence(reason)), items=[": ".join(each) for each in _checks_by_class(members)])
+        # A reason is already capitalized, unless it begins with the name of a file.
+        Row(f"{reason.rstrip('.')}.", items=_list_by_class(members))
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
     return Fold(
@@ -124,6 +128,10 @@ def checks_not_run(report: ReportContent) -> Fold:
 
 def _count_checks(checks: Iterable[schema.Check]) -> str:
     return count_words(len({check.rule for check in checks}), "check")
+
+
+def _list_by_class(checks: Iterable[schema.Check]) -> list[str]:
+    return [": ".join(each) for each in _checks_by_class(checks)]
 
 
 def _checks_by_class(checks: Iterable[schema.Check]) -> list[tuple[str, str]]:
@@ -244,15 +252,16 @@ def sources(report: ReportContent) -> Fold:
     """Return the files that could not be read, the notes, how the clocks were read, and the files that were."""
     doc = report.doc
     # A file that is both a log and command output has two entries.
-    files = group_by_key((source.path, source) for source in doc.sources).values()
+    by_path = group_by_key((source.path, source) for source in doc.sources)
+    files = by_path.values()
     dated = {source.node for source in doc.sources if source.first}
     damaged = [each for each in doc.not_read if each.damage]
     rows = [
-        *map(_not_read_row, damaged),
+        *(_not_read_row(each, by_path) for each in damaged),
         *(Row("Note:", as_sentence(note)) for note in doc.notes),
         *(_clock_row(node) for node in doc.nodes if node.coverage or node.name in dated),
         *map(_source_row, files),
-        *(_not_read_row(each) for each in doc.not_read if not each.damage),
+        *(_not_read_row(each, by_path) for each in doc.not_read if not each.damage),
     ]
     result = f"{count_words(len(files), 'file')}, {count_words(sum(map(_count_lines, files)), 'line')}"
     if damaged:
@@ -260,9 +269,9 @@ def sources(report: ReportContent) -> Fold:
     return Fold("sources", "Sources", result, rows)
 
 
-def _not_read_row(entry: NotRead) -> Row:
-    if entry.reason.startswith(_REMARK):
-        return Row("Note:", f"({entry.reason.removeprefix(_REMARK)})", entry.path)
+def _not_read_row(entry: NotRead, used: Container[str]) -> Row:
+    if entry.reason.startswith(REMARK) or (entry.path in used and not entry.damage):
+        return Row("Note:", f"({entry.reason.removeprefix(REMARK)})", entry.path)
     return Row("Reading problem:" if entry.damage else "Not read:", f"({entry.reason})", entry.path)
 
 

@@ -15,7 +15,7 @@ from pveforensics.bundle.member import HEAD, BundleMember, ReadJob
 from pveforensics.bundle.stream import SizeAndHash
 from pveforensics.bundle.unpack import read_deferred_file
 from pveforensics.errors import InputError
-from pveforensics.model import BundleInfo, NotRead
+from pveforensics.model import REMARK, BundleInfo, NotRead
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.documents import read_document, score_document
 from pveforensics.sources.documents.containers import (
@@ -154,8 +154,8 @@ def read_sources(
         document for reading in readings for document in (reading.document, *reading.parts) if document is not None
     )
     skipped = [reading.skipped for reading in readings if reading.skipped is not None]
-    skipped += [NotRead(scan.path, problem) for scan in scans for problem in scan.problems]
-    skipped += [NotRead(document.path, problem) for document in documents for problem in document.problems]
+    skipped += [_describe_problem(scan.path, problem) for scan in scans for problem in scan.problems]
+    skipped += [_describe_problem(document.path, problem) for document in documents for problem in document.problems]
     if not scans and not documents:
         names = ", ".join(info.name for info in bundle.infos)
         example = next((f" ({each.path}: {each.reason})" for each in (*bundle.not_read, *more, *skipped)), "")
@@ -198,6 +198,11 @@ def _parts_of_nodes(member: TextMember) -> Iterator[TextMember]:
         yield MadeMember(path, part, member.mtime, node or member.node_hint)
     if not parts:
         yield member
+
+
+def _describe_problem(path: str, problem: str) -> NotRead:
+    """A remark on how a file was read does not make it a damaged file."""
+    return NotRead(path, problem, damage=not problem.startswith(REMARK))
 
 
 def _try_to_read(path: str, read: Callable[[], _MemberReading]) -> _MemberReading:
@@ -350,7 +355,9 @@ class _MemberReader:
                 if len(start) < LONGEST_DOCUMENT
                 else "larger than the limit for configuration files and command output"
             )
-            return _MemberReading(skipped=NotRead(stored.path, next(iter(problems), reason), damage=False))
+            return _MemberReading(
+                skipped=NotRead(stored.path, next(iter(problems), reason).removeprefix(REMARK), damage=False)
+            )
         if scan is not None:
             scan = replace(heed_words_above(scan, head), problems=(*scan.problems, *problems))
         elif document is not None:

@@ -173,8 +173,12 @@ def _node_clocks(
 ) -> dict[str, NodeClock]:
     """How each node's stamps were read. Offsets between the nodes' clocks are not measured yet: 0, as the contract says."""
     bases: dict[str, Counter[str]] = defaultdict(Counter)
+    sources: dict[str, Counter[str]] = defaultdict(Counter)
     for scan in scans:
-        bases[naming.node_of_path.get(scan.path, "unknown")][books[scan.path].basis or "unknown"] += max(scan.lines, 1)
+        node, book = naming.node_of_path.get(scan.path, "unknown"), books[scan.path]
+        bases[node][book.basis or "unknown"] += max(scan.lines, 1)
+        if book.places:  # A log without dates says nothing about the year.
+            sources[node][book.source.value] += max(scan.lines, 1)
     clocks = {}
     for node in dict.fromkeys((*naming.nodes, *bases)):
         zone = zoned.of_node.get(node, NodeZone())
@@ -182,7 +186,8 @@ def _node_clocks(
         year_basis = (
             min(inferred, key=lambda basis: (-inferred[basis], basis)) if inferred else STATED if bases[node] else ""
         )
-        clocks[node] = NodeClock(None if zone.assumed else zone.name, zone.basis, year_basis)
+        ranked = tuple(source for source, _ in sources[node].most_common())
+        clocks[node] = NodeClock(None if zone.assumed else zone.name, zone.basis, year_basis, year_sources=ranked)
     return clocks
 
 

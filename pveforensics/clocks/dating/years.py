@@ -21,6 +21,7 @@ from pveforensics.clocks.dating.file_stamps import (
     local_us_with_year,
     stamps_in_order,
 )
+from pveforensics.model import YearSource
 from pveforensics.sources.readings import ScannedLog, TimeHint, WrittenStamp
 from pveforensics.timebase import DAY, SECOND, local_us
 
@@ -37,6 +38,7 @@ class StampYears(Struct, frozen=True):
     lines: tuple[int, ...] = ()
     places: tuple[int | None, ...] = ()
     basis: str = STATED
+    source: YearSource = YearSource.STATED
 
     def at(self, line: int, stamp: WrittenStamp) -> int | None:
         """Local microseconds of a stamp on a line (or of a later line of the same storm); None if its year is unknown."""
@@ -87,6 +89,7 @@ class _YearWalk(Struct):
     known: dict[int, tuple[int, str]]
     places: list[int | None]
     basis: str = ""
+    source: YearSource = YearSource.UNKNOWN
 
 
 def infer_years(
@@ -108,7 +111,8 @@ def infer_years(
             walk = _YearWalk(scan, marks, _known_places(scan, marks), [None] * len(marks))
             node = dates.of_node.get(node_of_path.get(scan.path, ""), NewestDate())
             _walk_file(walk, *_place_of_last_stamp(walk, newer, node, dates.of_all, stated_year))
-            books[scan.path] = StampYears(tuple(mark.line for mark in marks), tuple(walk.places), walk.basis)
+            lines = tuple(mark.line for mark in marks)
+            books[scan.path] = StampYears(lines, tuple(walk.places), walk.basis, walk.source)
             if any(at is not None for at in walk.places):
                 newer = walk
     return books
@@ -150,11 +154,11 @@ def _dated_by(hint: TimeHint, at: int, marks: Sequence[StampAtLine]) -> tuple[in
 
 def _place_of_last_stamp(
     walk: _YearWalk, newer: _YearWalk | None, node: NewestDate, bundle: NewestDate, stated_year: int | None
-) -> tuple[int | None, str]:
+) -> tuple[int | None, str, YearSource]:
     """The place of the file's last yearless stamp, from what lies outside the file, and what says so."""
     last = next((mark.stamp for mark in reversed(walk.marks) if has_no_year(mark.stamp)), None)
     if last is None:
-        return None, STATED
+        return None, STATED, YearSource.STATED
     mtime = file_time_us(walk.scan.mtime)
     by_time = nearest_year(last, mtime) if mtime is not None else None
     fits = by_time is not None and mtime is not None and abs(by_time - mtime) <= SLACK_US
@@ -162,44 +166,68 @@ def _place_of_last_stamp(
         first = next(at for at in newer.places if at is not None)
         at = latest_before(last, first + SLACK_US)
         if fits and by_time is not None and (at is None or by_time < at):
-            return by_time, "rotation and file time"
-        return at, "rotation and file time" if fits else f"rotation ({newer.basis})"
+            return by_time, "rotation and file time", _source_of_file_time(by_time, bundle)
+        return at, "rotation and file time" if fits else f"rotation ({newer.basis})", _source_of_rotated(newer)
     if fits:
-        return by_time, "file time"
+        return by_time, "file time", _source_of_file_time(by_time, bundle)
     if (named := date_in_path_us(walk.scan.path)) is not None:
-        return nearest_year(last, named), "date in its name"
+        return nearest_year(last, named), "date in its name", YearSource.PATH
     for dated, whose in ((node, "of the node"), (bundle, "of the bundle")):
         if dated.newest is not None:
-            return latest_before(last, dated.newest + MONTHS_US), f"newest date {whose}: {dated.what}"
+            return (
+                latest_before(last, dated.newest + MONTHS_US),
+                f"newest date {whose}: {dated.what}",
+                YearSource.OTHER_DATES,
+            )
     if stated_year is not None:
         new_year = local_us(stated_year + 1, 1, 1) or 0
-        return latest_before(last, new_year - 1), "--year"  # of a 29 February perhaps a year before
+        return latest_before(last, new_year - 1), "--year", YearSource.OPTION  # 29 February may be earlier.
     if node.bound is not None or bundle.bound is not None:
         bound = max(node.bound or 0, bundle.bound or 0)
         # a unit has been `failed since` the very moment of a line
         beside = (nearest_year(mark.stamp, bound) for mark in walk.marks if has_no_year(mark.stamp))
         if any(at is not None and abs(at - bound) <= 2 * SECOND for at in beside):
-            return nearest_year(last, bound), "a date given for one of its lines"
-        return earliest_after(last, bound - SLACK_US), "first year after the dates given (weak)"
+            return nearest_year(last, bound), "a date given for one of its lines", YearSource.OTHER_DATES
+        return (
+            earliest_after(last, bound - SLACK_US),
+            "first year after the dates given (weak)",
+            YearSource.EARLIER_DATES,
+        )
     built = max(node.built or 0, bundle.built or 0)
     if mtime is not None and mtime > built:
-        return latest_before(last, mtime + SLACK_US), WEAK
+        return latest_before(last, mtime + SLACK_US), WEAK, YearSource.FILE_TIME
     return (
-        (earliest_after(last, built - SLACK_US), "first year after the kernel was built (weak)")
+        (
+            earliest_after(last, built - SLACK_US),
+            "first year after the kernel was built (weak)",
+            YearSource.KERNEL_BUILD,
+        )
         if built
-        else (None, "")
+        else (None, "", YearSource.UNKNOWN)
     )
 
 
-def _walk_file(walk: _YearWalk, head: int | None, basis: str) -> None:
+def _source_of_file_time(at: int | None, bundle: NewestDate) -> YearSource:
+    """The year of a file's modification time is only assumed, unless a date in the bundle agrees with it."""
+    is_confirmed = at is not None and bundle.newest is not None and abs(at - bundle.newest) <= MONTHS_US
+    return YearSource.OTHER_DATES if is_confirmed else YearSource.FILE_TIME
+
+
+def _source_of_rotated(newer: _YearWalk) -> YearSource:
+    """The year of a rotated log is as certain as that of the next newer file."""
+    return YearSource.OTHER_DATES if newer.source is YearSource.STATED else newer.source
+
+
+def _walk_file(walk: _YearWalk, head: int | None, basis: str, source: YearSource) -> None:
     """Fill the places: backwards from every known mark and from the head, forwards behind the last known one."""
     last, bound = len(walk.marks) - 1, head
-    walk.basis = basis
+    walk.basis, walk.source = basis, source
     if walk.known:
         inferred = [source for _, source in walk.known.values() if source != STATED] or [
             "neighbouring stamps with a year"
         ]
         walk.basis = inferred[-1] if any(has_no_year(mark.stamp) for mark in walk.marks) else STATED
+        walk.source = YearSource.STATED if walk.basis == STATED else YearSource.OTHER_DATES
         last = max(walk.known)
         bound = walk.known[last][0]
         _forwards(walk, last, bound)

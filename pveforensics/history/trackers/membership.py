@@ -129,7 +129,14 @@ def _missed_by_votes(view: TimelineIndex) -> Iterator[Interval]:
         else:
             counted = {"votes": str(votes), "expected": str(expected), "needed": last.fields.get("quorum", "")}
             fields = {**counted, "count": str(expected - votes)}
-            yield Interval(f"node:{last.node}", "short_of_votes", last.at, None, fields, last.evidence)
+            yield Interval(f"node:{last.node}", "short_of_votes", last.at, None, fields, _lines_of_votes(last))
+
+
+def _lines_of_votes(dump: Snapshot) -> tuple[Evidence, ...]:
+    """Return the lines of a quorum status that show the total and the expected votes."""
+    names = (name for name in ("total", "expected_votes") if f"{name}_line" in dump.fields)
+    rows = [{"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]} for name in names]
+    return lines_of_rows(dump, *rows) or dump.evidence
 
 
 @remembered

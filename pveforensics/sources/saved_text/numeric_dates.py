@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Self
 
+from pveforensics.model import REMARK
 from pveforensics.sources.saved_text.line_changes import LARGEST_DOCUMENT, RecordChange, share_of_lines
 
 _DATE = re.compile(
@@ -52,7 +53,7 @@ class NumericDates(RecordChange):
         day_first = _tell_order(dates, self._mtime)
         self.problems = ()
         if day_first is None:
-            problem = f"dates such as {dates[0][0]} were read as month, day, year, but the day may come first"
+            problem = f"{REMARK}dates such as {dates[0][0]} were read as month, day, year, but the day may come first"
             self.problems = (f"{problem}; if it does, provide the log with dates such as 2026-12-31",)
         for line in itertools.chain(start, source):
             yield _DATE.sub(lambda found: _write_date(found, day_first=bool(day_first)), line)

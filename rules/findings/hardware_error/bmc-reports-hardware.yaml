@@ -13,7 +13,7 @@ course: fault
 criticality: medium
 severity_reason: "a component failed or is outside its limits"
 confidence: 0.9
-check: "Hardware faults reported by the BMC"
+check: "BMC alerts forwarded to the system log"
 component: bmc
 per: node
 merge: 1h

@@ -2,7 +2,7 @@ id: qdevice-without-vote
 class: misconfiguration
 title: "The QDevice does not vote for {node}"
 summary: "`pvecm status`[[ on {node}]] shows the QDevice as registered but not voting (NV). Without its vote, the loss of a node can cost the cluster its quorum."
-check: "Vote of the QDevice"
+check: "QDevice vote for the local node in pvecm status"
 component: qdevice
 course: fault
 headline:

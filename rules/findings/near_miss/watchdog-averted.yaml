@@ -1,6 +1,6 @@
 id: watchdog-averted
 class: near_miss
-check: "Watchdog expiry warnings"
+check: "Watchdog expiry warnings without a reset"
 component: ha
 title: "The watchdog[[ on {node}]] almost expired"
 summary: "watchdog-mux[[ on {node}]] warned[[ at {close.start}]] that the watchdog was about to expire. It was updated in time."

@@ -12,7 +12,7 @@ headline:
 phrases:
   seen.fields.count: {"1": "One vote was", "2": "Two votes were", "3": "Three votes were", "4": "Four votes were", "5": "Five votes were", "6": "Six votes were", "7": "Seven votes were"}
 criticality: medium
-severity_reason: "the cluster is quorate, but has fewer votes to spare"
+severity_reason: "the cluster is quorate, but not all of its votes are present"
 confidence: 0.9
 course: outage
 per: node

@@ -140,3 +140,25 @@ def test_the_backup_check_does_not_pass_while_a_backup_has_no_result():
     start, end = (replace(event(kind, second=5), fields=fields) for kind in ("task.start", "task.end"))
     assert outcomes(rule, facts(start)) == [Outcome.COULD_NOT_CHECK]
     assert outcomes(rule, facts(start, end)) == [Outcome.CLEAR]
+
+
+@pytest.mark.parametrize("where", ["", ", where: {outcome: averted}"])
+def test_a_check_does_not_pass_if_its_state_occurred_with_another_outcome(where):
+    first = f"{{as: x, state: node.watchdog_expiring{where}}}"
+    find = f"find: [{first}, {{as: y, event: other}}]\n"
+    rule = replace(parsed(HEAD + "confidence: 0.9\n" + find, PARSERS["findings"]), check="Warnings")
+    expiring = replace(span("node:beta", "watchdog_expiring", 5), fields={"outcome": "reset"})
+    assert outcomes(rule, facts(expiring)) == [Outcome.NOT_APPLICABLE]
+    assert outcomes(rule, facts()) == [Outcome.CLEAR]
+
+
+def test_a_check_is_not_listed_as_not_run_next_to_a_finding_on_its_subject():
+    other = parsed(HEAD + "confidence: 0.9\nfind: [{as: x, event: other}]\n", PARSERS["findings"])
+    excerpt = facts(event("other", second=5), coverage=[], nodes=("alpha",))
+    assert outcomes(NAMED, excerpt) == [Outcome.COULD_NOT_CHECK]
+    assert outcomes(NAMED, excerpt, replace(other, id="other")) == [Outcome.NOT_APPLICABLE]
+
+
+def test_a_task_check_is_not_listed_as_not_run_next_to_such_a_task():
+    tasks = facts(event("migration.finished", second=5), coverage=[], nodes=("alpha",))
+    assert outcomes(replace(NAMED, id="migration-failed"), tasks) == [Outcome.NOT_APPLICABLE]
