@@ -142,6 +142,10 @@ class Event(Struct, frozen=True):
         )
 
 
+LAPSED_AT = "lapsed_at"
+"""The field of an open interval whose messages stopped too early: the time of the last one, in microseconds."""
+
+
 class Interval(Struct, frozen=True):
     """A state that held for a subject. An edge that nothing shows is None, never a guess.
 
@@ -543,6 +547,7 @@ class Ending(enum.StrEnum):
     SILENCE = "silence"  # It is the last message, and the log continues without another.
     INTERRUPTED = "interrupted"  # The node or daemon that reported it stopped.
     LAST_MESSAGE = "last_message"  # It is the last message, and nothing is known about the time after it.
+    LAPSED = "lapsed"  # A repeating message stopped, but the log after it is too sparse or short to show a recovery.
 
 
 class Headline(Struct, frozen=True):

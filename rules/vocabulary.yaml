@@ -130,7 +130,7 @@ states:
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable named_by data_errors}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}

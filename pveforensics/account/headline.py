@@ -73,7 +73,9 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
         return _when_node_ended(index, group, starts, times)
     if _is_one_outage(group):
         seconds = ends[-1].seconds_since(starts[0])
-        return (*times.at("at", starts[0]), Phrase(f" for {duration_words(seconds)}", strong=True))
+        # A storage failure is first logged when a request times out, so it began earlier.
+        bound = "at least " if group[0].class_ == "storage_failure" else ""
+        return (*times.at("at", starts[0]), Phrase(f" for {bound}{duration_words(seconds)}", strong=True))
     is_repeated = any(each.intermittent for each in group)
     return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
 

@@ -37,11 +37,16 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
         else:
             row = _row_of_findings(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
-    return [_with_duration(row, index.end) for row in rows if row.evidence]
+    return [_with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
 
 
 def _name_of(index: CaseIndex, guest: str) -> str:
     return index.case.history.guest_names.get(guest, "")
+
+
+def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
+    """Return up to when an ongoing effect is shown. Only the log that reports a hang can show that it persists."""
+    return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
 
 
 def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:

@@ -23,6 +23,7 @@ _WATCHDOG_EVENTS: dict[str, _Sentences] = {
 }
 _LOST_LOCK = ("The LRM on {} reported the loss of its lock", "The LRMs on {} reported the loss of their locks")
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
+_NEARFULL = ("Ceph warned of low space",) * 2
 _BOOTED = ("{} was booting", "{} were booting")
 _QUORATE = ("{} had quorum again",) * 2
 _REJOINED = ("{} rejoined the cluster",) * 2
@@ -52,6 +53,16 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
                 yield from steps.fence()
             yield from steps.comeback()
     yield from _guest_starts(index, view)
+    yield from _space_warnings(index, view)
+
+
+def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    """Yield the first nearfull warning of a Ceph cluster that later filled up."""
+    for finding in view.findings:
+        warnings = (each for node in finding.nodes for each in index.intervals(f"ceph:health@{node}", "nearfull"))
+        cited = next((each for each in warnings if each.evidence and each.evidence[0] in finding.evidence), None)
+        if cited is not None and cited.start is not None:
+            yield Milestone(cited.start, _NEARFULL, finding, cited.evidence[0], cited.node)
 
 
 class _NodeSteps:

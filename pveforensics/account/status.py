@@ -6,7 +6,7 @@ from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, Status
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, Instant
 
 _SILENCE_US = 10 * MINUTE
 """Messages that repeat during an outage have stopped once the log continues for this long without one."""
@@ -21,13 +21,18 @@ def has_recovered(index: CaseIndex, finding: Finding) -> bool:
         return _have_nodes_returned(index, finding) if is_about_nodes else _have_guests_restarted(index, finding)
     if finding.ending is Ending.RECOVERY:
         return True
-    if finding.course is Course.FAULT or finding.end is None:
+    if finding.course is Course.FAULT or finding.end is None or finding.ending is Ending.LAPSED:
         return False
     if finding.ending is Ending.INTERRUPTED:
         return _have_nodes_returned(index, finding)
-    log_ends = [index.log_ends.get(node) for node in finding.nodes]
-    is_silent_since = all(end is not None and end.us - finding.end.us >= _SILENCE_US for end in log_ends)
-    return finding.ending is Ending.SILENCE or (bool(log_ends) and is_silent_since)
+    is_silent_since = all(_does_log_continue(index, node, finding.end) for node in finding.nodes)
+    return finding.ending is Ending.SILENCE or (bool(finding.nodes) and is_silent_since)
+
+
+def _does_log_continue(index: CaseIndex, node: str, since: Instant) -> bool:
+    """Return whether the node's log goes on without a gap, which would hide further messages."""
+    spans = index.nodes[node].coverage if node in index.nodes else ()
+    return any(start.us <= since.us and end.us - since.us >= _SILENCE_US for start, end in spans)
 
 
 def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:

@@ -176,7 +176,7 @@ class _StepRanking:
             return False
         if finding.course is Course.EVENT:
             return haste == "off" and bool(finding.guests) and self._running.issuperset(finding.guests)
-        if finding.end is None:
+        if finding.end is None or finding.ending is Ending.LAPSED:
             return False
         if finding.course is Course.FAULT:
             return finding.ending is Ending.RECOVERY

@@ -2,11 +2,13 @@
 
 from collections.abc import Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import RuleContext, moment_of
 from pveforensics.findings.index import FactMatch
-from pveforensics.model import Course, Ending, Evidence
+from pveforensics.model import LAPSED_AT, Course, Ending, Evidence
 from pveforensics.rulepack.clauses import Rule, SnapshotClause
 from pveforensics.timebase import MINUTE, Instant
 
@@ -29,6 +31,8 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         is_ended_by_later_step = rule.end.name != first_step.name
     elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
+    if end is None and rule.course is Course.OUTAGE and LAPSED_AT in match.fields and match.start is not None:
+        return replace(match.start, us=int(match.fields[LAPSED_AT])), Ending.LAPSED
     if end is None:
         # Lines without timestamps can show a recovery by their order alone.
         is_undated_recovery = match.start is None and match.fields.get("closed_by") in ("up", "gained")

@@ -9,12 +9,13 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.incidents.links import time_order
+from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
-from pveforensics.model import Finding, join_names
+from pveforensics.model import Ending, Finding, join_names
 from pveforensics.rulepack.clauses import MergeRule, Rule, StateClause
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import sort_names
@@ -92,6 +93,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
     worst = max(findings, key=lambda finding: finding.criticality.rank)
     last = next(finding for finding in reversed(findings) if finding.end == end)
+    primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
     return FindingDraft(
         replace(
             findings[0],
@@ -115,6 +117,13 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     )
 
 
+def _with_ending_of(last: FactMatch, joined: FactMatch) -> FactMatch:
+    """Return the joined match with the `closed_by` field of the occurrence whose end it has."""
+    if "closed_by" not in last.fields:
+        return joined
+    return replace(joined, fields={**joined.fields, "closed_by": last.fields["closed_by"]})
+
+
 def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(name for group in groups for name in group))
 
@@ -135,6 +144,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     headline["reason_elsewhere"] = with_names.fill(rule.headline.reason)
     # The problem was a state, and the logs show its end.
     over = isinstance(rule.find[0].clause, StateClause) and finding.end is not None and finding.end != finding.start
+    over = over and finding.ending is not Ending.LAPSED
     written = replace(
         finding,
         title=wording.fill(rule.title),

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product
 from typing import Any
 
-from pveforensics.model import Course, Criticality, Evidence, Finding, Link
+from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -116,7 +116,8 @@ def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding
 
 def _is_still_blocking(leads: CausalPath, cause: Finding) -> bool:
     """Return whether the cause blocks I/O until the logs end, so that a guest may begin to hang at any later time."""
-    return leads.blocks_io and cause.end is None and cause.course in (Course.OUTAGE, Course.FAULT)
+    has_no_known_end = cause.end is None or cause.ending is Ending.LAPSED
+    return leads.blocks_io and has_no_known_end and cause.course in (Course.OUTAGE, Course.FAULT)
 
 
 def _can_block(cause: Finding, effect: Finding) -> bool:

@@ -7,11 +7,15 @@ from msgspec import Struct, field
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import REQUEST_US
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import LAPSED_AT, Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 
 FOREVER_US = 1 << 60
 """The quiet time of trouble that only a word or a boot ends."""
+
+_MISSED_REPEATS = 3
+_LEAST_PAUSE_US = 60 * SECOND
+"""A repeating message is overdue after so many of its usual intervals, but no sooner than this."""
 
 
 class Episode(Struct):
@@ -42,6 +46,18 @@ class Episode(Struct):
                 self.signatures.add(event.signature)
             else:
                 self.evidence.append(line)
+
+    def is_overdue(self, until: Instant | None) -> bool:
+        """Return whether the message would have been repeated by that time if the problem had persisted."""
+        if self.start is None or self.last is None or until is None:
+            return False
+        usual_us = (self.last.us - self.start.us) // max(1, self.count - 1)
+        return until.us - self.last.us > min(self.quiet_us, max(_LEAST_PAUSE_US, _MISSED_REPEATS * usual_us))
+
+    def note_lapse(self) -> None:
+        """Record that the problem is shown only up to its last message, although nothing shows its end."""
+        if self.last is not None:
+            self.fields[LAPSED_AT] = str(self.last.us)
 
     def as_interval(self, end: Instant | None, closed_by: str) -> Interval:
         """The interval; `end` None if nothing shows it."""
@@ -94,12 +110,14 @@ class NodeEpisodes(Struct):
     """The episodes of one node while its lines are read: those that go on, by what they are about, and the intervals of those that are over.
 
     An episode is over if a sign comes after `quiet_us` without any, or in another boot, unless its cause outlives one. Those that are not grave are left out.
+    With `is_polled`, a daemon repeats the message while the problem lasts, so a much later end of the boot is not its end.
     """
 
     view: TimelineIndex
     node: str
     quiet_us: int
     outlives_boot: bool = False
+    is_polled: bool = False
     is_grave: Callable[[Episode], bool] = lambda _: True
     going_on: dict[tuple[str, ...], Episode] = field(default_factory=dict)
     over: list[Interval] = field(default_factory=list)
@@ -129,6 +147,13 @@ class NodeEpisodes(Struct):
         self.close_if_over(key, at)
         self._close(key, at, why)
 
+    def recover(self, key: tuple[str, ...], event: Event) -> None:
+        """Close an episode with the line that shows its recovery, and cite that line."""
+        self.close_if_over(key, event.at)
+        if episode := self.going_on.get(key):
+            episode.evidence[4:] = event.evidence[:1]
+        self._close(key, event.at, "back")
+
     def close(self) -> list[Interval]:
         """All as intervals."""
         for key in list(self.going_on):
@@ -148,7 +173,17 @@ class NodeEpisodes(Struct):
             self._close(key, last, "quiet")
         else:
             end = boot_end_after(self.view, self.node, last)
+            if quiet_us != FOREVER_US and self.going_on[key].is_overdue(end or self.view.last_sign(self.node)):
+                self._lapse(key, end)
             self._close(key, end, "boot_end" if end is not None else "")
+
+    def _lapse(self, key: tuple[str, ...], boot_end: Instant | None) -> None:
+        """Limit an episode to its last message, which came too long before the end of its boot or of the log."""
+        episode = self.going_on[key]
+        if boot_end is None:
+            episode.note_lapse()
+        elif self.is_polled:
+            self._close(key, episode.last, "last_message")
 
     def _close(self, key: tuple[str, ...], at: Instant | None, why: str) -> None:
         episode = self.going_on.pop(key, None)

@@ -7,6 +7,7 @@ from itertools import islice
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node, remembered
+from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
     FOREVER_US,
@@ -69,7 +70,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 
 def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
-    episodes = NodeEpisodes(view, node, QUIET_US)
+    episodes = NodeEpisodes(view, node, QUIET_US, is_polled=True)
     repairs = PoolRepairs(episodes)
     for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
         repairs.read(event)
@@ -78,6 +79,8 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             continue
         fields = _describe_trouble(view, node, sign)
         subject = f"storage:{fields['storage']}@{node}"
+        if sign.state == "full" and at is not None:
+            _end_inactivity(episodes, subject)
         if sign.state:
             fields["phase"] = "starting" if is_starting(view, node, at) else ""
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
@@ -86,12 +89,52 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             )  # what goes on after the start is no matter of it
             _add_knowledge(outage, sign)
             continue
-        for state in ("offline", "slow", "degraded"):
-            # it is back; a pool or array that lacks a device still lacks it, a map of paths does not
-            episode = episodes.going_on.get(key := (subject, state, "dated"))
-            if episode is not None and (state != "degraded" or episode.fields["kind"] in ("multipath", "lun")):
-                episodes.end(key, at, "back")
-    return _tell_paths_from_storages(view, node, episodes.close())
+        _end_with_recovery(episodes, subject, event)
+    _note_lapsed_shares(view, node, episodes)
+    troubles = _tell_paths_from_storages(view, node, episodes.close())
+    return [_start_with_first_storage(each, troubles) for each in troubles]
+
+
+def _end_with_recovery(episodes: NodeEpisodes, subject: str, event: Event) -> None:
+    """End the problems of a storage that is back. A pool or array that lacks a device still lacks it."""
+    for state in ("offline", "slow", "degraded"):
+        episode = episodes.going_on.get(key := (subject, state, "dated"))
+        if episode is not None and (state != "degraded" or episode.fields["kind"] in ("multipath", "lun")):
+            episodes.recover(key, event)
+
+
+def _end_inactivity(episodes: NodeEpisodes, subject: str) -> None:
+    """End the outage of a storage that now reports a lack of space, which it can do only while it is reachable."""
+    episode = episodes.going_on.get(key := (subject, "offline", "dated"))
+    if episode is not None and episode.fields["source"] == "daemon" and not episode.fields["how"]:
+        episodes.end(key, episode.last, "last_message")
+
+
+def _note_lapsed_shares(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """Mark the NFS outages that nothing confirms at the end of the log. The kernel does not log every recovery."""
+    end = view.last_sign(node)
+    if end is None or view.events_between(node, end.us - QUIET_US, end.us, *WAITS, "storage.offline"):
+        return
+    for episode in episodes.going_on.values():
+        if episode.fields["kind"] == "nfs" and episode.last is not None and end.us - episode.last.us > QUIET_US:
+            episode.note_lapse()
+
+
+def _start_with_first_storage(outage: Interval, troubles: list[Interval]) -> Interval:
+    """Date the outage of a server from the first of its storages, which pvestatd misses before the kernel does."""
+    if not outage.fields["also"] or outage.state != "offline" or outage.start is None:
+        return outage
+    ids, noticed_us = outage.fields["ids"].split(), outage.start.us
+    first, first_us = outage, noticed_us
+    for each in troubles:
+        is_on_server = each.state == "offline" and each.fields["storage"] in ids
+        has_lasted = each.end is None or each.end.us >= noticed_us
+        if is_on_server and has_lasted and each.start and noticed_us - QUIET_US <= each.start.us < first_us:
+            first, first_us = each, each.start.us
+    if first is outage:
+        return outage
+    lines = distinct_lines(*first.evidence[:1], *outage.evidence[:3], *outage.evidence[-1:])
+    return replace(outage, start=first.start, evidence=lines)
 
 
 def _tell_paths_from_storages(view: TimelineIndex, node: str, troubles: list[Interval]) -> list[Interval]:
@@ -121,6 +164,7 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
         else sign.kind,
         "source": sign.source,
         "pool": sign.name,
+        "named_by": "vg" if sign.by == "vg" and len(ids) != 1 else "",
         "ids": " ".join(ids),
         "also": ", ".join(ids) if len(ids) > 1 else "",
         "holds": "guests"
@@ -225,7 +269,18 @@ def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> I
     if not unusable and outage.start is None:  # Undated messages and `zpool status` describe the same suspension.
         reports = (sign for sign, _ in read_storage_reports(view, node) if sign.name == outage.fields["pool"])
         unusable = next((sign.unusable for sign in reports if sign.unusable), "")
-    return replace(outage, fields={**outage.fields, "unusable": unusable})
+    data_errors = _data_errors_of_pool(view, node, outage)
+    return replace(outage, fields={**outage.fields, "unusable": unusable, "data_errors": data_errors})
+
+
+def _data_errors_of_pool(view: TimelineIndex, node: str, outage: Interval) -> str:
+    """Return `14 data errors` from the last `zpool status` of a pool that is still suspended, or the empty text."""
+    if outage.end is not None:
+        return ""
+    pool = outage.fields["pool"]
+    dumps = [dump for dump in view.snapshots_of(node, "zpool_status") if dump.fields.get("pool") == pool]
+    found = re.match(r"\d+ data errors?", dumps[-1].fields.get("errors", "")) if dumps else None
+    return found[0] if found else ""
 
 
 def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interval:

@@ -35,7 +35,9 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     node_times = sorted(us for _, event in timeouts for us in _line_times(event))
     for vmid, own in group_by_key((event.fields["vmid"], (at, event)) for at, event in timeouts).items():
         guest = f"vm:{vmid}"
-        episodes = NodeEpisodes(view, node, WINDOW_US, is_grave=lambda episode: _is_repeated(episode, node_times))
+        episodes = NodeEpisodes(
+            view, node, WINDOW_US, is_polled=True, is_grave=lambda episode: _is_repeated(episode, node_times)
+        )
         for at, event in own:
             episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
             previous = next((episode.last for episode in episodes.going_on.values()), None)

@@ -1,7 +1,7 @@
 id: ceph-unreachable
 class: storage_failure
 title: "{node} lost its connection to Ceph"
-summary: "The Ceph client of {node} lost its monitor session or could not connect.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "The Ceph client of {node} lost its monitor session or could not connect.[[ This was first logged at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   says: "lost the connection to Ceph"
@@ -11,6 +11,12 @@ headline:
   now_many: "have no connection to Ceph"
   recovered: "reconnected to Ceph"
   reason: "the connection to Ceph[[ on {elsewhere}]] failed"
+phrases:
+  store.fields.closed_by:
+    back: "The recovery was logged at {store.end}."
+    quiet: "The last error was logged at {store.end}."
+    last_message: "The last error was logged at {store.end}."
+    boot_end: "No recovery was detected in the log of that boot."
 impact: {effect: unknown, text: "Disk on the unreachable Ceph storage"}
 check: "Ceph client connections"
 component: ceph

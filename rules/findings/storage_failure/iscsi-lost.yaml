@@ -1,7 +1,7 @@
 id: iscsi-lost
 class: storage_failure
 title: "Storage {store.fields.storage} ({store.fields.kind}) was unreachable[[ from {node}]]"
-summary: "{node} could not use {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "{node} could not use {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage} ({store.fields.kind})"
@@ -12,6 +12,11 @@ headline:
   nodes_after: from
   reason: "storage {store.fields.storage} ({store.fields.kind}) became unreachable"
 phrases:
+  store.fields.closed_by:
+    back: "The recovery was logged at {store.end}."
+    quiet: "The last error was logged at {store.end}."
+    last_message: "The last error was logged at {store.end}."
+    boot_end: "No recovery was detected in the log of that boot."
   store.fields.kind: {iscsi: "iSCSI", iscsidirect: "iSCSI"}
   store.fields.storage: {iscsi: "target"}
 impact: {effect: unknown, text: "Disk on the unreachable storage"}

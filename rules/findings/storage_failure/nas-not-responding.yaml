@@ -1,7 +1,7 @@
 id: nas-not-responding
 class: storage_failure
 title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
-summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ This was first logged at {store.start}.]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ This was first logged at {store.start}.]][[ {store.fields.closed_by}]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -14,6 +14,11 @@ headline:
   consequence: "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
   reason: "storage {store.fields.storage} stopped responding"
 phrases:
+  store.fields.closed_by:
+    back: "The recovery was logged at {store.end}."
+    quiet: "The last error was logged at {store.end}."
+    last_message: "The last error was logged at {store.end}."
+    boot_end: "No recovery was detected in the log of that boot."
   store.fields.storage: {a Windows share: "on an SMB server"}
   store.fields.kind: {nfs: NFS, cifs: SMB/CIFS, esxi: ESXi, glusterfs: GlusterFS}
 impact: {effect: unknown, text: "Disk on the unresponsive storage"}

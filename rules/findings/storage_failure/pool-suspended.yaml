@@ -1,7 +1,7 @@
 id: pool-suspended
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]] In this state, all I/O to the pool hangs or fails.[[ The logs also show delays or failures of {store.fields.blocked}.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (first logged at {store.start})]].[[ Affected devices: {store.fields.devices}.]] In this state, all I/O to the pool hangs or fails.[[ The logs also show delays or failures of {store.fields.blocked}.]][[ The kernel logged a SATA error at about the same time: “{sata.quote}”.]][[ `zpool status` reports {store.fields.data_errors}.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
@@ -25,6 +25,7 @@ merge: 10m
 find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: [suspended, faulted]}, on: same}
   - {as: usb, event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s], optional: true}
+  - {as: sata, event: storage.disk_error, where: {port: {contains: ata}}, on: same, between: [store.start - 1m, store.start + 10s], optional: true}
 causes:
   - name: disk
     cause: hardware
@@ -49,7 +50,7 @@ look:
 hold:
   - text: "Do not export or force-import the pool or reboot {node} until the devices are available again, because pending writes are held only in memory"
 press:
-  - text: "Reconnect the missing devices, then resume the pool with `zpool clear`"
+  - text: "Restore access to the faulted or missing devices, then resume the pool with `zpool clear`"
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
     caution: "Run this only when `zpool status` finds all devices. If one is missing, the pool is suspended again, and pending writes can be lost."

@@ -1,7 +1,7 @@
 id: san-lost
 class: storage_failure
 title: "Storage connection {store.fields.storage} failed[[ on {node}]]"
-summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind}).[[ This was first logged at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage connection {store.fields.storage} ({store.fields.kind})"
@@ -12,6 +12,11 @@ headline:
   nodes_after: on
   reason: "storage connection {store.fields.storage}[[ on {elsewhere}]] went down"
 phrases:
+  store.fields.closed_by:
+    back: "The recovery was logged at {store.end}."
+    quiet: "The last error was logged at {store.end}."
+    last_message: "The last error was logged at {store.end}."
+    boot_end: "No recovery was detected in the log of that boot."
   store.fields.kind: {fc: "Fibre Channel", network disk: "network block device"}
   store.fields.storage: {Fibre Channel: "to the SAN", network disk: "to a remote disk"}
 impact: {effect: unknown, text: "Disk on the disconnected storage"}

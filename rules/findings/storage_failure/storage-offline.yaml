@@ -1,18 +1,19 @@
 id: storage-offline
 class: storage_failure
-title: "Storage {store.fields.storage} was offline[[ on {node}]]"
-summary: "{node} could not use storage {store.fields.storage}.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+title: "Storage[[ {store.fields.named_by}]] {store.fields.storage} was offline[[ on {node}]]"
+summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
-  subject: "Storage {store.fields.storage}"
+  subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
   says: "went offline"
   since: "has been offline"
   now: "is offline"
   recovered: "came online again"
   nodes_after: on
   because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
-  reason: "storage {store.fields.storage} went offline"
+  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} went offline"
 phrases:
+  store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
 impact: {effect: unknown, text: "Disk on the offline storage"}
 check: "Storage availability"
@@ -56,11 +57,11 @@ look:
   - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "the status of {store.fields.storage} is `active`."
+    expect: "the status of the storage is `active`."
 hold:
   - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
 press:
-  - text: "Check that the server or disk of storage {store.fields.storage} is online and reachable from {node} (Proxmox VE then reactivates the storage automatically)"
+  - text: "Check that the server or disk of storage[[ {store.fields.named_by}]] {store.fields.storage} is online and reachable from {node} (Proxmox VE then reactivates the storage automatically)"
     while: lasting
     haste: off
 later:

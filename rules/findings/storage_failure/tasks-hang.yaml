@@ -1,18 +1,18 @@
 id: tasks-hang
 class: storage_failure
-title: "Processes[[ on {node}]] hung in the kernel"
+title: "The kernel[[ on {node}]] reported a hung task"
 summary: "The kernel of {node} reported[[ at {stuck.start}]] that {stuck.fields.comm} was hung[[ and had been blocked for more than {stuck.fields.seconds} s]]."
 course: event
 headline:
-  says: "had processes that hung in the kernel[[ ({stuck.fields.comm})]]"
-  many: "had processes that hung in the kernel"
-  reason: "processes[[ on {elsewhere}]] hung in the kernel"
+  says: "reported a hung kernel task[[ ({stuck.fields.comm})]]"
+  many: "reported hung kernel tasks"
+  reason: "a process[[ on {elsewhere}]] hung in the kernel"
 check: "Hung kernel tasks"
 criticality: medium
 severity_reason: "a process that is blocked in the kernel makes no progress and usually cannot be killed"
 criticality_when:
   - {to: high, because: "a daemon that the cluster depends on was among the hung processes", when: {event: hung_task, where: {comm: [pmxcfs, cfs_loop, corosync, pve-ha-lrm, pve-ha-crm, watchdog-mux, systemd]}, on: same, between: [stuck.start, stuck.end]}}
-confidence: 0.65
+confidence: 0.9
 per: node
 merge: 30m
 find:

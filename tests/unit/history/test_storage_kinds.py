@@ -239,7 +239,7 @@ def test_ceph_hurts_since_it_is_full_not_since_it_fills():
         "[WRN] Health check failed: 1 nearfull osd(s) (OSD_NEARFULL)",
         "[ERR] Health check failed: 1 full osd(s) (OSD_FULL)",
     )
-    assert "first reported at 01:11:00 UTC" in full.summary
+    assert "first logged at 01:11:00 UTC" in full.summary
 
 
 def test_an_osd_that_ceph_lost_is_named_with_its_host():
