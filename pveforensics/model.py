@@ -787,7 +787,11 @@ class AtEnd(Struct, frozen=True):
 
 
 class ImpactRow(Struct, frozen=True):
-    """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration."""
+    """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration.
+
+    `start_bound` and `end_bound` are `exact`, `about`, `earliest` or `latest`. `restart` is `not_logged` if no later
+    line shows a start, and `recovered_to` is the node to which HA recovered such a guest.
+    """
 
     guest: str
     incident: str
@@ -802,6 +806,10 @@ class ImpactRow(Struct, frozen=True):
     data_age_s: float | None = None
     last_backup: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
+    start_bound: str = "exact"
+    end_bound: str = "exact"
+    restart: str = ""
+    recovered_to: str = ""
 
 
 class StoryRow(Struct, frozen=True):

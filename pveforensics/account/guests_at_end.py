@@ -9,6 +9,8 @@ from pveforensics.wording import sort_names
 
 _RUNNING_NODES = (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
 _STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
+_LISTING_HOLDS_S = 300.0
+"""Command output that is at most this much older than the last log line shows the state at the end."""
 
 
 def find_guests_at_end(
@@ -19,18 +21,48 @@ def find_guests_at_end(
     names = [hit.guest for incident in case.incidents for hit in incident.guests if hit.planned is not True]
     names += [guest for finding in case.findings if is_failure(finding) for guest in finding.guests]
     by_name = {node.name: node for node in nodes}
+    ongoing = tuple(ongoing)
     impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
-    return tuple(_state_of_guest(index, guest, by_name, impaired.get(guest)) for guest in sort_names(names))
+    paused = {
+        guest: GuestAtEnd(guest, GuestState.HUNG, evidence=each.proof or each.evidence[:1])
+        for each in ongoing
+        for guest in paused_guests(index, each)
+    }
+    return tuple(
+        paused.get(guest) or _state_of_guest(index, guest, by_name, impaired.get(guest)) for guest in sort_names(names)
+    )
+
+
+def paused_guests(index: CaseIndex, finding: Finding) -> set[str]:
+    """Return the guests of an open storage failure that the command output shows as paused after an I/O error."""
+    if finding.class_ != "storage_failure" or finding.end is not None or not finding.guests:
+        return set()
+    outages = (each for each in index.case.history.intervals if each.state == "offline" and each.end is None)
+    return {guest for outage in outages for guest in outage.fields.get("paused", "").split()} & set(finding.guests)
 
 
 def _state_of_guest(
     index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEnd], ongoing: Finding | None
 ) -> GuestAtEnd:
     state = _state_by_history(index, guest, nodes)
+    if ongoing is None and state.state is GuestState.UNKNOWN:
+        state = _state_by_listing(index, guest, nodes)
     if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
         lines = ongoing.proof or ongoing.evidence[:1]
         state = GuestAtEnd(guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)
     return state if state.evidence else GuestAtEnd(guest)
+
+
+def _state_by_listing(index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEnd]) -> GuestAtEnd:
+    """Return the state that command output from the end of the logs shows, if it agrees on one node."""
+    listings = index.intervals(f"guest:{guest}", "listed")
+    if len(listings) != 1:
+        return GuestAtEnd(guest)
+    at, node = listings[0].start, listings[0].fields["node"]
+    is_current = at is not None and (index.end is None or index.end.seconds_since(at) <= _LISTING_HOLDS_S)
+    if not is_current or node not in nodes or nodes[node].is_unavailable:
+        return GuestAtEnd(guest)
+    return GuestAtEnd(guest, GuestState.RUNNING, node, None, listings[0].evidence)
 
 
 def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:
@@ -44,7 +76,7 @@ def _state_by_history(index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEn
     if downs and downs[-1].end is None:
         return _state_after_going_down(guest, downs[-1], nodes)
     runs = index.intervals(f"guest:{guest}", "running")
-    if not runs:
+    if not runs or runs[-1].fields.get("basis") == "handed_to_lrm":  # An order to start is not a start.
         return GuestAtEnd(guest)
     node = runs[-1].fields.get("node", "")
     is_listed = runs[-1].fields.get("basis") == "listed"  # Command output shows it running, and so its node too.

@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.downtime import has_kept_running, row_of_downtime
 from pveforensics.account.failures import failure_time, is_failure
+from pveforensics.account.guests_at_end import paused_guests
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Course, Ending, Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, Interval
 from pveforensics.timebase import Instant, duration_words
-from pveforensics.wording import list_guests, name_guests, sort_names
+from pveforensics.wording import list_guests, list_nodes, name_guests, sort_names
 
 _EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
 """The effects on a guest, the worst first."""
@@ -27,13 +29,13 @@ _BOUNDS = {"exact": "", "at_least": "at least ", "at_most": "up to "}
 
 def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
-    downs = group_by_key((hit.guest, hit) for hit in view.guests)
+    downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
     naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
-    backups = {backup.guest: backup.at for backup in view.incident.backups}
+    backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
     rows = []
     for guest in sort_names([*downs, *naming]):
         if guest in downs:
-            row = _row_of_downtime(index, view, downs[guest])
+            row = row_of_downtime(index, view, downs[guest])
         else:
             row = _row_of_findings(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
@@ -59,51 +61,6 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
     return row
 
 
-def downtime_interval(index: CaseIndex, hit: GuestImpact) -> Interval | None:
-    """Return the interval from which the downtime of a guest was taken."""
-    downs = index.intervals(f"guest:{hit.guest}", "down")
-    return next((each for each in downs if (each.start, each.end) == (hit.down_from, hit.down_to)), None)
-
-
-def _row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
-    first, last = hits[0], hits[-1]
-    intervals = [interval for hit in hits if (interval := downtime_interval(index, hit))]
-    states = {guest.guest: guest.state for guest in index.case.at_end.guests}
-    is_ongoing = last.down_to is None and states.get(last.guest) is GuestState.DOWN
-    has_gaps = len(hits) > 1
-    return ImpactRow(
-        guest=last.guest,
-        incident=view.incident.id,
-        name=last.name,
-        effect="down",
-        text=_downtime_text(hits, is_ongoing=is_ongoing),
-        start=last.down_from if has_gaps and last.down_to is None else first.down_from,
-        end=last.down_to,
-        ongoing=is_ongoing,
-        bound="at_most" if has_gaps else _bound_of_downtime(view, intervals),
-        data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
-        evidence=tuple(line for interval in intervals for line in interval.evidence) or view.head.evidence[:1],
-    )
-
-
-def _downtime_text(hits: Sequence[GuestImpact], *, is_ongoing: bool) -> str:
-    last = hits[-1]
-    down = "Down" if len(hits) == 1 else f"Down {len(hits)} times"
-    if last.down_to is None:
-        return down if is_ongoing else f"{down}, no restart logged"
-    return f"{down}, restarted on {last.node_after}" if last.node_after else f"{down}, restarted"
-
-
-def _bound_of_downtime(view: IncidentView, intervals: Sequence[Interval]) -> str:
-    """Return how the true downtime relates to the measured one, which depends on what shows its start."""
-    basis = intervals[0].fields.get("start_basis", "") if intervals else ""
-    if basis == "ha_state":
-        return "at_least"
-    # A watchdog resets its node within seconds of the last line. Any other end may have come much later.
-    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
-    return "at_most" if basis == "node_end" and not is_fenced else "exact"
-
-
 def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
     finding = min(findings, key=lambda each: (_EFFECTS.index(each.impact.effect), not each.impact.text))
     effect = finding.impact.effect
@@ -112,12 +69,15 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         incident=view.incident.id,
         effect=effect,
         text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
-        ongoing=_is_still_affected(index, guest, finding),
+        ongoing=effect != "unknown" and _is_still_affected(index, guest, finding),
         evidence=finding.proof or finding.evidence[:3],
     )
+    if any(guest in paused_guests(index, each) for each in findings):
+        return replace(row, effect="hung", text="Paused after an I/O error", ongoing=True)
     if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
         end = None if row.ongoing else own.end
-        return replace(row, start=own.start, end=end, bound="at_least", evidence=own.evidence[:3])
+        row = replace(row, start_bound="latest", end_bound="earliest", bound="at_least")
+        return replace(row, start=own.start, end=end, evidence=own.evidence[:3])
     # The span of a finding about several guests is not that of each, unless their common node or storage failed.
     is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
     if is_shared or not index.is_from_logs(finding):
@@ -130,7 +90,9 @@ def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
     is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
     if row.effect == "unknown" or not is_continuous or finding.end is None:
         return row
-    return replace(row, end=finding.end, bound="exact" if finding.ending is Ending.RECOVERY else "at_least")
+    if finding.ending is Ending.RECOVERY:
+        return replace(row, end=finding.end)
+    return replace(row, end=finding.end, end_bound="earliest", bound="at_least")
 
 
 def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
@@ -172,7 +134,8 @@ def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[st
         if members := groups.get(outcome):
             guests = list_guests((row.guest for row in members), most_names)
             pattern = singular if len(members) == 1 else plural
-            yield pattern.format(guests=guests, duration=_joint_duration(members), age=_joint_age(members))
+            nodes = list_nodes(row.recovered_to for row in members)
+            yield pattern.format(guests=guests, nodes=nodes, duration=_joint_duration(members), age=_joint_age(members))
 
 
 _SENTENCES = {
@@ -183,6 +146,10 @@ _SENTENCES = {
     "still_down": ("{guests} is still down.", "{guests} are still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
     "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
+    "recovered": (
+        "HA recovered {guests} to {nodes}; its start is not in the logs.",
+        "HA recovered {guests} to {nodes}; their starts are not in the logs.",
+    ),
     "was_down": ("{guests} was down{duration}.", "{guests} were down{duration}."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
@@ -194,7 +161,11 @@ def _outcome(row: ImpactRow) -> str:
         return row.effect
     if row.end is not None:
         return "old_data" if row.data_age_s else "was_down"
-    return "still_down" if row.ongoing else "no_restart"
+    if row.ongoing:
+        return "still_down"
+    if row.recovered_to:
+        return "recovered"
+    return "no_restart" if row.restart == "not_logged" else "was_down"
 
 
 def _joint_duration(rows: Sequence[ImpactRow]) -> str:

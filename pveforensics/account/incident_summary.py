@@ -54,7 +54,7 @@ def summarize_impact(rows: Sequence[ImpactRow]) -> str:
     sentences = describe_impact(rows)
     if named := [row.guest for row in rows if row.effect == "unknown"]:
         sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
-    return " ".join(sentences) or "Unknown. No affected guest was identified."
+    return " ".join(sentences) or "The effect of this incident on guests is unknown."
 
 
 def _assign_roles(index: CaseIndex, view: IncidentView, root: Finding) -> tuple[FindingRole, ...]:

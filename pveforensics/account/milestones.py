@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.downtime import downtime_interval
 from pveforensics.account.failures import NODE_ENDING_CLASSES
-from pveforensics.account.impact import downtime_interval
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Course, Evidence, Finding

@@ -383,6 +383,10 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     data_age_s: float | None = None
     last_backup: Time = None
     evidence: list[str] = []
+    start_bound: str = "exact"
+    end_bound: str = "exact"
+    restart: str = ""
+    recovered_to: str = ""
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -25,6 +25,7 @@ from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.history.time_bombs import cluster, guests
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
+from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
 
 ABOUT = {
@@ -86,7 +87,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     )
     changed: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
-    names = {guest.sid: guest.name for guest in known.guests.values() if guest.name}
+    names = {**listed_names(view), **{guest.sid: guest.name for guest in known.guests.values() if guest.name}}
     return replace(
         history, intervals=(*intervals, *more), placement=rows, changes=changed, backups=backups, guest_names=names
     )

@@ -12,7 +12,7 @@ from pveforensics.wording import guest_label
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"
-NOT_LOGGED = "Not in the logs"
+_BOUND_WORDS = {"about": "About", "earliest": "Not before", "latest": "No later than"}
 
 
 class ImpactCells(NamedTuple):
@@ -39,12 +39,18 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         guest=guest_label(row.guest),
         name=row.name,
         effect=row.text or UNKNOWN,
-        start=timestamp(row.start),
-        until=ONGOING if row.ongoing else timestamp(row.end),
+        start=_time_cell(row.start, row.start_bound),
+        until=ONGOING if row.ongoing else _time_cell(row.end, row.end_bound),
         duration=duration_text(row) or UNKNOWN,
         data_loss=_data_loss(row),
-        last_backup=timestamp(row.last_backup, NOT_LOGGED),
+        last_backup=timestamp(row.last_backup),
     )
+
+
+def _time_cell(time: str | None, bound: str) -> str:
+    if time is None or bound not in _BOUND_WORDS:
+        return timestamp(time)
+    return f"{_BOUND_WORDS[bound]} {timestamp(time)}"
 
 
 def _data_loss(row: schema.ImpactRow) -> str:
@@ -53,16 +59,20 @@ def _data_loss(row: schema.ImpactRow) -> str:
     return "Yes" if row.effect == "data_lost" else UNKNOWN
 
 
+def _lower_first(cell: str) -> str:
+    return cell[:1].lower() + cell[1:]
+
+
 def impact_sentence(row: schema.ImpactRow) -> str:
     """Return a row as one line, without the cells that are unknown."""
     cells = impact_cells(row)
     known = {
-        "From": cells.start,
-        "Until": cells.until.replace(ONGOING, "ongoing"),
+        "From": cells.start if row.start is None else _lower_first(cells.start),
+        "Until": cells.until if cells.until == UNKNOWN else _lower_first(cells.until),
         "Duration": cells.duration,
         "Data loss": cells.data_loss if cells.data_loss == UNKNOWN else cells.data_loss.lower(),
-        "Last backup": cells.last_backup,
+        "Last prior backup": cells.last_backup,
     }
-    parts = [f"{name}: {value}." for name, value in known.items() if value not in (UNKNOWN, NOT_LOGGED)]
+    parts = [f"{name}: {value}." for name, value in known.items() if value != UNKNOWN]
     effect = "The effect is unknown" if cells.effect == UNKNOWN else cells.effect
     return " ".join((f"{guest_label(row.guest, row.name)}: {as_sentence(effect)}", *parts))

@@ -50,15 +50,15 @@ class _HarmArea:
 
 
 def _was_hit_by(down: Interval, area: _HarmArea) -> bool:
-    planned = (
-        down.fields.get("planned") == "yes"
-    )  # what was asked for is no consequence; within the incident it is worth telling
-    until = area.until + (EARLY_S if planned else RECOVERY_S) * SECOND
+    # A requested stop is no consequence, so it counts only during the incident. An open one lasts for its own guests.
+    is_named = down.subject.removeprefix("guest:") in area.guests
+    is_late_stop_unrelated = down.fields.get("planned") == "yes" and not (is_named and area.incident.end is None)
+    until = area.until + (EARLY_S if is_late_stop_unrelated else RECOVERY_S) * SECOND
     moment, error = (down.start, down.start.error_us) if down.start else (down.end, 0)
     if moment is None or not area.since - error <= moment.us <= until:
         return False
     before = down.fields.get("node_before", "")
-    return not before or before in area.nodes or down.subject.removeprefix("guest:") in area.guests
+    return not before or before in area.nodes or is_named
 
 
 def _waited_for_quorum(down: Interval, incident: Incident, by_id: Mapping[str, Finding]) -> bool:

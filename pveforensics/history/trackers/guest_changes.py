@@ -75,6 +75,7 @@ class GuestWord(Struct, frozen=True):
     - `order`: `to` says whether a `stop`, a `move` or a `backup` was requested.
     - `stopped`, `moved`, `move_aborted`: the outcome of such a request.
     - `ended`, `unit_ended`: its process ended for any reason, according to qmeventd or systemd.
+    - `seen`: a replication job found it running.
     - `killed`: `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
     """
 
@@ -155,7 +156,9 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord
         to = _order_of_task(kind)
         what = "order" if to else ""
     else:
-        what = _outcome_of_task(kind, event.fields.get("status", ""))
+        # At a node shutdown, pve-guests logs no status. It stops a guest by force if the shutdown times out.
+        is_stop_with_node = event.program == "pve-guests" and kind in STOPPING_TASKS
+        what = _outcome_of_task(kind, event.fields.get("status") or ("OK" if is_stop_with_node else ""))
         to = "boot" if what == "started" and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None

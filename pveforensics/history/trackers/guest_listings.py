@@ -1,5 +1,6 @@
-"""What `qm list`, `pct list` and `ha-manager status` show of guests: their names, and where they are running."""
+"""What command output and passing remarks in the logs show of guests: their names, and where they are running."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
@@ -7,9 +8,11 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest_changes import GuestWord
 from pveforensics.model import Interval, Snapshot
 
 _GUEST_TYPES = {"qm_list": "vm", "pct_list": "ct"}
+_NAME_IN_COMMAND = re.compile(r"/usr/bin/kvm -id (?P<vmid>\d+) -name '?(?P<name>[\w.-]+)[ ,']", re.ASCII)
 
 
 def _listed_guests(view: TimelineIndex) -> Iterator[tuple[str, Snapshot, Mapping[str, str]]]:
@@ -20,8 +23,27 @@ def _listed_guests(view: TimelineIndex) -> Iterator[tuple[str, Snapshot, Mapping
 
 @remembered
 def listed_names(view: TimelineIndex) -> Mapping[str, str]:
-    """Return the names in guest lists by `vm:100`."""
-    return {guest: row["guest"] for guest, _, row in _listed_guests(view) if row.get("guest")}
+    """Return the names in guest lists and logged QEMU command lines by `vm:100`."""
+    failures = (event for node in sorted(view.nodes) for event in view.events_of(node, "guest.start_failed"))
+    commands = filter(None, (_NAME_IN_COMMAND.search(event.fields.get("reason", "")) for event in failures))
+    logged = {f"vm:{command['vmid']}": command["name"] for command in commands}
+    return logged | {guest: row["guest"] for guest, _, row in _listed_guests(view) if row.get("guest")}
+
+
+def guest_sightings(view: TimelineIndex) -> Iterator[GuestWord]:
+    """Yield a `seen` change for each replication run that found its guest running."""
+    for node in sorted(view.nodes):
+        for at, event in view.dated_events(node, "replication.run_guest"):
+            if event.fields.get("running", "0") != "0":
+                guest = f"{event.fields.get('gtype', 'vm').lower()}:{event.fields.get('vmid', '')}"
+                yield GuestWord(at, guest, "seen", node, evidence=event.evidence[:1])
+
+
+def dated_listings(view: TimelineIndex) -> Iterator[GuestWord]:
+    """Yield a `seen` change for each guest that command output with a known time shows running."""
+    for (guest, node), (dump, row) in _listed_as_running(view).items():
+        if dump.at is not None:
+            yield GuestWord(dump.at, guest, "seen", node, evidence=lines_of_rows(dump, row))
 
 
 @remembered

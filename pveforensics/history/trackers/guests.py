@@ -12,11 +12,11 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
-from pveforensics.history.trackers.guest_listings import confirm_by_listing
+from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
 from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.history.trackers.running_guests import running_at_end
+from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
 from pveforensics.model import Boot, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant
 
@@ -24,6 +24,13 @@ _START_FOLLOWS_US = 15 * 60 * SECOND
 """An LRM logs the start of a guest within this time after the CRM handed the guest to it."""
 _SAME_END_US = 30 * SECOND
 """The kernel, systemd and qmeventd all report the end of one process within this time."""
+_SIGHTING_HOLDS_US = 30 * 60 * SECOND
+"""A guest that was seen running is taken to run for this long, unless a line says otherwise."""
+_WATCHDOG_S = 60
+"""An isolated node keeps running its guests for this long after it lost quorum."""
+_RESET_AFTER_FENCE_STATE_S = 10
+"""The CRM sets `fence` 60 s after its last round with the node, which may be one round before the loss."""
+_END_BASES = {"started": "start_logged", "seen": "seen_running"}
 _MOST_LINES = 4
 _UNPLANNED_STATES = ("error", "killed", "crashed")
 
@@ -34,7 +41,8 @@ class _TrackedGuest(Struct):
     `since` is when it went down (None if before the log), and `start_basis` what shows that. `handed` is the CRM's
     order to start it, `bookkeeping` the HA state that followed the failure without showing a start, and `last_start`
     what ended its latest downtime. `source` is the node that it is being migrated from. `missed` are the times at
-    which the CRM lost contact with a node.
+    which the CRM lost contact with a node. `lag_s` is how long it may have kept running after `since`. `sighting` is
+    the last line about it if that shows it running, and `is_presumed` means that no line shows it running before.
     """
 
     name: str
@@ -48,6 +56,9 @@ class _TrackedGuest(Struct):
     stop_failed: bool = False
     since: Instant | None = None
     start_basis: str = ""
+    lag_s: int = 0
+    is_presumed: bool = False
+    sighting: GuestWord | None = None
     state: str = ""
     planned: str = ""
     before: str = ""
@@ -64,6 +75,7 @@ class _TrackedGuest(Struct):
         self.down, self.up, self.state, self.planned = True, False, state, planned
         self.since, self.evidence = word.at, list(word.evidence[:1])
         self.start_basis = "ha_state" if word.what in ("state", "recovered") else "logged"
+        self.lag_s, self.is_presumed = _RESET_AFTER_FENCE_STATE_S if state == "fence" else 0, False
         self.before, self.after, self.source, self.bookkeeping = self.home, "", "", ""
         self.handed = self.last_start = None
 
@@ -76,7 +88,16 @@ class _TrackedGuest(Struct):
         """Begin a downtime at the last sign of life of the guest's node."""
         self.home = death.node
         self.goes_down(GuestWord(death.at, self.name, "ended", death.node, evidence=death.evidence), "node", "no")
-        self.start_basis = "node_end"
+        self.start_basis, self.lag_s = "node_end", death.lag_s
+
+    def runs_on(self, death: NodeDeath) -> bool:
+        """Return whether the guest was running on a node when that went down."""
+        if self.down:
+            return False
+        seen = self.sighting
+        if seen is not None and death.at.us - seen.at.us <= _SIGHTING_HOLDS_US:
+            return seen.node == death.node
+        return self.up and self.home == death.node
 
     def comes_up(self, start: GuestWord) -> None:
         """End the downtime at a line that shows a start."""
@@ -100,16 +121,25 @@ class _TrackedGuest(Struct):
             "planned": self.planned,
             "start_basis": self.start_basis,
             "end_basis": "",
+            "lag_s": str(self.lag_s),
+            "presumed": "yes" if self.is_presumed else "no",
+            "recovered_to": self._recovery_node(),
         }
         end, lines = None, tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         if start is not None:
-            basis = "start_logged" if start.what == "started" else "handed_to_lrm"
-            fields |= {"node_after": self.after, "closed_by": "started", "end_basis": basis}
+            basis = _END_BASES.get(start.what, "handed_to_lrm")
+            closed_by = "seen" if start.what == "seen" else "started"
+            fields |= {"node_after": self.after, "closed_by": closed_by, "end_basis": basis}
             end = self.since if self.since is not None and start.at.us < self.since.us else start.at
             earlier = [line for line in lines if line not in start.evidence]
             lines = (*earlier[: _MOST_LINES - 1], *start.evidence[:1])
         self.found.append(Interval(f"guest:{self.name}", "down", self.since, end, fields, lines))
         self.down, self.handed = False, None
+
+    def _recovery_node(self) -> str:
+        """Return the node to which HA recovered the guest, unless HA then failed to start it or left it stopped."""
+        is_to_start = self.state in ("fence", "recovery", "node") and not self.bookkeeping
+        return self.after if is_to_start and self.after != self.before else ""
 
     def starts_unseen(self) -> None:
         """End the downtime where the CRM handed the guest to an LRM, since no line shows the start itself."""
@@ -122,10 +152,10 @@ class _TrackedGuest(Struct):
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """Return `guest:<vm|ct>:<id>` down and running, and `node:<n>` bearing and fallen_in_turn."""
+    """Return `guest:<vm|ct>:<id>` down, running and listed, and `node:<n>` bearing and fallen_in_turn."""
     deaths, configured = find_node_deaths(view), configured_guests(view)
     ends = [death for death in deaths if death.sure]
-    changes = sorted((*guest_kills(view), *guest_changes(view)), key=lambda word: word.at.us)
+    changes = sorted((*guest_kills(view), *guest_changes(view), *guest_sightings(view)), key=lambda word: word.at.us)
     missed = _nodes_missed_by_crm(view)
     guests = {name: _TrackedGuest(name, deaths, missed) for name in (*(word.guest for word in changes), *configured)}
     _read_in_order(guests, changes, ends)
@@ -139,6 +169,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     return (
         *found,
         *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
+        *listed_at_end(view, dated_listings(view), changes),
         *_waiting_guests(guests, configured, ends),
         *_fallen_in_turn(view, found, ends),
     )
@@ -152,11 +183,12 @@ def _read_in_order(
     for mark in marks:
         if isinstance(mark, NodeDeath):
             for guest in guests.values():
-                if guest.up and guest.home == mark.node and not guest.down:
+                if guest.runs_on(mark):
                     guest.goes_down_with_node(mark)
         elif mark.what != "unit_ended":
             _settle_handover(guests[mark.guest], mark)
             _take_word(guests[mark.guest], mark)
+            guests[mark.guest].sighting = mark if mark.what == "seen" else None
 
 
 def _settle_handover(guest: _TrackedGuest, word: GuestWord) -> None:
@@ -261,6 +293,7 @@ def _left_behind(guest: _TrackedGuest, configuration: Snapshot) -> None:
     )
     if death is not None and starts_with_node and not guest.found and guest.home in ("", death.node):
         guest.goes_down_with_node(death)
+        guest.is_presumed = True
 
 
 def _was_off_with_node(guest: _TrackedGuest, started: GuestWord) -> None:
@@ -279,6 +312,7 @@ def _was_off_with_node(guest: _TrackedGuest, started: GuestWord) -> None:
         and guest.home in ("", last.node)
     ):
         guest.goes_down_with_node(last)
+        guest.is_presumed = True
 
 
 def _start_at_node_end(guest: _TrackedGuest) -> None:
@@ -291,6 +325,7 @@ def _start_at_node_end(guest: _TrackedGuest) -> None:
     gone = next((death for death in signs if death.node == guest.before and death.holds(since)), None)
     if gone is not None:
         guest.since, guest.start_basis = gone.at, "ha_state" if gone in guest.missed else "node_end"
+        guest.lag_s = gone.lag_s
         guest.evidence[:0] = gone.evidence[:1]
 
 
@@ -309,6 +344,8 @@ def _take_word(guest: _TrackedGuest, word: GuestWord) -> None:
             guest.home = word.node
         case "started":
             _take_start(guest, word)
+        case "seen":
+            _take_sighting(guest, word)
         case "stopped" | "ended":
             _take_end(guest, word)
         case "killed":
@@ -335,6 +372,15 @@ def _take_start(guest: _TrackedGuest, word: GuestWord) -> None:
     guest.comes_up(word)
     guest.home = word.node
     guest.orders.clear()
+
+
+def _take_sighting(guest: _TrackedGuest, word: GuestWord) -> None:
+    """End a downtime at a line that shows the guest running again, unless that is on a node that awaits its fence."""
+    if not guest.down or guest.since is None or word.at.seconds_since(guest.since) <= guest.lag_s + _WATCHDOG_S:
+        return
+    if guest.state not in DOWN or word.node == guest.after:
+        guest.comes_up(word)
+        guest.home = word.node
 
 
 def _is_on_migration_target(guest: _TrackedGuest, word: GuestWord) -> bool:
@@ -425,13 +471,17 @@ _HOLDS_US = 600 * SECOND
 
 
 class NodeDeath(Struct, frozen=True):
-    """`at` is the last sign of life, `back` when it was there again. `sure` if it was off and not only cut off."""
+    """`at` is the last sign of life, `back` when it was there again. `sure` if it was off and not only cut off.
+
+    `lag_s` is how long the node may have kept running after `at`, where only its peers report the loss.
+    """
 
     at: Instant
     node: str
     back: Instant | None
     evidence: tuple[Evidence, ...]
     sure: bool = True
+    lag_s: int = 0
 
     def holds(self, at: Instant) -> bool:
         """True if what is said of the node's guests at that moment follows from this end."""
@@ -452,7 +502,7 @@ def find_node_deaths(view: TimelineIndex) -> list[NodeDeath]:
 def _nodes_missed_by_crm(view: TimelineIndex) -> list[NodeDeath]:
     """Return each change of a node from `online` to `unknown`, which explains a fence state in the next minutes only."""
     return [
-        NodeDeath(at, view.resolve(event.fields.get("node", "")), at, event.evidence[:1], sure=False)
+        NodeDeath(at, view.resolve(event.fields.get("node", "")), at, event.evidence[:1], False, _WATCHDOG_S)
         for at, event in sorted(view.events_of_all("crm_node_state_changed"), key=lambda each: each[0].us)
         if (event.fields.get("from"), event.fields.get("to")) == ("online", "unknown")
     ]
@@ -501,4 +551,6 @@ def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) ->
         if view.resolve(event.fields.get("node", "")) == node
     ]
     sure = any(start.us <= at.us and (end is None or at.us <= end.us) for at in fences)
-    return NodeDeath(max((last, *written), key=lambda at: at.us), node, end, evidence, sure=sure)
+    last_sign = max((last, *written), key=lambda at: at.us)
+    lag_s = max(0, round(start.seconds_since(last_sign)) + _WATCHDOG_S)
+    return NodeDeath(last_sign, node, end, evidence, sure=sure, lag_s=lag_s)

@@ -40,6 +40,8 @@ class _Whereabouts(Struct):
             self._take_start(word)
         elif word.what == "state":
             self._take_state(word)
+        elif word.what == "seen":
+            self._take_sighting(word)
         elif word.what == "order" and word.to == "move":
             self.migration = "pending"
         elif word.what == "moved" and is_here:
@@ -57,6 +59,10 @@ class _Whereabouts(Struct):
         else:
             self.arrives(word)
             self.is_running = True
+
+    def _take_sighting(self, word: GuestWord) -> None:
+        if word.node == self.arrival.node and _basis(self.arrival) == "handed_to_lrm":
+            self.arrival = word
 
     def _take_state(self, word: GuestWord) -> None:
         if word.to in _MOVING_STATES:
@@ -93,6 +99,18 @@ def running_at_end(
             yield Interval(f"guest:{start.guest}", "running", arrival.at, None, fields, arrival.evidence)
 
 
+def listed_at_end(
+    view: TimelineIndex, listings: Iterable[GuestWord], changes: Sequence[GuestWord]
+) -> Iterator[Interval]:
+    """Yield `guest:<sid>` listed for each guest that command output shows running after all that the logs say of it."""
+    last_change_us = {word.guest: word.at.us for word in changes}
+    for listing in listings:
+        is_latest = listing.at.us > last_change_us.get(listing.guest, 0)
+        if is_latest and not _has_node_ended(view, listing.node, listing.at):
+            fields = {"node": listing.node}
+            yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
+
+
 def _changes_after(start: GuestWord, changes: Sequence[GuestWord]) -> Sequence[GuestWord]:
     """Return the changes that follow a start, including those with the same timestamp."""
     identities = [(word.at, word.what, word.evidence) for word in changes]
@@ -102,6 +120,8 @@ def _changes_after(start: GuestWord, changes: Sequence[GuestWord]) -> Sequence[G
 def _basis(arrival: GuestWord) -> str:
     if arrival.what == "started":
         return "start_logged"
+    if arrival.what == "seen":
+        return "seen_running"
     return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
 
 

@@ -145,7 +145,8 @@ def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lan
         start = time_us(row.start)
         end = report.end_of_logs if row.ongoing else time_us(row.end)
         # An upper bound may span several outages, or begin before the guest went down.
-        if start is None or end is None or row.duration_s is None or row.bound == "at_most":
+        is_loose = row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact")
+        if start is None or end is None or row.duration_s is None or is_loose:
             continue
         label = f"{plain_prose(row.text, report.clock)} ({duration_text(row)})"
         bar = Bar("down" if row.effect == "down" else "degraded", start, end, label)

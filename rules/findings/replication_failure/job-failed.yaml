@@ -81,7 +81,7 @@ look:
     expect: "job {job.fields.jobid} has a `FailCount` of 0. `LastSync` is the time of the data in the replica."
     while: lasting
 hold:
-  - text: "Do not start guest {job.fields.guest} from its replica until you have checked the age of the replica"
+  - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
     while: lasting
 press:
   - text: "Fix the error shown in the replication log, then run the job again"

@@ -32,7 +32,7 @@ look:
     expect: "job {job.fields.jobid} has the state `OK`. Otherwise, `Target` names the node whose key is rejected, and `LastSync` is the time of the data in the replica."
     while: lasting
 hold:
-  - text: "Do not start guest {job.fields.guest} from its replica until you have checked the age of the replica"
+  - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
     while: lasting
 press:
   - text: "If the replication target was reinstalled or its SSH keys were changed intentionally, publish its keys to the cluster"

@@ -1,0 +1,115 @@
+"""The impact row of a guest that was down: what the logs show of its restart, and which of its times are bounds."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.model import GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.timebase import SECOND, Instant
+
+_END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
+_SAME_START_S = 900.0
+"""An LRM starts a guest within this time after the CRM's order."""
+
+
+def downtime_interval(index: CaseIndex, hit: GuestImpact) -> Interval | None:
+    """Return the interval from which the downtime of a guest was taken."""
+    downs = index.intervals(f"guest:{hit.guest}", "down")
+    return next((each for each in downs if (each.start, each.end) == (hit.down_from, hit.down_to)), None)
+
+
+def has_kept_running(index: CaseIndex, hit: GuestImpact) -> bool:
+    """Return whether the guest was still running on its old node when HA started it on the new one."""
+    return any(
+        each.fields.get("other") == hit.node_before and abs(each.start.seconds_since(hit.down_to)) <= _SAME_START_S
+        for each in index.intervals(f"guest:{hit.guest}@{hit.node_after}", "doubled")
+        if each.start is not None and hit.down_to is not None
+    )
+
+
+def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
+    """Return the row for all downtimes of one guest in one incident."""
+    downs = [downtime_interval(index, hit) or Interval("", "down", hit.down_from, hit.down_to) for hit in hits]
+    row = ImpactRow(
+        guest=hits[-1].guest,
+        incident=view.incident.id,
+        name=hits[-1].name,
+        effect="down",
+        data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
+        evidence=tuple(line for down in downs for line in down.evidence) or view.head.evidence[:1],
+    )
+    row = _with_end(index, row, downs[-1])
+    has_gaps = len(downs) > 1 and row.end is not None
+    first = downs[0] if has_gaps else downs[-1]
+    row = _with_bound(_with_start(view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    return replace(row, text=_describe(row, hits, first))
+
+
+def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+    """Add the end of the downtime. HA's order to start a guest is its end only if something shows the guest running."""
+    state = next((each.state for each in index.case.at_end.guests if each.guest == row.guest), None)
+    is_latest = down in index.intervals(down.subject, "down")[-1:]
+    basis = down.fields.get("end_basis", "")
+    has_run_again = state is GuestState.RUNNING or not is_latest
+    if down.end is not None and (basis != "handed_to_lrm" or has_run_again):
+        return replace(row, end=down.end, end_bound=_END_BOUNDS.get(basis, "exact"))
+    if has_run_again:
+        return row
+    if state is GuestState.DOWN and down.end is None:
+        return replace(row, ongoing=True)
+    return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
+
+
+def _with_start(view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
+    """Add the start of the downtime, which is a bound unless a line shows the end of the guest itself."""
+    if down.start is None:
+        return row
+    basis, lag_s = down.fields.get("start_basis", ""), int(down.fields.get("lag_s") or 0)
+    if basis not in ("ha_state", "node_end"):
+        return replace(row, start=down.start)
+    if lag_s and row.end is None and not row.ongoing:
+        return replace(row, start=down.start, start_bound="about")
+    needs_lower_bound = row.ongoing or row.end_bound == "earliest"
+    if basis == "ha_state" or (lag_s and needs_lower_bound):
+        # An isolated node keeps running its guests until its watchdog fires.
+        return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
+    # A watchdog resets its node within seconds of the last line. Any other end may have come much later.
+    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
+    is_close = is_fenced and not has_gaps and down.fields.get("presumed") != "yes"
+    if is_close or row.ongoing:
+        return replace(row, start=down.start, start_bound="about", bound="at_most" if lag_s else "exact")
+    return replace(row, start=down.start, start_bound="earliest")
+
+
+def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:
+    """Add how the true downtime relates to the measured one, and drop the start if it may be longer or shorter."""
+    may_be_longer = row.start_bound == "latest" or row.end_bound == "earliest"
+    may_be_shorter = has_gaps or row.start_bound == "earliest" or row.end_bound == "latest"
+    is_empty = may_be_longer and row.start is not None and row.end is not None and row.start.us >= row.end.us
+    if is_empty or (may_be_longer and may_be_shorter):
+        return replace(row, start=None, start_bound="exact")
+    if may_be_longer:
+        return replace(row, bound="at_least")
+    return replace(row, bound="at_most") if may_be_shorter else row
+
+
+def _describe(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval) -> str:
+    """Return the effect cell of the row."""
+    if len(hits) > 1:
+        effect = f"Down {len(hits)} times"
+    elif hits[0].planned and first.fields.get("state") in ("stopped", "ended"):
+        effect = "Stopped on request"
+    else:
+        effect = "Down"
+    caveat = " (its state before the outage is unknown)" if first.fields.get("presumed") == "yes" else ""
+    return effect + _describe_restart(row, hits[-1].node_after) + caveat
+
+
+def _describe_restart(row: ImpactRow, node: str) -> str:
+    if row.end is not None:
+        return f", restarted on {node}" if node else ", restarted"
+    if row.recovered_to:
+        return f". HA recovered it to {row.recovered_to}, but its start is not in the logs"
+    return ", no restart logged" if row.restart == "not_logged" else ""
