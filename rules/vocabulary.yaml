@@ -118,8 +118,9 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis, seen_by: any}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to, seen_by: any}
     running: {fields: node basis, seen_by: any}
+    listed: {fields: node, seen_by: any}
     error: {fields: node source, seen_by: any}
     unplaced: {fields: node source, seen_by: any}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}

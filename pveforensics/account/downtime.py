@@ -75,12 +75,15 @@ def _with_start(view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps:
     if basis == "ha_state" or (lag_s and needs_lower_bound):
         # An isolated node keeps running its guests until its watchdog fires.
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
-    # A watchdog resets its node within seconds of the last line. Any other end may have come much later.
-    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
-    is_close = is_fenced and not has_gaps and down.fields.get("presumed") != "yes"
-    if is_close or row.ongoing:
+    if row.ongoing or (not has_gaps and _went_down_near_last_sign(view, down)):
         return replace(row, start=down.start, start_bound="about", bound="at_most" if lag_s else "exact")
     return replace(row, start=down.start, start_bound="earliest")
+
+
+def _went_down_near_last_sign(view: IncidentView, down: Interval) -> bool:
+    """Return whether a running guest went down with a fenced node. Any other end may have come much later."""
+    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
+    return is_fenced and down.fields.get("presumed") != "yes"
 
 
 def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:

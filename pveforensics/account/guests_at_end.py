@@ -23,14 +23,18 @@ def find_guests_at_end(
     by_name = {node.name: node for node in nodes}
     ongoing = tuple(ongoing)
     impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
-    paused = {
+    paused = _states_of_paused_guests(index, ongoing)
+    return tuple(
+        paused.get(guest) or _state_of_guest(index, guest, by_name, impaired.get(guest)) for guest in sort_names(names)
+    )
+
+
+def _states_of_paused_guests(index: CaseIndex, ongoing: Iterable[Finding]) -> dict[str, GuestAtEnd]:
+    return {
         guest: GuestAtEnd(guest, GuestState.HUNG, evidence=each.proof or each.evidence[:1])
         for each in ongoing
         for guest in paused_guests(index, each)
     }
-    return tuple(
-        paused.get(guest) or _state_of_guest(index, guest, by_name, impaired.get(guest)) for guest in sort_names(names)
-    )
 
 
 def paused_guests(index: CaseIndex, finding: Finding) -> set[str]:

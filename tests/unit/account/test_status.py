@@ -120,7 +120,7 @@ def test_a_guest_hangs_until_the_end_of_the_logs_if_its_finding_is_ongoing():
 
 
 def test_no_known_guest_is_not_reported_as_no_impact():
-    assert account(finding()).summary.impact.startswith("Unknown.")
+    assert account(finding()).summary.impact == "The effect of this incident on guests is unknown."
 
 
 def test_recent_changes_are_real_changes_before_the_incident():

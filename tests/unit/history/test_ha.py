@@ -183,6 +183,9 @@ def test_a_guest_is_down_from_fence_to_started():
                 "planned": "no",
                 "start_basis": "ha_state",
                 "end_basis": "handed_to_lrm",
+                "lag_s": "10",
+                "presumed": "no",
+                "recovered_to": "beta",
             },
         )
     ]

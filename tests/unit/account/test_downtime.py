@@ -1,0 +1,30 @@
+"""The impact table claims only the starts and durations that the logs show."""
+
+from small_cases import account, at, interval, reset
+
+
+def case_of(*more, end=800, **fields):
+    fields = {"node_before": "alpha", "node_after": "beta", "planned": "no"} | fields
+    return account(reset(), intervals=(interval("guest:vm:100", "down", 600, end, **fields), *more))
+
+
+def test_an_order_to_start_is_not_a_restart():
+    ordered = interval("guest:vm:100", "running", 800, None, node="beta", basis="handed_to_lrm")
+    case = case_of(ordered, end_basis="handed_to_lrm", recovered_to="beta")
+    assert case.summary.impact == "HA recovered VM 100 to beta; its start is not in the logs."
+    assert (case.impact[0].end, case.impact[0].duration_s) == (None, None)
+    assert [guest.state for guest in case.at_end.guests] == ["unknown"]
+
+
+def test_a_lower_bound_begins_when_the_watchdog_must_have_fired():
+    (row,) = case_of(start_basis="ha_state", lag_s="60").impact
+    assert (row.start.us, row.start_bound, row.duration_s, row.bound) == (at(660).us, "latest", 140, "at_least")
+
+
+def test_a_guest_known_only_from_its_autostart_has_no_exact_downtime():
+    (row,) = case_of(start_basis="node_end", presumed="yes").impact
+    assert (row.start_bound, row.bound) == ("earliest", "at_most")
+
+
+def test_a_guest_that_kept_running_on_its_old_node_was_not_down():
+    assert not case_of(interval("guest:vm:100@beta", "doubled", 800, None, other="alpha")).impact
