@@ -2,7 +2,7 @@ id: configuration-out-of-date
 class: misconfiguration
 title: "The copy of /etc/pve on {node} is out of date"
 summary: "config.db is at version {bomb.fields.version} on {node} and at version {bomb.fields.newer} on {bomb.fields.other}[[, which is {bomb.fields.behind} ahead]].[[ {node} lacks the latest changes to {bomb.fields.missing}.]] Its guest, storage and HA configuration may be outdated."
-check: "Consistency of /etc/pve across nodes"
+check: "Outdated copies of /etc/pve among those provided"
 component: cluster
 course: fault
 headline:

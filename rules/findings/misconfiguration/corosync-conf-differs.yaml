@@ -2,7 +2,7 @@ id: corosync-conf-differs
 class: misconfiguration
 title: "corosync.conf[[ on {nodes}]] is outdated (version {bomb.fields.version})"
 summary: "{bomb.fields.path} has config_version {bomb.fields.version}, but {bomb.fields.newer_path} has {bomb.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version."
-check: "Consistency of corosync.conf across nodes"
+check: "Differences between the copies of corosync.conf provided"
 component: cluster
 course: fault
 headline:

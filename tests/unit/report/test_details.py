@@ -1,10 +1,13 @@
 """The rows under "Details" claim no more than the analysis knows."""
 
+from types import SimpleNamespace
+
 import cases
 from msgspec.structs import replace
 
 from pveforensics.case import document, schema
 from pveforensics.model import NotRead
+from pveforensics.report import details
 from pveforensics.report.content import describe_occurrences, read_report
 from pveforensics.report.details import sources
 
@@ -24,3 +27,15 @@ def test_a_file_with_ambiguous_dates_is_not_called_incomplete():
     fold = sources(report)
     assert fold.rows[0].name == "Reading problem:"
     assert fold.result.endswith("1 file with a reading problem")
+
+
+def test_a_check_in_both_lists_names_its_nodes_and_a_file_name_keeps_its_case():
+    reason = "storage.cfg is not in the bundle"
+    rows = [schema.Check(rule=rule, outcome="clear", name=rule) for rule in ("partial", "unnamed")]
+    rows.append(schema.Check(rule="partial", outcome="could_not_check", reason=reason, node="beta"))
+    rows.append(schema.Check(rule="unnamed", outcome="could_not_check", reason=reason))
+    report = SimpleNamespace(doc=SimpleNamespace(checks=rows))
+    (_, passed) = details.checks_passed(report).rows
+    assert passed.name.startswith("Not run for beta")
+    assert "unnamed" not in passed.items[0]
+    assert details.checks_not_run(report).rows[0].name == f"{reason}."
