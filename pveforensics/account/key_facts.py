@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.certainty import claimed_causes
 from pveforensics.account.clauses import as_sentence, describe, title_of
 from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
 from pveforensics.account.headline import quote_within
 from pveforensics.account.incident_view import IncidentView, is_same_failure
-from pveforensics.account.root_cause import Explanation, cause_name, claimed_causes
+from pveforensics.account.root_cause import Explanation, cause_name, limit_of_link
 from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Criticality, Finding, KeyFact, Outcome, Status, join_names
@@ -27,22 +28,40 @@ def describe_root_cause(
     statement = title_of(root)
     if at is not None and index.is_from_logs(root):
         statement = f"{describe(group, index.count_nodes())} at {at.utc_words()}"
-    is_confirmed = explanation is not None and (explanation.confidence or 0) >= CONFIRMED
-    answer = as_sentence(statement) if is_confirmed else f"Likely: {statement}."
+    answer = _qualify(statement, _certainty_of_root(view.head, root, explanation))
     return KeyFact("root_cause", answer, _underlying_cause(root), (root.id,), root.proof[:1])
+
+
+def _certainty_of_root(head: Finding, root: Finding, explanation: Explanation | None) -> float:
+    """Return the confidence of the headline's reason if that is the root, and otherwise that of a mere link."""
+    if explanation is None or explanation.confidence is None or explanation.finding is None:
+        return limit_of_link(head, root)
+    if explanation.finding.id == root.id:
+        return explanation.confidence
+    return min(explanation.confidence, limit_of_link(head, root))
+
+
+def _qualify(statement: str, confidence: float) -> str:
+    if confidence >= CONFIRMED:
+        return as_sentence(statement)
+    return f"{confidence_word(confidence).capitalize()}: {statement}."
 
 
 def _reason_of_single_failure(head: Finding, explanation: Explanation | None) -> KeyFact:
     quote = head.headline.detail and f"The log states: {quote_within(head.headline.detail, _QUOTED_WORDS)}."
     if explanation is not None:
-        is_confirmed = (explanation.confidence or 0) >= CONFIRMED
-        answer = as_sentence(explanation.clause) if is_confirmed else f"Likely: {explanation.clause}."
-        return KeyFact("root_cause", answer, quote, ((explanation.finding or head).id,))
+        source = explanation.finding or head
+        confidence = explanation.confidence or limit_of_link(head, source)
+        return KeyFact(
+            "root_cause", _qualify(explanation.clause, min(confidence, head.confidence)), quote, (source.id,)
+        )
     if causes := claimed_causes(head):
         names = " or ".join(cause_name(each.cause) for each in causes)
         word = confidence_word(causes[0].confidence).capitalize()
         return KeyFact("root_cause", f"{word}: {names}.", quote, (head.id,))
-    return KeyFact("root_cause", as_sentence(title_of(head)), quote or _underlying_cause(head), (head.id,))
+    return KeyFact(
+        "root_cause", _qualify(title_of(head), head.confidence), quote or _underlying_cause(head), (head.id,)
+    )
 
 
 def _underlying_cause(root: Finding) -> str:
@@ -71,10 +90,12 @@ def describe_recurrence(risks: Sequence[Finding], status: Status, repeats: int) 
     if status is Status.ONGOING:
         return KeyFact("recurrence", "The problem is ongoing.", risk, ids)
     if repeats > 1:
-        return KeyFact("recurrence", "High.", f"This happened {repeats} times in these logs. {risk}".strip(), ids)
+        return KeyFact(
+            "recurrence", "High.", f"This kind of failure happened {repeats} times in these logs. {risk}".strip(), ids
+        )
     if risks:
         return KeyFact("recurrence", "High.", risk, ids)
-    return KeyFact("recurrence", "Unknown.", "No fix for the cause was detected in the logs.")
+    return KeyFact("recurrence", "Unknown.", "Whether the cause has been fixed was not determined.")
 
 
 def describe_configuration_risk(index: CaseIndex) -> KeyFact | None:

@@ -2,20 +2,17 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from typing import Any
 
 from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
 from pveforensics.account.clauses import nodes_of
 from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, failure_time, is_problem
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.findings.incidents.links import CLASSES, reach
 from pveforensics.model import Cause, Criticality, Finding
-from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE
-
-CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
 
 _BMC_CLOCK_US = 10 * MINUTE
 """A BMC has its own clock, so its record of a failure may be this far from the node's."""
@@ -36,18 +33,14 @@ class Explanation(Struct, frozen=True):
         """The words that join the reason to the failure."""
         if self.confidence is None:
             return " after"
-        return " because" if self.confidence >= CONFIRMED else ", likely because"
+        if self.confidence >= CONFIRMED:
+            return " because"
+        return ", likely because" if self.confidence >= LIKELY else ", possibly because"
 
 
 def cause_name(cause: str) -> str:
     """Return the display name of a cause."""
     return str(CAUSES.get(cause, {}).get("name", cause.replace("_", " ")))
-
-
-def claimed_causes(finding: Finding) -> list[Cause]:
-    """Return the causes that are at least possible, best first, without those that only restate the finding."""
-    causes = (each for each in finding.causes if each.confidence >= POSSIBLE and each.cause != "unknown")
-    return [each for each in causes if finding.class_ not in CAUSES.get(each.cause, {}).get("classes", ())]
 
 
 def find_root(view: IncidentView) -> Finding:
@@ -150,10 +143,17 @@ def _names_failed_part(finding: Finding) -> bool:
 def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) -> float | None:
     """Return how certain the causal claim is. A link by time and node alone only proves the order."""
     if weighed is not None and _describes(cause, weighed):
-        return weighed.confidence if cause.confidence >= LIKELY else LIKELY
+        return min(weighed.confidence, certainty_as_cause(cause))
     failed = failure_time(head)
-    came_first = cause.start is not None and failed is not None and cause.start.us <= failed.us
-    return None if came_first else LIKELY
+    if cause.start is None or failed is None or certainty_as_cause(cause) < LIKELY:
+        return ONLY_POSSIBLE
+    return None if cause.start.us <= failed.us else limit_of_link(head, cause)
+
+
+def limit_of_link(head: Finding, cause: Finding) -> float:
+    """Return how certain a finding can be as the cause of the main failure, if only a link connects the two."""
+    weights = [each.confidence for each in claimed_causes(head) if _describes(cause, each)]
+    return min(LIKELY, head.confidence, certainty_as_cause(cause), max(weights, default=LIKELY))
 
 
 def _reason_clause(view: IncidentView, cause: Finding) -> str:

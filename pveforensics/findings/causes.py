@@ -17,16 +17,12 @@ from pveforensics.rulepack.clauses import (
     Clause,
     Hypothesis,
     ReasonedClause,
-    StateClause,
 )
 
 RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled out by a reason against it.
 DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
 DECIDED_FROM = 0.95  # from here on a cause is proven and nothing is left to decide
-CIRCUMSTANTIAL_AT_MOST = 0.9  # A cause that rests on metrics alone is likely, but never confirmed.
-
-_METRIC_STATES = frozenset({"node.burdened"})
-"""States that are derived from averaged metrics. They show what preceded a failure, not what caused it."""
+CIRCUMSTANTIAL_AT_MOST = 0.9  # A cause that no line states is likely, but never confirmed.
 
 _IMPLIED_CAUSES = {"out_of_memory": "starved_host"}
 """A cause, and the wider cause of which it is one form. While the first is open, the second is not ruled out."""
@@ -42,8 +38,8 @@ class WeighedHypothesis(Struct, frozen=True):
     excluded: RuledOut | None
     disproof: Reason | None = None
     """The strongest reason against it that rests on positive evidence."""
-    is_circumstantial: bool = False
-    """Whether only metrics speak for it."""
+    is_circumstantial: bool = True
+    """Whether no line states it."""
 
 
 QuestionAnswer = tuple[
@@ -71,11 +67,10 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
         )
         _, proof = next(_reasons_that_hold(hypothesis.excluded_by, context), (None, None))
         excluded = RuledOut(hypothesis.cause, proof.text, proof.evidence) if proof else None
-        filled = replace(hypothesis, decided_by=context.sentence_words().fill(hypothesis.decided_by))
+        is_stated = any(each.stated for each, _ in support)
+        filled = replace(hypothesis, decided_by="" if is_stated else _wanted_evidence(hypothesis, context))
         disproof = _find_disproof(objections)
-        rows.append(
-            WeighedHypothesis(filled, log_odds, speaks_for, against, excluded, disproof, _is_only_metrics(support))
-        )
+        rows.append(WeighedHypothesis(filled, log_odds, speaks_for, against, excluded, disproof, not is_stated))
     top = max((row.confidence for row in rows if not row.excluded), default=0.0)
     total = math.fsum(math.exp(row.confidence - top) for row in rows if not row.excluded)
     weighed = [replace(row, confidence=0.0 if row.excluded else math.exp(row.confidence - top) / total) for row in rows]
@@ -101,16 +96,18 @@ def causes_and_ruled_out(answer: QuestionAnswer) -> tuple[tuple[Cause, ...], tup
     return tuple(causes), tuple(row for name, row in ruled_out.items() if name not in not_ruled_out)
 
 
-def _is_only_metrics(support: Sequence[tuple[Clause, Reason]]) -> bool:
-    return bool(support) and all(_reads_metrics(clause) for clause, _ in support)
+def _wanted_evidence(hypothesis: Hypothesis, context: RuleContext) -> str:
+    """Return what would settle a hypothesis, unless that is a log which the bundle already has."""
+    nodes = (context.node,) if context.node else context.facts.nodes
+    if hypothesis.asks_for == "node_log" and any(node in context.facts.nodes for node in nodes):
+        return ""
+    if hypothesis.asks_for == "bmc_log" and context.facts.states.of_kind("node.bmc_record", tuple(nodes)):
+        return ""
+    return context.sentence_words().fill(hypothesis.decided_by)
 
 
-def _reads_metrics(clause: Clause) -> bool:
-    return isinstance(clause, StateClause) and _METRIC_STATES.issuperset(clause.states)
-
-
-def _find_disproof(objections: Sequence[tuple[Clause, Reason]]) -> Reason | None:
-    strong = (reason for clause, reason in objections if reason.weight >= DISPROVING_WEIGHT and _is_evidence(clause))
+def _find_disproof(objections: Sequence[tuple[ReasonedClause, Reason]]) -> Reason | None:
+    strong = (reason for each, reason in objections if reason.weight >= DISPROVING_WEIGHT and _is_evidence(each.clause))
     return max(strong, key=lambda reason: reason.weight, default=None)
 
 
@@ -135,10 +132,32 @@ def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
     )
 
 
-def _reasons_that_hold(reasons: Sequence[ReasonedClause], context: RuleContext) -> Iterator[tuple[Clause, Reason]]:
+def _reasons_that_hold(
+    reasons: Sequence[ReasonedClause], context: RuleContext
+) -> Iterator[tuple[ReasonedClause, Reason]]:
     """Those whose clause holds; what cannot be evaluated weighs nothing, and a proof needs no weight."""
     for each in reasons:
         result = evaluate(each.clause, context)
         if isinstance(result, Holds):
             text = context.sentence_words().fill(each.because)
-            yield each.clause, Reason(text, each.weight, first_evidence(result.matches))
+            yield each, Reason(text, each.weight, _cite(each.clause, result.matches, context))
+
+
+def _cite(clause: Clause, matches: Sequence[FactMatch], context: RuleContext) -> tuple[Evidence, ...]:
+    """Return the lines of a reason: the match nearest to the event first, and of each match its own node's lines first."""
+    event = next(iter(context.bound.values()), None)
+    if event is not None and not isinstance(clause, AllClause):  # The parts of `all` keep the order of the sentence.
+        matches = sorted(matches, key=lambda match: _distance_us(match, event))
+    return first_evidence([_with_own_lines_first(match) for match in matches[:CITED]])
+
+
+def _distance_us(match: FactMatch, event: FactMatch) -> float:
+    """Return how far a match lies from the start of the event; 0 if it was in progress at that time."""
+    if match.start is None or event.start is None:
+        return math.inf
+    last_us = match.end.us if match.end else math.inf
+    return max(match.start.us - event.start.us, event.start.us - last_us, 0)
+
+
+def _with_own_lines_first(match: FactMatch) -> FactMatch:
+    return replace(match, evidence=tuple(sorted(match.evidence, key=lambda line: line.node != match.node)))

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.account.failures import POSSIBLE, confidence_word
+from pveforensics.account.certainty import is_claimed
+from pveforensics.account.failures import confidence_word
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -48,9 +49,9 @@ class Card:
 
     @property
     def causes(self) -> list[WeighedCause]:
-        """The causes that are at least possible."""
-        possible = (each for each in self.finding.causes if each.confidence >= POSSIBLE)
-        return [_weigh(each) for each in possible if each.cause != "unknown"]
+        """The causes that are at least possible and do not just restate the finding."""
+        class_ = self.finding.class_
+        return [_weigh(each) for each in self.finding.causes if is_claimed(each.cause, each.confidence, class_)]
 
     @property
     def manual(self) -> str:

@@ -177,6 +177,8 @@ class ReasonedClause(Struct, frozen=True):
     clause: Clause
     weight: float = 0.0
     criticality: Criticality | None = None
+    stated: bool = False
+    """Whether the line states the cause, instead of merely coinciding with the failure."""
 
 
 class Hypothesis(Struct, frozen=True):
@@ -189,6 +191,8 @@ class Hypothesis(Struct, frozen=True):
     against: tuple[ReasonedClause, ...] = ()
     excluded_by: tuple[ReasonedClause, ...] = ()
     decided_by: str = ""
+    asks_for: str = ""
+    """The log that `decided_by` asks for, so that it is not requested from a bundle that has it."""
 
 
 class Question(Struct, frozen=True):

@@ -229,6 +229,7 @@ _HYPOTHESIS: Table = {
     "cause": Required(fields.parse_one_of(vocabulary().causes)),
     "prior": Required(fields.parse_number),
     **dict.fromkeys(("for", "against"), fields.parse_list(parse_reason(weighted=True))),
+    "asks_for": fields.parse_one_of(("node_log", "bmc_log")),
     "excluded_by": fields.parse_list(parse_reason(weighted=False)),
     "decided_by": fields.parse_text,
     "ended_by": fields.parse_text,  # packs of the first release may have it: it means nothing any more

@@ -9,8 +9,8 @@ hypotheses:
     cause: fencing
     prior: -2.0
     for:
-      - {weight: 6.0, because: "watchdog-mux lost a client and stopped updating the watchdog", event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.end]}
-      - {weight: 7.0, because: "the watchdog driver reported a timeout", event: [softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end]}
+      - {weight: 6.0, stated: true, because: "watchdog-mux lost a client and stopped updating the watchdog", event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.end]}
+      - {weight: 7.0, stated: true, because: "the watchdog driver reported a timeout", event: [softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "watchdog-mux exited with clients still connected", event: watchdog_mux_exit_active, on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "the watchdog was about to expire, and no later update was detected", state: node.watchdog_expiring, where: {outcome: [expired, unknown]}, on: same, between: [end.start - 2m, end.end]}
       - {weight: 4.0, because: "the LRM had lost its lock while it was armed", state: ha.lost_agent_lock, on: same, between: [end.start - 90s, end.start + 30s]}
@@ -30,15 +30,16 @@ hypotheses:
       - {weight: 4.0, because: "the kernel panicked", event: kernel_panic, on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "the BMC recorded a power loss, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
       - {weight: 2.5, because: "the CPU reports a hardware error or its thermal limit as the reason for the reset", event: previous_reset_reason, where: {value: {bit: [0, 9, 23, 24, 27, 29, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+    asks_for: node_log
     decided_by: "the last minute of the node's previous boot (`journalctl -b -1`)"
   - name: kernel-panic
     cause: kernel_panic
     prior: 0.0
     for:
-      - {weight: 7.0, because: "the kernel panicked", event: kernel_panic, on: same, between: [end.start - 2m, end.end]}
-      - {weight: 9.0, because: "a console capture shows a kernel panic on the node", state: node.ended, where: {unclean_markers: {has: crash_record}}, on: same, between: [end.start, end.start]}
+      - {weight: 7.0, stated: true, because: "the kernel panicked", event: kernel_panic, on: same, between: [end.start - 2m, end.end]}
+      - {weight: 9.0, stated: true, because: "a console capture shows a kernel panic on the node", state: node.ended, where: {unclean_markers: {has: crash_record}}, on: same, between: [end.start, end.start]}
       - {weight: 4.0, because: "an undated console capture shows a kernel panic on the node", state: node.ended, where: {unclean_markers: {has: undated_crash_record}}, on: same, between: [end.start, end.start]}
-      - {weight: 4.0, because: "the next boot found a crash record (pstore)", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
+      - {weight: 4.0, stated: true, because: "the next boot found a crash record (pstore)", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
       - {weight: 2.5, because: "the kernel reported an oops or a hard lockup just before", event: [kernel_oops, hard_lockup, zfs_panic], on: same, between: [end.start - 5m, end.end]}
       - {weight: 3.0, because: "the BMC recorded that the operating system stopped", event: bmc_event, where: {event: {contains: ["os stop", "os critical stop"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 3.0, because: "the BMC's event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [end.start - 10m, end.end + 10m]}
@@ -50,28 +51,30 @@ hypotheses:
     cause: hardware
     prior: -1.0
     for:
-      - {weight: 6.0, because: "the firmware of the next boot reported a hardware error from the previous boot", event: hardware_error_previous_boot, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 6.0, stated: true, because: "the firmware of the next boot reported a hardware error from the previous boot", event: hardware_error_previous_boot, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 4.0, because: "the CPU still held an uncorrected error at the next boot", event: hardware_error, where: {status: {bit: [61]}}, on: same, between: [end.end - 10s, end.end + 2m]}
-      - {weight: 5.0, because: "the CPU reports a hardware error as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [23, 24, 27, 29, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 5.0, stated: true, because: "the CPU reports a hardware error as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [23, 24, 27, 29, 30, 31]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 3.5, because: "the hardware reported errors around the time that the node went down", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 2m]}
       - {weight: 3.0, because: "the BMC recorded a critical interrupt", event: bmc_event, where: {event: {contains: [critical interrupt]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 3.5, because: "the BMC's event log shows a hardware fault", state: node.bmc_record, where: {what: hardware}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 2.0, because: "the BMC recorded a fatal CPU, bus or memory error", state: node.bmc_record, where: {record: {contains: ["ierr", "uncorrectable", "fatal", "multi-bit"]}}, on: same, between: [end.start - 2m, end.end + 2m]}
+      - {weight: 2.0, stated: true, because: "the BMC recorded a fatal CPU, bus or memory error", state: node.bmc_record, where: {record: {contains: ["ierr", "uncorrectable", "fatal", "multi-bit"]}}, on: same, between: [end.start - 2m, end.end + 2m]}
     against:
       - {weight: 0.5, because: "no hardware error was detected in the kernel log at that time", absence: {event: [hardware_error, memory_error, hardware_error_previous_boot], on: same, between: [end.start - 30m, end.end]}, coverage: best_effort}
       - {weight: 2.5, because: "the kernel panicked, and no hardware error was detected", all: [{event: kernel_panic, on: same, between: [end.start - 2m, end.end]}, {absence: {event: [hardware_error, memory_error, hardware_error_previous_boot, hardware.machine_check], on: same, between: [end.start - 30m, end.end + 5m]}, coverage: best_effort}]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log (`ipmitool sel elist`) and the output of `ras-mc-ctl --errors`"
   - name: thermal
     cause: thermal
     prior: -2.5
     for:
-      - {weight: 6.0, because: "the kernel reported a critical temperature", event: thermal_shutdown, on: same, between: [end.start - 10m, end.end]}
-      - {weight: 6.0, because: "the CPU reports its thermal limit as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [0, 9]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 6.0, stated: true, because: "the kernel reported a critical temperature", event: thermal_shutdown, on: same, between: [end.start - 10m, end.end]}
+      - {weight: 6.0, stated: true, because: "the CPU reports its thermal limit as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [0, 9]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 1.5, because: "the CPU was thermally throttled", event: thermal_throttle, on: same, between: [end.start - 30m, end.end]}
       - {weight: 4.0, because: "the BMC's event log shows a critical temperature", state: node.bmc_record, where: {what: thermal}, on: same, between: [end.start - 10m, end.end + 2m]}
-      - {weight: 5.0, because: "the BMC's event log shows that the hardware reached its thermal limit", state: node.bmc_record, where: {record: {contains: ["thermal trip", "upper non-recoverable", "over-temperature", "overheat", "critical temperature"]}}, on: same, between: [end.start - 10m, end.end + 2m]}
+      - {weight: 5.0, stated: true, because: "the BMC's event log shows that the hardware reached its thermal limit", state: node.bmc_record, where: {record: {contains: ["thermal trip", "upper non-recoverable", "over-temperature", "overheat", "critical temperature"]}}, on: same, between: [end.start - 10m, end.end + 2m]}
     against:
       - {weight: 1.5, because: "the kernel logged no temperature warning in the node's last 30 minutes", absence: {event: [thermal_shutdown, thermal_throttle], on: same, between: [end.start - 30m, end.start]}, coverage: required}
+    asks_for: bmc_log
     decided_by: "the BMC's event log and the room temperature"
   - name: power-loss
     cause: power_loss
@@ -79,7 +82,7 @@ hypotheses:
     for:
       - {weight: 5.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [end.start - 30m, end.end]}
       - {weight: 5.0, because: "the BMC recorded lost power", event: bmc_event, where: {event: {contains: ["ac lost", "power supply"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 5.5, because: "the BMC's event log shows that the power was lost", state: node.bmc_record, where: {what: power_lost}, on: same, between: [end.start - 10m, end.end + 10m]}
+      - {weight: 5.5, stated: true, because: "the BMC's event log shows that the power was lost", state: node.bmc_record, where: {what: power_lost}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 2.0, because: "the CPU reports a power state transition as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [21]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 1.5, because: "another node went down unexpectedly within seconds of this one", state: node.ended, on: other, where: {manner: unclean}, between: [end.start - 5s, end.start + 5s]}
       - {weight: 2.0, because: "the node was down for minutes and then booted within seconds of {end.fields.booted_with}, as happens when power returns", all: [{state: node.ended, where: {booted_with: {not: ""}, gap_s: {above: 600}}, on: same, between: [end.start, end.start]}, {absence: {state: [node.inquorate, ha.lost_agent_lock], on: same, between: [end.start - 3m, end.start]}, coverage: best_effort}]}
@@ -90,19 +93,21 @@ hypotheses:
     excluded_by:
       - {because: "the kernel panicked at the end of its log", event: kernel_panic, on: same, between: [end.start - 1m, end.end]}
       - {because: "the firmware kept the record of the kernel's crash", event: pstore_record, on: same, between: [end.end - 10s, end.end + 10m]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log (`ipmitool sel elist`) and the log of the UPS or PDU"
   - name: reset
     cause: reset_button_or_bmc
     prior: -0.3
     for:
       - {weight: 3.5, because: "the BMC recorded a power cycle or a reset", event: bmc_event, where: {event: {contains: ["power off", "power cycle"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 4.5, because: "the BMC's event log shows that the machine was reset, powered off or power-cycled", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [end.start - 10m, end.end + 10m]}
-      - {weight: 5.0, because: "the CPU reports a button, a reset pin or a remote command as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [1, 4, 16, 17, 26]}}, on: same, between: [end.end - 10s, end.end + 15m]}
-      - {weight: 7.0, because: "a forced reboot command was run", event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end]}
-      - {weight: 5.0, because: "a reset was triggered through SysRq", event: sysrq_reboot, on: same, between: [end.start - 1m, end.end]}
+      - {weight: 4.5, stated: true, because: "the BMC's event log shows that the machine was reset, powered off or power-cycled", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [end.start - 10m, end.end + 10m]}
+      - {weight: 5.0, stated: true, because: "the CPU reports a button, a reset pin or a remote command as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [1, 4, 16, 17, 26]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 7.0, stated: true, because: "a forced reboot command was run", event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end]}
+      - {weight: 5.0, stated: true, because: "a reset was triggered through SysRq", event: sysrq_reboot, on: same, between: [end.start - 1m, end.end]}
       - {weight: 1.5, because: "the power button was pressed just before", event: power_button_pressed, on: same, between: [end.start - 1m, end.end]}
     against:
       - {weight: 3.0, because: "the kernel panicked at the end of its log", event: kernel_panic, on: same, between: [end.start - 1m, end.end]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log and audit log"
   - name: hypervisor-reset
     cause: hypervisor_reset
@@ -134,7 +139,7 @@ hypotheses:
       - {weight: 8.5, because: "the node's metrics show that its memory was nearly exhausted beforehand", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
     against:
       - {weight: 3.0, because: "the kernel panicked, and the panic message mentions no memory shortage", all: [{event: kernel_panic, on: same, between: [end.start - 1m, end.end]}, {absence: {event: kernel_panic, where: {reason: {contains: memory}}, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}]}
-    decided_by: "the node's kernel log and its memory and swap history (RRD graphs, `sar -r` or atop)"
+    decided_by: "the node's console (serial, netconsole or BMC) for OOM killer messages that did not reach the disk"
   - name: planned
     cause: planned
     prior: -6.0
@@ -143,4 +148,5 @@ hypotheses:
   - name: unknown
     cause: unknown
     prior: 1.5
-    decided_by: "the BMC's event log and the node's journal of the previous boot (`journalctl -b -1`)"
+    asks_for: bmc_log
+    decided_by: "the BMC's event log (`ipmitool sel elist`) and any serial or netconsole log"

@@ -6,10 +6,10 @@ hypotheses:
     cause: network
     prior: -1.0
     for:
-      - {weight: 4.1, because: "the node had cluster network errors shortly before", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
+      - {weight: 4.1, because: "corosync reported communication problems for the node shortly before", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
       - {weight: 0.9, because: "the node had no quorum shortly before", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "the membership changed and the HA manager had been waiting for quorum just before", all: [{event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}, {event: [totem_membership_changed, corosync_sync_members], on: same, between: [end.start - 2m, end.start]}, {absence: {state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, coverage: best_effort}]}
-      - {weight: 2.0, because: "other nodes lost quorum in a network failure at the same time", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}
+      - {weight: 2.0, because: "at least one other node lost corosync connectivity and quorum shortly before", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}
       - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], on: same, between: [end.start - 5m, end.start]}
     against:
       - {weight: 2.0, because: "the node's metrics show that its memory was nearly exhausted, and a stalled node appears disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
@@ -30,7 +30,7 @@ hypotheses:
       - {weight: 1.0, because: "the LRM could not write its status or its loop took too long shortly before", event: [lrm_status_write_failed, ha_loop_too_long, ha_cluster_fs_unavailable], on: same, between: [end.start - 5m, end.start]}
     against:
       - {weight: 2.5, because: "the node lost quorum, which stalled storage does not usually cause", state: node.inquorate, on: same, between: [end.start - 5m, end.start]}
-    decided_by: "`zpool status`, `smartctl -a` for the root disks, and the kernel log of the preceding minutes"
+    decided_by: "`zpool status`, `smartctl -a` for the root disks, and their latency history"
   - name: starved-host
     cause: starved_host
     prior: -1.5
@@ -43,9 +43,9 @@ hypotheses:
     prior: -1.5
     for:
       - {weight: 4.0, because: "a service on the node crashed shortly before", state: service.down, on: same, where: {ended: crash}, between: [end.start - 5m, end.start]}
-      - {weight: 4.0, because: "a watchdog client died without closing its watchdog", event: watchdog_client_died, on: same, between: [end.start - 3m, end.end]}
+      - {weight: 4.0, stated: true, because: "a watchdog client died without closing its watchdog", event: watchdog_client_died, on: same, between: [end.start - 3m, end.end]}
       - {weight: 2.0, because: "systemd reported a failed service", event: service_failed, on: same, between: [end.start - 5m, end.start]}
-    decided_by: "`coredumpctl list` and the journal of corosync, pve-cluster and pve-ha-lrm"
+    decided_by: "the output of `coredumpctl list`"
   - name: blocked-cluster-fs
     cause: daemon_crash
     prior: -1.5
@@ -55,6 +55,7 @@ hypotheses:
     against:
       - {weight: 3.5, because: "quorum was lost, which alone blocks pmxcfs", any: [{state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, {event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}]}
       - {weight: 3.5, because: "corosync was not running, and pmxcfs depends on it", state: service.down, on: same, where: {unit: corosync, ended: [crash, clean]}, between: [end.start - 5m, end.start]}
+    asks_for: node_log
     decided_by: "the pve-cluster journal and the corosync version on all nodes (3.1.5-pve2 and 3.1.10-pve3 fix such hangs)"
   - name: slow-membership
     cause: configuration
@@ -68,12 +69,13 @@ hypotheses:
     for:
       - {weight: 8.5, because: "the node's metrics show that its memory was nearly exhausted beforehand", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
       - {weight: 4.0, because: "the OOM killer terminated a cluster daemon", event: oom_kill, where: {comm: [corosync, pmxcfs, pve-ha-lrm, pve-ha-crm, watchdog-mux]}, on: same, between: [end.start - 5m, end.start]}
+    asks_for: node_log
     decided_by: "the kernel log of the preceding minutes"
   - name: full-disk
     cause: disk_full
     prior: -1.5
     for:
-      - {weight: 5.5, because: "pmxcfs had no free space for its database, which prevents lock renewal", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 5.5, stated: true, because: "pmxcfs had no free space for its database, which prevents lock renewal", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the monitoring history of free space on the root file system"
   - name: clock-step
     cause: clock_step
@@ -81,7 +83,7 @@ hypotheses:
     for:
       - {weight: 3.0, because: "the clock was stepped, and watchdog-mux uses the wall clock", event: [clock_stepped, clock_jump], on: same, between: [end.start - 3m, end.start]}
       - {weight: 4.0, because: "the clock was stepped forward by more than 50 seconds, which can be enough to expire the watchdog", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
-      - {weight: 7.0, because: "the clock was manually set forward by more than 50 seconds, which can be enough to expire the watchdog", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+      - {weight: 7.0, stated: true, because: "the clock was manually set forward by more than 50 seconds, which can be enough to expire the watchdog", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the log of chrony or systemd-timesyncd"
   - name: operator
     cause: operator
@@ -92,4 +94,5 @@ hypotheses:
   - name: unknown
     cause: unknown
     prior: 0.0
+    asks_for: node_log
     decided_by: "the node's journal up to its last line (`journalctl -b -1`)"

@@ -43,7 +43,7 @@ causes:
     cause: operator
     prior: -2.0
     for:
-      - {weight: 7.0, because: "the clock was set manually", state: clock.stepped, where: {shown_by: typed}, on: same, between: [step.end, step.end]}
+      - {weight: 7.0, stated: true, because: "the clock was set manually", state: clock.stepped, where: {shown_by: typed}, on: same, between: [step.end, step.end]}
     decided_by: "the shell history of the node"
   - name: frozen
     cause: starved_host

@@ -28,12 +28,14 @@ causes:
   - name: network
     cause: network
     prior: -0.5
+    asks_for: node_log
     decided_by: "the node's own journal for a loss of links or quorum"
   - name: power-loss
     cause: power_loss
     prior: -0.5
     for:
       - {weight: 4.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [claim.start - 30m, claim.end]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log (`ipmitool sel elist`)"
   - name: unknown
     cause: unknown

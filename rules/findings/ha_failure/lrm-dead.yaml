@@ -27,20 +27,22 @@ causes:
     prior: -0.5
     for:
       - {weight: 3.0, because: "hung tasks, slow LRM rounds or blocked writes were logged around that time", event: [hung_task, ha_loop_too_long, lrm_status_write_failed, zfs_pool_suspended], on: same, between: [dead.start - 10m, dead.start + 5m]}
+    asks_for: node_log
     decided_by: "the kernel log of the node and `ps -o stat,wchan,cmd -C pve-ha-lrm`"
   - name: daemon-crash
     cause: daemon_crash
     prior: 0.0
     for:
       - {weight: 3.0, because: "the LRM stopped or failed", event: [ha_daemon_failed, ha_daemon_stopped, watchdog_client_died], on: same, between: [dead.start - 5m, dead.start + 5m]}
+    asks_for: node_log
     decided_by: "the journal of pve-ha-lrm on the node"
   - name: switched-off
     cause: planned
     prior: -1.0
     for:
-      - {weight: 5.0, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
+      - {weight: 5.0, stated: true, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
     decided_by: "the output of `systemctl is-enabled pve-ha-lrm` on the node"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-ha-lrm on the node"}
+  - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-ha-lrm on the node"}
 look:
   - text: "Check whether the HA agent (pve-ha-lrm) is disabled, stopped or hung"
     on: "{node}"

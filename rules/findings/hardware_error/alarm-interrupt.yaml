@@ -1,7 +1,7 @@
 id: alarm-interrupt
 class: hardware_error
 title: "{node} received an NMI of unknown origin"
-summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, first logged at {alarm.start}]]: “{alarm.quote}”."
+summary: "{node} received a non-maskable interrupt (NMI) that the kernel could not attribute[[, starting at {alarm.start}]]: “{alarm.quote}”."
 headline:
   says: "received a non-maskable interrupt (NMI) of unknown origin"
   reason: "the hardware[[ of {elsewhere}]] raised an NMI"
@@ -15,7 +15,7 @@ merge: 1h
 find:
   - {as: alarm, event: nmi_unknown, on: same}
 causes:
-  - {name: hardware, cause: hardware, prior: 0.5, decided_by: "the BMC's event log for that minute"}
+  - {name: hardware, cause: hardware, prior: 0.5, asks_for: bmc_log, decided_by: "the BMC's event log for that minute"}
   - {name: operator, cause: operator, prior: -0.5, decided_by: "whether the NMI button was pressed or an NMI was sent from the BMC"}
 look:
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"

@@ -1,7 +1,7 @@
 id: device-reads-foreign-memory
 class: hardware_error
 title: "PCI device[[ {part.fields.device}]] on {node} caused IOMMU faults"
-summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.fields.device})]][[, first logged at {part.start}]][[: "{part.quote}"]]. The usual causes are its driver, its firmware or its passthrough configuration.'
+summary: 'The IOMMU of {node} blocked memory accesses by a PCI device[[ ({part.fields.device})]][[, starting at {part.start}]][[: "{part.quote}"]]. The usual causes are its driver, its firmware or its passthrough configuration.'
 headline:
   subject: "PCI device[[ {part.fields.device}]][[ on {node}]]"
   says: "caused IOMMU faults"

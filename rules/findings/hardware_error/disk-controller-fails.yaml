@@ -1,7 +1,7 @@
 id: disk-controller-fails
 class: hardware_error
 title: "Disk controller[[ {part.fields.device}]] on {node} failed"
-summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors, was reset or stopped responding[[, first logged at {part.start}]][[: "{part.quote}"]].'
+summary: 'A disk controller[[ ({part.fields.device})]] on {node} reported errors, was reset or stopped responding[[, starting at {part.start}]][[: "{part.quote}"]].'
 headline:
   subject: "Disk controller[[ {part.fields.device}]][[ on {node}]]"
   says: "failed"

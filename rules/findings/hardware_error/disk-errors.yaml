@@ -1,7 +1,7 @@
 id: disk-errors
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} had I/O errors"
-summary: '{node} logged errors for disk {disk.fields.dev}[[, first logged at {disk.start}]][[: "{disk.quote}"]].'
+summary: '{node} logged errors for disk {disk.fields.dev}[[, starting at {disk.start}]][[: "{disk.quote}"]].'
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "had I/O errors"

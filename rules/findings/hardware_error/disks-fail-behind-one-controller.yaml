@@ -1,7 +1,7 @@
 id: disks-fail-behind-one-controller
 class: hardware_error
 title: "All failing disks on {node} share one controller"
-summary: "{part.fields.number} disks on {node} ({part.fields.disks}) had repeated errors[[, first logged at {part.start}]]. They share controller {part.fields.device}, and no errors were detected on {part.fields.well} disks on other controllers. Suspect that controller, its cables or its power supply rather than the disks."
+summary: "{part.fields.number} disks on {node} ({part.fields.disks}) had repeated errors[[, starting at {part.start}]]. They share controller {part.fields.device}, and no errors were detected on {part.fields.well} disks on other controllers. Suspect that controller, its cables or its power supply rather than the disks."
 headline:
   subject: "{part.fields.number} disks on controller {part.fields.device}[[ of {node}]]"
   says: "had I/O errors"

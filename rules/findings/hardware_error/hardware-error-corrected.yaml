@@ -1,6 +1,6 @@
 id: hardware-error-corrected
 class: hardware_error
-title: "{node} corrected a memory or CPU error"
+title: "{node} corrected a hardware error[[ in memory module {part.fields.part}]]"
 summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in memory module {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data."
 headline:
   says: "corrected a hardware error[[ in memory module {part.fields.part}]]"

@@ -1,7 +1,7 @@
 id: pcie-errors
 class: hardware_error
 title: "PCIe device[[ {part.fields.device}]] on {node} reported bus errors"
-summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for device {part.fields.device}]][[, first logged at {part.start}]][[: "{part.quote}"]].'
+summary: 'The kernel of {node} logged {part.fields.how} PCIe bus errors[[ for device {part.fields.device}]][[, starting at {part.start}]][[: "{part.quote}"]].'
 headline:
   subject: "PCIe device[[ {part.fields.device}]][[ on {node}]]"
   says: "reported {part.fields.how} bus errors"

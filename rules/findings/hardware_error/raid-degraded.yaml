@@ -1,7 +1,7 @@
 id: raid-degraded
 class: hardware_error
 title: "{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}"
-summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}[[, first logged at {store.start}]][[ ({store.fields.devices})]][[: "{store.quote}"]].'
+summary: '{store.fields.kind} {store.fields.storage} on {node} reported {store.fields.how}[[, starting at {store.start}]][[ ({store.fields.devices})]][[: "{store.quote}"]].'
 headline:
   subject: "{store.fields.kind} {store.fields.storage}[[ on {node}]]"
   says: "reported {store.fields.how}"

@@ -1,7 +1,7 @@
 id: several-disks-fail
 class: hardware_error
 title: "{disk.fields.number} disks on {node} had I/O errors at the same time"
-summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of each other[[, first logged at {disk.start}]]. Disks rarely fail together, so suspect a shared controller, cable, backplane or power supply."
+summary: "Disks {disk.fields.devs} on {node} had I/O errors within minutes of each other[[, starting at {disk.start}]]. Disks rarely fail together, so suspect a shared controller, cable, backplane or power supply."
 headline:
   subject: "Disks {disk.fields.devs}[[ on {node}]]"
   says: "failed together"

@@ -1,7 +1,7 @@
 id: cpu-lockup
 class: kernel_crash
 title: "The kernel of {node} reported a CPU lockup or stall"
-summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, first logged at {stuck.start}]]."
+summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, starting at {stuck.start}]]."
 headline:
   says: "reported a CPU lockup or stall"
   reason: "a CPU[[ of {elsewhere}]] stalled"
@@ -29,6 +29,7 @@ causes:
     prior: 0.3
     for:
       - {weight: 2.0, because: "the kernel logged an oops before, which suggests a kernel bug", event: kernel_oops, on: same, between: [stuck.start - 1h, stuck.start + 1m]}
+    asks_for: node_log
     decided_by: "the call trace of the lockup"
   - name: storage
     cause: storage_stall
@@ -41,6 +42,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.5, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check, thermal_throttle], on: same, between: [stuck.start - 1h, stuck.start + 10m]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log"
 look:
   - text: "Review the call traces to see where the CPUs were stuck"

@@ -18,13 +18,13 @@ find:
 phrases:
   oops.fields.module: {zfs: "ZFS", zcommon: "ZFS", spl: "ZFS", nfs: "the NFS client", nfsv3: "the NFS client", nfsv4: "the NFS client", nfsd: "the NFS server", ceph: "the Ceph client", libceph: "the Ceph client", rbd: "the Ceph client", cifs: "the SMB client", usb_storage: "the USB storage driver", uas: "the USB storage driver", xhci_hcd: "the USB driver", kvm: "KVM", kvm_intel: "KVM", kvm_amd: "KVM"}
 causes:
-  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the module in the RIP line and the call trace of the oops, compared with known bugs of this kernel"}
+  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the changelog of newer kernels for a fix that matches this oops"}
   - name: hardware
     cause: hardware
     prior: 0.0
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same}
-    decided_by: "a memory test, and whether each oops is in a different place"
+    decided_by: "the result of a memory test"
 look:
   - text: "Review the oops, whose first lines name the function and the modules involved"
     on: "{node}"

@@ -22,18 +22,19 @@ proof: [panic, place]
 phrases:
   place.fields.module: {zfs: "ZFS", zcommon: "ZFS", spl: "ZFS", nfs: "the NFS client", nfsv3: "the NFS client", nfsv4: "the NFS client", nfsd: "the NFS server", ceph: "the Ceph client", libceph: "the Ceph client", rbd: "the Ceph client", cifs: "the SMB client", usb_storage: "the USB storage driver", uas: "the USB storage driver", xhci_hcd: "the USB driver", kvm: "KVM", kvm_intel: "KVM", kvm_amd: "KVM"}
 causes:
-  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the lines before the panic, and `/var/lib/systemd/pstore`"}
+  - {name: kernel, cause: unknown, prior: 0.5, decided_by: "the changelog of newer kernels for a fix that matches this panic"}
   - name: sysrq
     cause: operator
     prior: -5.0
     for:
-      - {weight: 9.0, because: "the panic was triggered through SysRq", any: [{event: kernel_panic, where: {reason: {contains: sysrq}}, on: same, between: [panic.start, panic.start]}, {event: sysrq_reboot, where: {action: "Trigger a crash"}, on: same, between: [panic.start - 10s, panic.start]}]}
+      - {weight: 9.0, stated: true, because: "the panic was triggered through SysRq", any: [{event: kernel_panic, where: {reason: {contains: sysrq}}, on: same, between: [panic.start, panic.start]}, {event: sysrq_reboot, where: {action: "Trigger a crash"}, on: same, between: [panic.start - 10s, panic.start]}]}
     decided_by: "the shell history and the console log of the node"
   - name: hardware
     cause: hardware
     prior: 0.0
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [panic.start - 1d, panic.start]}
+    asks_for: bmc_log
     decided_by: "the BMC's event log and the result of a memory test"
 look:
   - text: "Check who or what wrote to /proc/sysrq-trigger on {node}, or sent SysRq from its console"

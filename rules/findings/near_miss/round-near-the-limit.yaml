@@ -19,11 +19,11 @@ find:
   - {as: armed, state: ha.armed, on: same, between: [slow.at - 60s, slow.at]}
   - {as: alive, absence: {any: [{state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [slow.at - 2m, slow.at + 3m]}, {event: [watchdog_expired, watchdog_client_died], on: same, between: [slow.at - 2m, slow.at + 2m]}]}, coverage: best_effort}
 causes:
-  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended, zfs_deadman], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the kernel log for the preceding minutes"}
-  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "the cluster network had errors, which can block pmxcfs", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], decided_by: "the corosync log for the preceding minutes"}
+  - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended, zfs_deadman], on: same, between: [slow.at - 5m, slow.at]}], asks_for: node_log, decided_by: "the kernel log for the preceding minutes"}
+  - {name: cluster-fs, cause: network, prior: -0.5, for: [{weight: 2.5, because: "corosync reported communication problems, which can block pmxcfs", state: node.network_trouble, where: {explained_by: ""}, on: any, between: [slow.at - 2m, slow.at]}], asks_for: node_log, decided_by: "the corosync log for the preceding minutes"}
   - {name: starved-host, cause: starved_host, prior: -0.5, for: [{weight: 2.5, because: "the kernel or corosync reported that the node stalled", event: [soft_lockup, rcu_stall, corosync_sched_miss, totem_process_pause], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the load and memory history of the node"}
   - {name: clock-step, cause: clock_step, prior: -1.0, for: [{weight: 5.0, because: "the clock was stepped, and HA measures the loop time with that clock", event: [clock_stepped, clock_jump], on: same, between: [slow.at - 2m, slow.at + 10s]}], decided_by: "the log of chrony or systemd-timesyncd"}
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the journal of pve-cluster, corosync and the kernel for the preceding five minutes"}
+  - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-cluster, corosync and the kernel for the preceding five minutes"}
 look:
   - text: "Review the journal of {node} for other delays just before the slow loop"
     on: "{node}"

@@ -27,13 +27,13 @@ phrases:
     firmware: "stopped responding to its driver"
     removed: "dropped off its bus"
 causes:
-  - {name: network, cause: network, prior: 1.0, decided_by: "the driver's known bugs, `ethtool -S`, and a test with another NIC"}
+  - {name: network, cause: network, prior: 1.0, decided_by: "the driver's known bugs, `ethtool -S`, and whether another NIC also hangs"}
   - name: hardware
     cause: hardware
     prior: -0.5
     for:
-      - {weight: 2.0, because: "the NIC dropped off its bus", event: nic_removed, on: same, between: [hung.start, hung.end]}
-    decided_by: "a test with another NIC, or with the same NIC in another slot"
+      - {weight: 2.0, because: "the kernel later reported a NIC as detached or removed", event: nic_removed, on: same, between: [hung.start, hung.end]}
+    decided_by: "whether the fault also occurs with another NIC, or with the same NIC in another slot"
 look:
   - text: "Check the state, driver and firmware of NIC {hung.fields.card}"
     on: "{node}"

@@ -52,11 +52,12 @@ causes:
     for:
       - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
     decided_by: "`coredumpctl list` on the node"
-  - name: power-loss
-    cause: power_loss
+  - name: node-down
+    cause: unknown
     prior: -1.5
     for:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log"
 look:
   - text: "Check the corosync links on each node"

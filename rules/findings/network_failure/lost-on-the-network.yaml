@@ -41,7 +41,7 @@ causes:
     for:
       - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.5, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
-    decided_by: "the node's own journal, and the log of its switch port"
+    decided_by: "the log of the node's switch port"
   - name: starved-host
     cause: starved_host
     prior: -1.0
@@ -54,15 +54,16 @@ causes:
     for:
       - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [trouble.start - 30s, trouble.start + 30s]}
     decided_by: "`coredumpctl list` on the node"
-  - name: power-loss
-    cause: power_loss
+  - name: node-down
+    cause: unknown
     prior: 0.0
     for:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     against:
       - {weight: 3.0, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log"
-  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal for the preceding five minutes"}
+  - {name: unknown, cause: unknown, prior: 0.7, asks_for: node_log, decided_by: "the node's own journal for the preceding five minutes"}
 look:
   - text: "Check the corosync links to {trouble.node}"
     on: "any node"

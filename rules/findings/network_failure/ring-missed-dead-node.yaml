@@ -21,7 +21,7 @@ find:
 # The errors are in the logs of the peers, so the finding concerns them too. Its sentences name only the lost node.
 nodes: [seen]
 causes:
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the finding about the node's unclean shutdown"}
+  - {name: unknown, cause: unknown, prior: 0.0, asks_for: bmc_log, decided_by: "the node's BMC event log"}
 look:
   - text: "Review the journal of {trouble.node} just before it went down"
     on: "{trouble.node}"

@@ -38,7 +38,7 @@ causes:
       - {weight: 1.0, because: "corosync was not scheduled on a node within five minutes of the delay", state: node.paused, on: any, between: [trouble.start - 5m, trouble.end + 5m]}
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: any, between: [trouble.start - 1m, trouble.end + 30s]}
     decided_by: "the load and memory history of all nodes"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the logs of all nodes for the preceding minute"}
+  - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the logs of all nodes for the preceding minute"}
 look:
   - text: "Check the latency of the corosync links"
     on: "{node}"

@@ -36,9 +36,9 @@ causes:
     prior: 1.5
     for:
       - {weight: 1.0, because: "the node's corosync links went down before the membership changed", state: link.down, on: other, where: {to: "{node}"}, between: [gone.start - 30s, gone.start]}
-    decided_by: "the node's own journal, and the log of the switch"
-  - {name: starved-host, cause: starved_host, prior: 0.0, decided_by: "the node's own journal, where corosync logs scheduling pauses"}
-  - {name: daemon-crash, cause: daemon_crash, prior: 0.0, decided_by: "the journal of corosync on the node"}
+    decided_by: "the log of the switch"
+  - {name: starved-host, cause: starved_host, prior: 0.0, asks_for: node_log, decided_by: "the node's own journal, where corosync logs scheduling pauses"}
+  - {name: daemon-crash, cause: daemon_crash, prior: 0.0, asks_for: node_log, decided_by: "the journal of corosync on the node"}
 look:
   - text: "Check the corosync links to {node}"
     on: "any node"

@@ -26,9 +26,10 @@ causes:
     prior: 0.2
     for:
       - {weight: 4.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [claim.start - 30m, claim.end]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log"
   - {name: kernel-panic, cause: kernel_panic, prior: -0.3, decided_by: "a crash record (`ls /sys/fs/pstore /var/lib/systemd/pstore`) or the serial console"}
-  - {name: network, cause: network, prior: -0.8, decided_by: "the node's journal, where a network failure first appears as a lost HA lock"}
+  - {name: network, cause: network, prior: -0.8, asks_for: node_log, decided_by: "the node's journal, where a network failure first appears as a lost HA lock"}
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal for the preceding five minutes, and its BMC event log"}
 look:
   - text: "Check the BMC event log of {node} for power, temperature and reset events"

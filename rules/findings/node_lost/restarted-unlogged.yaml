@@ -45,20 +45,23 @@ causes:
     cause: power_loss
     prior: 0.0
     for:
-      - {weight: 5.0, because: "the BMC event log shows a power loss", state: node.bmc_record, where: {what: power_lost}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+      - {weight: 5.0, stated: true, because: "the BMC event log shows a power loss", state: node.bmc_record, where: {what: power_lost}, on: same, between: [gone.start - 2m, gone.start + 2m]}
       - {weight: 3.0, because: "the UPS reported a power failure", event: ups_power_failure, on: any, between: [gone.start - 30m, gone.start]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: reset
     cause: reset_button_or_bmc
     prior: -1.0
     for:
-      - {weight: 5.0, because: "the BMC event log shows an external reset or power cycle", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+      - {weight: 5.0, stated: true, because: "the BMC event log shows an external reset or power cycle", state: node.bmc_record, where: {what: [power_cycled, reset, power_button]}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: hardware
     cause: hardware
     prior: -1.0
     for:
       - {weight: 5.0, because: "the BMC event log shows a hardware fault", state: node.bmc_record, where: {what: hardware}, on: same, between: [gone.start - 2m, gone.start + 2m]}
+    asks_for: bmc_log
     decided_by: "the node's BMC event log (`ipmitool sel elist`)"
   - name: kernel-panic
     cause: kernel_panic
@@ -66,8 +69,8 @@ causes:
     for:
       - {weight: 5.0, because: "the BMC event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [gone.start - 2m, gone.start + 2m]}
     decided_by: "a crash record on the node (`ls /sys/fs/pstore /var/lib/systemd/pstore`)"
-  - {name: network, cause: network, prior: -0.5, decided_by: "the node's own journal, because an isolated node may have been rebooted manually"}
-  - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal of the previous boot (`journalctl -b -1`)"}
+  - {name: network, cause: network, prior: -0.5, asks_for: node_log, decided_by: "the node's own journal, because an isolated node may have been rebooted manually"}
+  - {name: unknown, cause: unknown, prior: 0.5, asks_for: node_log, decided_by: "the node's own journal of the previous boot (`journalctl -b -1`)"}
 look:
   - text: "Review the journal of {node} just before its reboot"
     on: "{node}"

@@ -27,9 +27,9 @@ find:
 start: gone.start
 end: gone.end
 causes:
-  - {name: network, cause: network, prior: 0.0, decided_by: "the node's own journal"}
-  - {name: power-loss, cause: power_loss, prior: 0.0, decided_by: "the node's BMC event log"}
-  - {name: unknown, cause: unknown, prior: 0.7, decided_by: "the node's own journal for the preceding five minutes"}
+  - {name: network, cause: network, prior: 0.0, asks_for: node_log, decided_by: "the node's own journal"}
+  - {name: power-loss, cause: power_loss, prior: 0.0, asks_for: bmc_log, decided_by: "the node's BMC event log"}
+  - {name: unknown, cause: unknown, prior: 0.7, asks_for: node_log, decided_by: "the node's own journal for the preceding five minutes"}
 look:
   - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"

@@ -69,14 +69,14 @@ causes:
     cause: node_removed
     prior: -1.5
     for:
-      - {weight: 7.0, because: "a node was removed from the cluster just before", event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 7.0, stated: true, because: "a node was removed from the cluster just before", event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the task log and the shell history of the nodes (`pvecm delnode`)"
   - name: network
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, because: "the node had cluster network errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 0.5, because: "other nodes had cluster network errors at the same time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "corosync reported communication problems for the node just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 0.5, because: "corosync reported communication problems for at least one other node at that time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
       - {weight: 1.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the switch logs and the port counters of the cluster links"
   - name: daemon-crash
@@ -84,6 +84,7 @@ causes:
     prior: -1.5
     for:
       - {weight: 4.0, because: "corosync on the node exited unexpectedly", state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [loss.start - 30s, loss.start + 2s]}
+    asks_for: node_log
     decided_by: "the journal of corosync (`journalctl -u corosync`)"
   - name: operator
     cause: planned
@@ -108,8 +109,8 @@ causes:
     for:
       - {weight: 5.0, because: "another node went down at that time, as its BMC recorded", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [loss.start - 1m, loss.start + 2s]}
     decided_by: "the logs of the node that went down, and the votes of each (`pvecm status`)"
-  - name: power-loss
-    cause: power_loss
+  - name: other-ended
+    cause: others_down
     prior: -2.0
     for:
       - {weight: 4.0, because: "another node went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: other, between: [loss.start - 60s, loss.start + 2s]}
@@ -117,6 +118,7 @@ causes:
   - name: unknown
     cause: unknown
     prior: 0.0
+    asks_for: node_log
     decided_by: "the corosync logs of all nodes for the preceding minute"
 look:
   - text: "Check the quorum and the cluster members on {node}"

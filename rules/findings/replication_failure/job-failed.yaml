@@ -31,14 +31,14 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
+      - {weight: 3.5, stated: true, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
       - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
     decided_by: "the SSH connection from the source to the target over the migration network"
   - name: target-stopped
     cause: planned
     prior: -3.0
     for:
-      - {weight: 7.0, because: "the target node was in a planned shutdown or reboot", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
+      - {weight: 7.0, stated: true, because: "the target node was in a planned shutdown or reboot", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
     decided_by: "the logs of the target"
   - name: storage
     cause: storage_stall
@@ -50,13 +50,13 @@ causes:
     cause: configuration
     prior: -0.5
     for:
-      - {weight: 3.0, because: "the error names a volume, storage or feature that is missing", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
+      - {weight: 3.0, stated: true, because: "the error names a volume, storage or feature that is missing", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
     decided_by: "the guest's disks, the storages of both nodes and the snapshots on both sides"
   - name: clock
     cause: clock_step
     prior: -2.0
     for:
-      - {weight: 6.0, because: "the error shows that the last sync time is ahead of this node's clock", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: clock}, on: same}
+      - {weight: 6.0, stated: true, because: "the error shows that the last sync time is ahead of this node's clock", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: clock}, on: same}
     decided_by: "`timedatectl` and `chronyc tracking` on the node and its peers"
   - name: location
     cause: operator
@@ -68,7 +68,7 @@ causes:
     cause: network
     prior: -2.0
     for:
-      - {weight: 5.0, because: "the node had no quorum and logged cluster network errors", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}, {state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [job.start - 10m, job.start]}]}
+      - {weight: 5.0, because: "the node had no quorum, and corosync reported communication problems", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}, {state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [job.start - 10m, job.start]}]}
     decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
 look:

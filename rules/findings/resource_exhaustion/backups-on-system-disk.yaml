@@ -1,7 +1,7 @@
 id: backups-on-system-disk
 class: resource_exhaustion
 title: "Backups filled the system disk of {node} because nothing was mounted at {stray.fields.path}"
-summary: "The root file system of {node} filled up[[ (first logged at {stray.start})]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
+summary: "The root file system of {node} filled up[[ (logged at {stray.start})]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
 course: fault
 headline:
   subject: "The system disk of {node}"

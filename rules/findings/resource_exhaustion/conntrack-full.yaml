@@ -1,7 +1,7 @@
 id: conntrack-full
 class: resource_exhaustion
 title: "The connection tracking table of {node} was full"
-summary: "{node} dropped packets of new connections because its connection tracking table (conntrack) was full.[[ This was first logged at {full.start}.]]"
+summary: "{node} dropped packets of new connections because its connection tracking table (conntrack) was full.[[ This was logged at {full.start}.]]"
 course: event
 intermittent: true
 headline:

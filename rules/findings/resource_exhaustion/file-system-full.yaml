@@ -1,7 +1,7 @@
 id: file-system-full
 class: resource_exhaustion
 title: "A file system[[ on {node}]] ran out of space[[ ({full.fields.path})]]"
-summary: "Writes[[ on {node}]] failed for lack of space ({full.fields.path}).[[ This was first logged at {full.start}.]]"
+summary: "Writes[[ on {node}]] failed for lack of space ({full.fields.path}).[[ This was logged at {full.start}.]]"
 course: fault
 headline:
   subject: "A file system[[ on {node}]][[ ({full.fields.path})]]"

@@ -30,7 +30,8 @@ causes:
     cause: out_of_memory
     prior: -1.5
     for:
-      - {weight: 5.0, because: "the OOM killer terminated corosync", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
+      - {weight: 5.0, stated: true, because: "the OOM killer terminated corosync", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
+    asks_for: node_log
     decided_by: "the kernel log at that time"
   - name: daemon-crash
     cause: daemon_crash

@@ -32,6 +32,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.5, because: "the kernel reported I/O errors, a suspended pool or hung tasks at that time", event: [disk_io_error, zfs_pool_suspended, hung_task], on: same, between: [pause.start - 2m, pause.end + 30s]}
+    asks_for: node_log
     decided_by: "the kernel log at that time"
   - name: hypervisor
     cause: hypervisor_reset

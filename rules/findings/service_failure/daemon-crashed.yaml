@@ -35,6 +35,7 @@ causes:
     prior: -1.5
     for:
       - {weight: 4.0, because: "the node ran out of memory just before", state: memory.exhausted, on: same, between: [svc.start - 2m, svc.start + 10s]}
+    asks_for: node_log
     decided_by: "the kernel log at that time"
   - name: stalled
     cause: storage_stall
@@ -43,7 +44,7 @@ causes:
       - {weight: 2.0, because: "a storage of the node was offline or stalled", state: storage.offline, on: same, between: [svc.start - 5m, svc.start + 10s]}
     decided_by: "the kernel stack of the blocked service (`cat /proc/<pid>/stack`)"
   - name: disk-full
-    cause: configuration
+    cause: disk_full
     prior: -1.0
     for:
       - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same, between: [svc.start - 1h, svc.start + 1m]}
@@ -52,12 +53,12 @@ causes:
     cause: configuration
     prior: -1.0
     for:
-      - {weight: 4.0, because: "pmxcfs could not resolve the node's own name", event: pmxcfs_start_failed, where: {node: {not: ""}}, on: same, between: [svc.start - 1m, svc.start + 1m]}
+      - {weight: 4.0, stated: true, because: "pmxcfs could not resolve the node's own name", event: pmxcfs_start_failed, where: {node: {not: ""}}, on: same, between: [svc.start - 1m, svc.start + 1m]}
     decided_by: "the output of `hostname; getent hosts $(hostname)` against the node name in /etc/pve/nodes and corosync.conf"
   - name: crash
     cause: daemon_crash
     prior: 0.5
-    decided_by: "the output of `coredumpctl list` and the last messages of the service"
+    decided_by: "the output of `coredumpctl list`"
 look:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"

@@ -36,7 +36,7 @@ causes:
     prior: 0.0
     for:
       - {weight: 3.0, because: "pmxcfs logged a startup error", event: pmxcfs_start_failed, on: same}
-      - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same}
+    asks_for: node_log
     decided_by: "the last message of the service before each exit (for pve-cluster, also /etc/hosts, the free space on /var and config.db)"
   - name: database
     cause: daemon_crash
@@ -44,7 +44,13 @@ causes:
     for:
       - {weight: 3.0, because: "pmxcfs could not use its database", event: pmxcfs_db_error, on: same}
     decided_by: "a copy of /var/lib/pve-cluster/config.db with `sqlite3 config.db 'PRAGMA integrity_check'`"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the last message of the service before each exit"}
+  - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the last message of the service before each exit"}
+  - name: disk-full
+    cause: disk_full
+    prior: -1.0
+    for:
+      - {weight: 4.5, because: "a file system of the node was full", state: filesystem.full, on: same}
+    decided_by: "the output of `df -h` and `df -i`"
 look:
   - text: "Check the journal of {svc.fields.unit} for the reason of each exit"
     on: "{node}"

@@ -31,6 +31,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.5, because: "a disk or file system reported errors at that time", state: [disk.failing, filesystem.damaged], on: same, between: [halt.start - 5m, halt.start + 1m]}
+    asks_for: node_log
     decided_by: "the kernel log of that boot"
 look:
   - text: "Check which unit failed first"

@@ -44,6 +44,7 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "corosync logged a membership change, token loss or retransmits at that time", event: [totem_membership_changed, totem_token_lost, totem_retransmit], on: same, between: [trouble.start - 2m, trouble.end + 10s]}
+    asks_for: node_log
     decided_by: "the corosync log of all nodes at that time"
   - name: database
     cause: storage_stall
@@ -55,9 +56,9 @@ causes:
     cause: disk_full
     prior: -0.5
     for:
-      - {weight: 6.5, because: "pmxcfs reported that its database or disk was full", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
+      - {weight: 6.5, stated: true, because: "pmxcfs reported that its database or disk was full", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
     decided_by: "the free space of /var/lib/pve-cluster shortly before the error"
-  - {name: daemon, cause: daemon_crash, prior: 0.0, decided_by: "the journal of pve-cluster for errors or a restart at that time"}
+  - {name: daemon, cause: daemon_crash, prior: 0.0, asks_for: node_log, decided_by: "the journal of pve-cluster for errors or a restart at that time"}
 look:
   - text: "Check the journal of pve-cluster and corosync for the reason that pmxcfs was blocked"
     on: "{node}"

@@ -31,10 +31,15 @@ causes:
     cause: configuration
     prior: 0.0
     for:
-      - {weight: 3.0, because: "a file system of the node was full", state: filesystem.full, on: same}
       - {weight: 3.0, because: "pmxcfs could not start", event: pmxcfs_start_failed, on: same}
     decided_by: "the output of `systemctl status pve-cluster`, the host name in /etc/hosts and the free space on /var"
   - {name: crash, cause: daemon_crash, prior: 0.3, decided_by: "the output of `coredumpctl list pmxcfs`"}
+  - name: disk-full
+    cause: disk_full
+    prior: -1.0
+    for:
+      - {weight: 4.5, because: "a file system of the node was full", state: filesystem.full, on: same}
+    decided_by: "the output of `df -h` and `df -i`"
 look:
   - text: "Check that pve-cluster is running and that /var/lib/pve-cluster has free space"
     on: "{node}"

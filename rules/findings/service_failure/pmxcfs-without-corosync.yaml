@@ -26,7 +26,7 @@ find:
     absence: {any: [{state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [lost.start - 10s, lost.end + 2m]}, {event: [boot_started, corosync_started, corosync_stopped, corosync_stopping, corosync_shutdown], on: same, between: [lost.start - 2m, lost.end + 2m]}, {state: [node.inquorate, node.stopping], on: same, between: [lost.start - 10s, lost.end + 10s]}, {state: service.down, where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [lost.start - 1m, lost.end + 1m]}]}
     coverage: best_effort
 causes:
-  - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "the output of `coredumpctl list corosync` and the last messages of corosync"}
+  - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "the output of `coredumpctl list corosync`"}
   - {name: operator, cause: operator, prior: 0.0, decided_by: "the shell history at that time"}
 look:
   - text: "Check that corosync and pve-cluster are running"

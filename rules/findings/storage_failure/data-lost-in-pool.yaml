@@ -22,7 +22,7 @@ find:
   - {as: lost, state: pool.data_lost, on: same}
 guests: "{lost.fields.guests}"
 causes:
-  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the error counters in `zpool status` (errors on one disk point to that disk, its cable or its slot; errors on several disks or on none point to the memory)"}
+  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data and cables of the pool's disks, and the result of a memory test"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a memory test"}
 look:
   - text: "List the damaged files and guest disks, and check the error counters of each disk"

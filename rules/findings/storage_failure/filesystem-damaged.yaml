@@ -33,7 +33,7 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.5, because: "a disk of the node had I/O errors around that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
-    decided_by: "the kernel log and the SMART data of the underlying disk"
+    decided_by: "the SMART data of the underlying disk"
   - name: storage
     cause: storage_stall
     prior: -0.5

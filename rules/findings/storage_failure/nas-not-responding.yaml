@@ -43,7 +43,7 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-      - {weight: 2.0, because: "the node had cluster network errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "corosync reported communication problems for the node around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
       - {weight: 1.5, because: "another node lost the same storage around that time", state: storage.offline, where: {storage: "{store.fields.storage}"}, on: other, between: [store.start - 2m, store.start + 2m]}
     decided_by: "the switch log, and the results of `ping` and `rpcinfo -t` or `nc -z` from the node to the server during an outage"
   - name: server
@@ -56,7 +56,7 @@ causes:
     cause: server_off
     prior: -3.0
     for:
-      - {weight: 9.0, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
+      - {weight: 9.0, stated: true, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
     decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"

@@ -28,7 +28,7 @@ find:
     coverage: best_effort
 storages: "{error.fields.pool}"
 causes:
-  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the error counters in `zpool status` (errors on one disk point to that disk; errors on several disks point to a shared cable, the controller or the memory)"}
+  - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data, cables and controller of the pool's disks, and the result of a memory test"}
 look:
   - text: "Check which disk has errors and whether any files are damaged"
     on: "{node}"

@@ -21,14 +21,14 @@ find:
     absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
     coverage: best_effort
 causes:
-  - {name: storage, cause: storage_stall, prior: 0.5, decided_by: "the call trace after each hung task message (file system, NFS, Ceph or block layer functions point to storage)"}
+  - {name: storage, cause: storage_stall, prior: 0.5, asks_for: node_log, decided_by: "the call trace after each hung task message (file system, NFS, Ceph or block layer functions point to storage)"}
   - name: memory
     cause: out_of_memory
     prior: -0.5
     for:
       - {weight: 2.0, because: "memory ran out around that time", state: memory.exhausted, on: same, between: [stuck.start - 30m, stuck.end + 10m]}
     decided_by: "the memory pressure at that time"
-  - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the call traces in the kernel log"}
+  - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the call traces in the kernel log"}
 look:
   - text: "Review the call traces of the hung processes"
     on: "{node}"

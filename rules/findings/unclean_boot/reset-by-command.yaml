@@ -16,7 +16,12 @@ find:
   - {as: typed, event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end], pick: last}
 proof: [typed, end]
 causes:
-  - {name: operator, cause: operator, prior: 3.0, decided_by: "the login records of the node"}
+  - name: operator
+    cause: operator
+    prior: 0.0
+    for:
+      - {weight: 3.0, stated: true, because: "a forced reboot or a SysRq reset was logged", event: [forced_reboot_typed, sysrq_reboot], on: same, between: [end.start - 1m, end.end]}
+    decided_by: "the login records of the node"
   - {name: unknown, cause: unknown, prior: -1.0, decided_by: "the shell history of the node"}
 look:
   - text: "Check the ZFS pools on {node}"

@@ -1,0 +1,99 @@
+"""How certain a cause may be called, given its support, its finding and the other findings of the incident."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from msgspec.structs import replace
+
+from pveforensics.account.failures import LIKELY, POSSIBLE, confidence_word
+from pveforensics.model import Case, Cause, Finding
+from pveforensics.resources import read_table
+
+CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
+
+ONLY_POSSIBLE = 0.7
+"""The confidence of a cause that may lead the ranking, but lacks the evidence to be called likely."""
+
+
+def is_claimed(cause: str, confidence: float, class_: str) -> bool:
+    """Return whether the report names a cause: it is at least possible, and does not just restate its finding."""
+    return confidence >= POSSIBLE and cause != "unknown" and not _restates(cause, class_)
+
+
+def claimed_causes(finding: Finding) -> list[Cause]:
+    """Return the causes that the report names for a finding, best first."""
+    return [each for each in finding.causes if is_claimed(each.cause, each.confidence, finding.class_)]
+
+
+def certainty_as_cause(finding: Finding) -> float:
+    """Return how certain it is that a finding shows the fault of its class, and not something that looks the same."""
+    weighed = {each.cause for each in finding.causes}
+    own = (each for each in finding.causes if _restates(each.cause, finding.class_))
+    is_doubtful = any(
+        each.confidence < LIKELY and weighed.intersection(CAUSES[each.cause].get("mimicked_by", ())) for each in own
+    )
+    return min(finding.confidence, ONLY_POSSIBLE) if is_doubtful else finding.confidence
+
+
+def settle_causes(case: Case) -> Case:
+    """Return the case with no cause more certain than its evidence, and one confidence word per cause and incident."""
+    findings = {each.id: _limit_to_evidence(each) for each in case.findings}
+    for incident in case.incidents:
+        members = [findings[key] for key in incident.findings if key in findings]
+        findings.update((each.id, each) for each in _agree(members))
+    return replace(case, findings=tuple(findings[each.id] for each in case.findings))
+
+
+def _restates(cause: str, class_: str) -> bool:
+    return class_ in CAUSES.get(cause, {}).get("classes", ())
+
+
+def _is_supported(cause: Cause) -> bool:
+    """Return whether a line speaks for a cause. A prior or the absence of other errors is no support."""
+    return any(reason.evidence for reason in cause.speaks_for)
+
+
+def _lower(cause: Cause, limit: float) -> Cause:
+    return replace(cause, confidence=min(cause.confidence, limit))
+
+
+def _limit_to_evidence(finding: Finding) -> Finding:
+    return replace(finding, causes=tuple(_lower(each, _own_limit(each, finding)) for each in finding.causes))
+
+
+def _own_limit(cause: Cause, finding: Finding) -> float:
+    if not is_claimed(cause.cause, cause.confidence, finding.class_):
+        return finding.confidence
+    # Without a time, nothing shows that another error coincided with the failure.
+    is_undated_guess = finding.start is None and finding.end is None and confidence_word(cause.confidence) == "likely"
+    if is_undated_guess or not _is_supported(cause):
+        return min(finding.confidence, ONLY_POSSIBLE)
+    return finding.confidence
+
+
+def _agree(members: Sequence[Finding]) -> list[Finding]:
+    """Return the findings of one incident with each cause at its weakest claim, and none also ruled out."""
+    limits: dict[str, float] = {}
+    for finding in members:
+        for cause in claimed_causes(finding):
+            limits[cause.cause] = min(limits.get(cause.cause, 1.0), cause.confidence, _shown_by(cause, members))
+    return [
+        replace(
+            finding,
+            causes=tuple(_lower_claim(each, finding, limits) for each in finding.causes),
+            ruled_out=tuple(each for each in finding.ruled_out if each.cause not in limits),
+        )
+        for finding in members
+    ]
+
+
+def _shown_by(cause: Cause, members: Sequence[Finding]) -> float:
+    """Return the certainty of the best finding that describes a cause, which its effects cannot exceed."""
+    sources = (each for each in members if _restates(cause.cause, each.class_))
+    return max(max(map(certainty_as_cause, sources), default=1.0), POSSIBLE)
+
+
+def _lower_claim(cause: Cause, finding: Finding, limits: dict[str, float]) -> Cause:
+    limit = limits.get(cause.cause, 1.0)
+    has_other_word = confidence_word(cause.confidence) != confidence_word(limit)
+    return _lower(cause, limit) if has_other_word and cause in claimed_causes(finding) else cause
