@@ -1,6 +1,7 @@
 """How certain a cause may be called, given its support, its finding and the other findings of the incident."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
@@ -13,6 +14,8 @@ CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
 
 ONLY_POSSIBLE = 0.7
 """The confidence of a cause that may lead the ranking, but lacks the evidence to be called likely."""
+
+_NOT_CLAIMED = 0.39
 
 
 def is_claimed(cause: str, confidence: float, class_: str) -> bool:
@@ -72,19 +75,13 @@ def _own_limit(cause: Cause, finding: Finding) -> float:
 
 
 def _agree(members: Sequence[Finding]) -> list[Finding]:
-    """Return the findings of one incident with each cause at its weakest claim, and none also ruled out."""
-    limits: dict[str, float] = {}
+    """Return the findings of one incident with one confidence word for each cause, and none also ruled out."""
+    claims: dict[str, list[float]] = defaultdict(list)
     for finding in members:
         for cause in claimed_causes(finding):
-            limits[cause.cause] = min(limits.get(cause.cause, 1.0), cause.confidence, _shown_by(cause, members))
-    return [
-        replace(
-            finding,
-            causes=tuple(_lower_claim(each, finding, limits) for each in finding.causes),
-            ruled_out=tuple(each for each in finding.ruled_out if each.cause not in limits),
-        )
-        for finding in members
-    ]
+            claims[cause.cause].append(min(cause.confidence, _shown_by(cause, members)))
+    levels = {name: _common_level(values) for name, values in claims.items()}
+    return [_align(finding, levels) for finding in members]
 
 
 def _shown_by(cause: Cause, members: Sequence[Finding]) -> float:
@@ -93,7 +90,23 @@ def _shown_by(cause: Cause, members: Sequence[Finding]) -> float:
     return max(max(map(certainty_as_cause, sources), default=1.0), POSSIBLE)
 
 
-def _lower_claim(cause: Cause, finding: Finding, limits: dict[str, float]) -> Cause:
-    limit = limits.get(cause.cause, 1.0)
-    has_other_word = confidence_word(cause.confidence) != confidence_word(limit)
-    return _lower(cause, limit) if has_other_word and cause in claimed_causes(finding) else cause
+def _common_level(claims: Sequence[float]) -> float:
+    """Return the weakest of the well-founded claims. A guess about a side effect does not weaken those."""
+    return min((each for each in claims if each >= LIKELY), default=max(claims))
+
+
+def _align(finding: Finding, levels: Mapping[str, float]) -> Finding:
+    claimed = claimed_causes(finding)
+    causes = (_at_level(each, levels[each.cause]) if each in claimed else each for each in finding.causes)
+    return replace(
+        finding,
+        causes=tuple(sorted(causes, key=lambda each: -each.confidence)),
+        ruled_out=tuple(each for each in finding.ruled_out if each.cause not in levels),
+    )
+
+
+def _at_level(cause: Cause, level: float) -> Cause:
+    """Return a cause with the incident's confidence word. A weaker claim is withdrawn, because none is ever raised."""
+    if confidence_word(cause.confidence) == confidence_word(level):
+        return cause
+    return _lower(cause, level if cause.confidence > level else _NOT_CLAIMED)

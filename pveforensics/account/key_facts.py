@@ -41,6 +41,12 @@ def _certainty_of_root(head: Finding, root: Finding, explanation: Explanation | 
     return min(explanation.confidence, limit_of_link(head, root))
 
 
+def _certainty_of_reason(head: Finding, explanation: Explanation) -> float:
+    """Return the confidence of the headline's reason. One that a line states is in doubt only if its finding is."""
+    confidence = explanation.confidence or limit_of_link(head, explanation.finding or head)
+    return confidence if head.confidence >= LIKELY else min(confidence, head.confidence)
+
+
 def _qualify(statement: str, confidence: float) -> str:
     if confidence >= CONFIRMED:
         return as_sentence(statement)
@@ -50,11 +56,8 @@ def _qualify(statement: str, confidence: float) -> str:
 def _reason_of_single_failure(head: Finding, explanation: Explanation | None) -> KeyFact:
     quote = head.headline.detail and f"The log states: {quote_within(head.headline.detail, _QUOTED_WORDS)}."
     if explanation is not None:
-        source = explanation.finding or head
-        confidence = explanation.confidence or limit_of_link(head, source)
-        return KeyFact(
-            "root_cause", _qualify(explanation.clause, min(confidence, head.confidence)), quote, (source.id,)
-        )
+        answer = _qualify(explanation.clause, _certainty_of_reason(head, explanation))
+        return KeyFact("root_cause", answer, quote, ((explanation.finding or head).id,))
     if causes := claimed_causes(head):
         names = " or ".join(cause_name(each.cause) for each in causes)
         word = confidence_word(causes[0].confidence).capitalize()
