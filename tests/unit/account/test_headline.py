@@ -7,7 +7,9 @@ from invariants import ACCOUNT_CHECKS
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, NODES, account, downtime, fact, finding, line, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, Headline
+from pveforensics.model import Cause, Course, Criticality, Ending, Headline, Reason
+
+SUPPORT = (Reason("a line supports it", 3.0, (line("alpha", 590),)),)
 
 
 def headline(*findings, **keys):
@@ -52,7 +54,7 @@ def test_a_state_in_command_output_is_dated_as_of_that_output():
 
 @pytest.mark.parametrize(("confidence", "joint"), [(0.97, " because"), (0.8, ", likely because"), (None, " after")])
 def test_a_cause_is_claimed_only_as_far_as_it_was_weighed(confidence, joint):
-    causes = (Cause("network", confidence),) if confidence else ()
+    causes = (Cause("network", confidence, SUPPORT),) if confidence else ()
     expected = f"alpha lost quorum at 02:10 for 60 s{joint} NIC eno1 hung."
     assert headline(nic_hang(), finding(causes=causes)) == expected
 
@@ -62,7 +64,7 @@ def test_a_cause_on_another_node_names_that_node():
 
 
 def test_the_network_is_not_blamed_where_the_failure_was_weighed_otherwise():
-    causes = (Cause("clock_step", 0.8), Cause("network", 0.1))
+    causes = (Cause("clock_step", 0.8, SUPPORT), Cause("network", 0.1))
     case = account(nic_hang(), reset(causes=causes), nodes=[rebooted("alpha")])
     assert case.summary.headline.endswith(", likely because the clock was stepped.")
     assert fact(case, "root_cause") == "Likely: the clock was stepped."
