@@ -319,6 +319,7 @@ class NodeInfo(Struct, frozen=True):
     `name_basis` is `stated` if a file names the node, and `assumed` if the name comes only from a path. Such a name is
     a `placeholder` if the members of the cluster are known by other names. A placeholder is not counted as a member.
     `year_sources` are values of `YearSource`. The one that dates the most lines comes first.
+    It is `id` for a name such as `node2` that stands for a corosync id, which may be that of a named node.
     """
 
     name: str
@@ -897,6 +898,7 @@ class Summary(Struct, frozen=True):
     at: Instant | None = None
     clock: WallClock = WallClock()
     node_count: int = 0
+    is_node_count_exact: bool = False
     impact: str = ""
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()

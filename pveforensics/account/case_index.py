@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
+from pveforensics.account.cluster_size import find_cluster_size
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -22,6 +23,7 @@ class CaseIndex:
         self.case = case
         self.findings = {finding.id: finding for finding in case.findings}
         self.nodes = {node.name: node for node in case.nodes}
+        self.size = find_cluster_size(case)
         self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
         self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
         self.end = max(self.log_ends.values(), default=None)
@@ -93,10 +95,5 @@ class CaseIndex:
         return not any(start.us - 10 * SECOND <= at < end.us for at in final_times)
 
     def count_nodes(self) -> int:
-        """Return the size of the cluster. Without its configuration, that includes members that no log names."""
-        history = self.case.history
-        members = sum(node.name_basis != "placeholder" for node in self.nodes.values())
-        if history.cluster.expected_votes is not None:
-            return members
-        sizes = [len({name for group in part.groups for name in group.nodes}) for part in history.partitions]
-        return max([members, *sizes])
+        """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""
+        return self.size.nodes if self.size.is_exact else 0

@@ -139,7 +139,7 @@ def _missing_logs(index: CaseIndex) -> list[str]:
     missing = sort_names(index.nodes.keys() - logged - {UNKNOWN_NODE})
     if not missing:
         return []
-    if UNKNOWN_NODE in logged or any(node.name_basis == "placeholder" for node in index.nodes.values()):
+    if UNKNOWN_NODE in logged or any(node.name_basis in ("placeholder", "id") for node in index.nodes.values()):
         return [f"No log could be attributed to {join_names(missing)}."]
     return [f"The bundle has no logs from {list_nodes(missing)}."]
 

@@ -14,6 +14,7 @@ from pveforensics.case.restore import restore_case
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.model import AdvisedStep, Case, Course, Ending, Finding, Headline, Interval, Remedy
+from pveforensics.timebase import SECOND
 
 _FIRST_RELEASE_HEADLINES = {
     "self-fence": Headline(says="was reset by its watchdog (fenced)", many="were reset by their watchdogs (fenced)"),
@@ -35,7 +36,8 @@ def complete_document(document: schema.Document) -> schema.Document:
     case = restore_case(document)
     with_course = {finding.id for finding in document.findings if finding.course}
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
-    history = replace(case.history, intervals=(*case.history.intervals, *_running_guests(case.history.intervals)))
+    intervals = _mark_stopped_observers(case.history.intervals)
+    history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
     return replace_account(document, add_account(add_state_at_end(case)))
 
@@ -64,6 +66,20 @@ def _find_ending(finding: Finding, intervals: Sequence[Interval]) -> Ending:
         if interval.end == finding.end and not set(interval.evidence).isdisjoint(finding.evidence):
             return ending_of_state(interval.fields.get("closed_by", ""), has_length=interval.start != interval.end)
     return Ending.LAST_MESSAGE
+
+
+def _mark_stopped_observers(intervals: Sequence[Interval]) -> list[Interval]:
+    """Mark the losses that ended with a corosync that reported them. Earlier releases wrote them like a rejoin."""
+    runs = (each for each in intervals if each.state == "running" and each.subject.startswith("service:corosync@"))
+    stops = [run.end.us for run in runs if run.end is not None]
+
+    def mark(loss: Interval) -> Interval:
+        if loss.state != "unreachable" or loss.end is None or "closed_by" in loss.fields:
+            return loss
+        has_stopped = any(abs(stop - loss.end.us) <= SECOND for stop in stops)
+        return replace(loss, fields={**loss.fields, "closed_by": "stopped"}) if has_stopped else loss
+
+    return [mark(each) for each in intervals]
 
 
 def _running_guests(intervals: Sequence[Interval]) -> list[Interval]:

@@ -10,7 +10,7 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Course, Evidence, Finding
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, Instant
 
 _FENCE_US = 5 * MINUTE
 """The stages of a fence are logged within this time of the reset."""
@@ -111,14 +111,9 @@ class _NodeSteps:
         for loss in self.index.intervals(f"node:{self.node}", "unreachable"):
             is_this_loss = loss.start is not None and abs(loss.start.us - self.ended.us) <= _FENCE_US
             has_rejoined = loss.end in self.index.returns_of(self.node)
-            if is_this_loss and has_rejoined and loss.end and not self._lost_observer(loss.end):
+            if is_this_loss and has_rejoined and loss.end:
                 yield from self._at(loss.end, _REJOINED, reversed(loss.evidence), is_recovery=True)
                 return
-
-    def _lost_observer(self, moment: Instant) -> bool:
-        """Return whether a corosync ended at that moment, which ends the losses that it reported without a rejoin."""
-        runs = (run for name in self.index.nodes for run in self.index.intervals(f"service:corosync@{name}", "running"))
-        return any(run.end is not None and abs(run.end.us - moment.us) <= SECOND for run in runs)
 
     def _near_reset(self, at: Instant | None, sentences: _Sentences, lines: Iterable[Evidence]) -> Iterator[Milestone]:
         if at is not None and abs(at.us - self.ended.us) <= _FENCE_US:

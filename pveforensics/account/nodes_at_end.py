@@ -11,6 +11,8 @@ _LAST_LINES_US = MINUTE
 
 _STALLED_BOOTS = ("boot.emergency_mode", "boot.rescue_mode")
 
+_MEMBERSHIPS = ("totem_membership_changed", "corosync_members", "corosync_sync_members")
+
 _NODE_OUTAGES = NODE_ENDING_CLASSES | {"quorum_loss", "network_failure"}
 
 _REBOOT_US = 5 * MINUTE
@@ -70,15 +72,18 @@ class _Node:
         last = losses[-1]
         if last.end is None or last.end not in self.index.returns_of(self.name):
             return None
-        if self.log_end is not None and self.log_end.us > last.end.us:
+        own_ends = (self.log_end, self.boot.end if self.boot else None)
+        if any(end is not None and end.us > last.end.us for end in own_ends):
             return None
         peers = last.fields.get("seen_by", "").split()
-        if not any(self._sees_cluster(peer, last.end) for peer in peers):
+        if not any(self._would_log_loss(peer, last.end) for peer in peers):
             return None
-        return self._state(NodeState.ONLINE, last.end, self.index.lines_at(last.end, reversed(last.evidence)))
+        memberships = (event for peer in peers for event in self.index.events(peer, *_MEMBERSHIPS))
+        lines = (*reversed(last.evidence), *(line for event in memberships for line in event.evidence))
+        return self._state(NodeState.ONLINE, last.end, self.index.lines_at(last.end, lines))
 
-    def _sees_cluster(self, peer: str, since: Instant) -> bool:
-        """Return whether a peer's corosync ran from a moment to the end of the logs."""
+    def _would_log_loss(self, peer: str, since: Instant) -> bool:
+        """Return whether a peer's corosync ran from a moment to the end of the logs, and so would show a new loss."""
         runs = self.index.intervals(f"service:corosync@{peer}", "running")
         has_stopped = any(run.end is not None and run.end.us >= since.us for run in runs)
         return self.index.has_current_log(peer) and not has_stopped
@@ -128,11 +133,22 @@ class _Node:
                 return None  # The log ends before corosync starts in the new boot.
             return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence[::-1])
         inquorate = _last_open(self.index, f"node:{self.name}", "inquorate")
+        if inquorate is None and self._ends_in_token_loss():
+            return None
         if inquorate is None:
             booted = self.boot.start if self.boot else None
             return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
         # A node that has just started has no quorum for a moment. That matters only where something failed.
         return self._state(NodeState.NO_QUORUM, inquorate.start, inquorate.evidence) if self.failures else None
+
+    def _ends_in_token_loss(self) -> bool:
+        """Return whether the log ends before the new membership that would show if the node kept its peers."""
+        losses = [event.last or event.at for event in self.index.events(self.name, "totem_token_lost")]
+        lost = max(filter(None, losses), default=None)
+        if lost is None or not self._is_at_log_end(lost):
+            return False
+        formed = (event.last or event.at for event in self.index.events(self.name, *_MEMBERSHIPS))
+        return not any(at is not None and at.us >= lost.us for at in formed)
 
     def _stopped_corosync(self) -> Interval | None:
         """Return the time without corosync that lasts to the end of the log, unless the node has rejoined since."""

@@ -95,8 +95,14 @@ def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) ->
 def _without_placeholders(index: CaseIndex) -> AtEnd:
     """Leave out names that only stand for a directory of the bundle and are not members of the cluster."""
     at_end = index.case.at_end
-    nodes = (node for node in at_end.nodes if index.nodes[node.name].name_basis != "placeholder")
+    nodes = (node for node in at_end.nodes if _is_member(index, node))
     return replace(at_end, nodes=tuple(nodes))
+
+
+def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
+    """Return whether a name is a node of its own. A bare corosync id may be a named node whose state is known."""
+    basis = index.nodes[node.name].name_basis
+    return basis != "placeholder" and (basis, _label(node)) != ("id", "unknown")
 
 
 def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:

@@ -105,7 +105,8 @@ def _summarize(
         findings=tuple(each.id for each in findings),
         at=_time_of_report(index, opening),
         clock=times.clock,
-        node_count=index.count_nodes(),
+        node_count=index.size.nodes,
+        is_node_count_exact=index.size.is_exact,
         facts=tuple(_key_facts(index, lead, [each.view for each in accounts])),
         incidents=tuple(summarize_incident(index, each.view, each.root, each.status, each.impact) for each in accounts),
     )

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from itertools import chain
 
 from msgspec.structs import asdict, replace
 
@@ -115,7 +116,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
     spans = [span for span in timeline.coverage if span.node == name]
     return NodeInfo(
         name=name,
-        name_basis=naming.name_bases.get(name, "" if name == UNKNOWN else "stated"),
+        name_basis=_name_basis(name, naming, timeline),
         nodeid=min(ids) if ids else None,
         in_bundle=name in naming.in_bundle,
         timezone=clock.timezone,
@@ -129,6 +130,17 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         coverage=merge_spans((span.start, span.end) for span in spans),
         last_line=_latest_line(spans),
     )
+
+
+def _name_basis(name: str, naming: NodeNames, timeline: Timeline) -> str:
+    if name in naming.name_bases or name == UNKNOWN:
+        return naming.name_bases.get(name, "")
+    if name in naming.nodes or not re.fullmatch(r"node\d+", name):
+        return "stated"
+    word = re.compile(rf"\b{name}\b")
+    lines = (event.evidence[0].text for event in timeline.events if event.evidence)
+    cells = (cell for dump in timeline.snapshots for row in dump.rows for cell in row.values())
+    return "stated" if any(map(word.search, chain(lines, cells))) else "id"
 
 
 def _latest_line(spans: Iterable[Coverage]) -> Evidence | None:

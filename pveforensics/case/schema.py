@@ -437,6 +437,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at: Time = None
     clock: WallClock = WallClock()
     node_count: int = 0
+    is_node_count_exact: bool = False
     impact: str = ""
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []

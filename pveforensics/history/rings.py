@@ -158,13 +158,29 @@ def _from_pmxcfs(view: TimelineIndex, node: str) -> Iterator[RingMembership]:
 def losses_by_ring(
     rings: Sequence[RingMembership], node: str
 ) -> Iterator[tuple[RingMembership, list[tuple[str, Instant | None]]]]:
-    """Each ring that `node` tells of, with the other nodes that left in it and when each was a member again."""
+    """Each ring that `node` tells of, with the other nodes that left in it and when each was a member again.
+
+    An absence whose end was not logged, although the node left again later, has no length.
+    """
     found = []
     member_again: dict[str, Instant] = {}
+    left_again: dict[str, RingMembership] = {}
     for ring in reversed(rings):
         member_again.update(dict.fromkeys(ring.members, ring.at))
-        found.append((ring, [(lost, member_again.get(lost)) for lost in ring.departed if lost != node]))
+        losses = []
+        for lost in (name for name in ring.departed if name != node):
+            back = member_again.get(lost)
+            losses.append((lost, ring.at if _returned_unseen(ring, back, left_again.get(lost)) else back))
+        found.append((ring, losses))
+        left_again.update(dict.fromkeys(ring.departed, ring))
     return reversed(found)
+
+
+def _returned_unseen(left: RingMembership, back: Instant | None, left_again: RingMembership | None) -> bool:
+    """Return whether a node left again without a logged return, so that the length of its first absence is unknown."""
+    if left_again is None or not (left.id and left_again.id) or left.id == left_again.id:
+        return False
+    return back is None or back.us > left_again.at.us
 
 
 @remembered

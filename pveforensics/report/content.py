@@ -12,11 +12,14 @@ from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.wording import count_words, name_guests, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
 _PROOF_LINES = 3
+
+_MOST_NODE_NAMES = 5
 
 
 class Action(NamedTuple):
@@ -37,7 +40,7 @@ class ReportContent:
     """A JSON report with its account, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        self.doc = doc = complete_document(parse_document(document))
+        self.doc = doc = describe_unnamed_nodes(complete_document(parse_document(document)))
         self.summary = doc.summary
         self.clock = clock_of(doc)
         self.findings = {finding.id: finding for finding in doc.findings}
@@ -109,13 +112,16 @@ class ReportContent:
 
     def _name_subject(self) -> tuple[str, str, str]:
         count, name = self.summary.node_count, self.doc.cluster.name
-        members = (node for node in self.doc.nodes if node.name_basis != "placeholder")
+        members = (node for node in self.doc.nodes if node.name_basis not in ("placeholder", "id"))
         names = [node.name for node in members if node.name != UNKNOWN_NODE]
+        size = f"{'' if self.summary.is_node_count_exact else 'at least '}{count_words(count, 'node')}"
         if name:
-            return "Cluster ", name, f", {count_words(count, 'node')}" if count else ""
+            return "Cluster ", name, f", {size}" if count > 1 or self.summary.is_node_count_exact else ""
         if count <= 1:
             return ("Node ", names[0], "") if len(names) == 1 else ("Node name unknown", "", "")
-        return ("Nodes ", join_names(sort_names(names)), "") if len(names) == count else (f"{count} nodes", "", "")
+        if len(names) == count <= _MOST_NODE_NAMES:
+            return "Nodes ", join_names(sort_names(names), None), ""
+        return size.capitalize(), "", ""
 
     @property
     def without_actions(self) -> str:

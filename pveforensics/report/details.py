@@ -188,7 +188,7 @@ def node_boots(report: ReportContent) -> Fold:
     """Return each boot with how it ended and what shows that."""
     rows = [
         Row(
-            f"{node.name}, {timestamp(boot.start, 'unknown start')} to {timestamp(boot.end, 'unknown end')}:",
+            f"{node.name}{_span_of_boot(timestamp(boot.start, ''), timestamp(boot.end, ''))}:",
             as_sentence(": ".join(filter(None, (label_of(BOOT_ENDS, boot.ended_by), boot.why)))),
             lines=boot.evidence,
             near=time_us(boot.end),
@@ -196,7 +196,16 @@ def node_boots(report: ReportContent) -> Fold:
         for node in report.doc.nodes
         for boot in node.boots
     ]
-    return Fold("boots", "Boots", f"{count_words(len(rows), 'boot')} in the logs", rows)
+    return Fold("boots", "Boots", f"{count_words(len(rows), 'boot')} detected", rows)
+
+
+def _span_of_boot(start: str, end: str) -> str:
+    """Return the known ends of a boot. A start long before the logs is left out, although wtmp may have it."""
+    if start and end:
+        return f", {start} to {end}"
+    if start:
+        return f", from {start}"
+    return f", until {end}" if end else ""
 
 
 def failover_targets(report: ReportContent) -> Fold:

@@ -56,7 +56,7 @@ BOOT_ENDS = {
     "kernel_crash": "Ended with a kernel crash",
     "power_loss": "Ended unexpectedly, possibly by a power loss",
     "unclean_unknown": "No clean shutdown is logged",
-    "end_of_log": "Last boot in the logs",
+    "end_of_log": "Last detected boot",
     "": "The end is unknown",
 }
 

@@ -17,6 +17,7 @@ from pveforensics.history.trackers.undated_lines import (
     time_of_separator,
     times_around_separator,
 )
+from pveforensics.history.trackers.uptime_restarts import restarts_by_uptime
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import SECOND, Instant
 
@@ -92,6 +93,7 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
     for restart in restarts:
         if not any(_is_near(start, restart.at, 60 * SECOND, _CLUSTER_US) for start in starts):
             starts.append(restart)
+    starts += _unmarked_boots(view, node, [*starts, *records])
     for index, start in enumerate(starts):
         # lines in the second before the first mark are the new boot's: daemons stamp them in no strict order
         at = start.at or Instant(0)
@@ -113,6 +115,17 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
     others = [record for record in records if not _is_of_known_boot(record, starts, rows)]
     starts += (record for record in others if record.at is not None and _outside_logs(view, node, record.at, signs))
     return tuple(sorted(starts, key=lambda start: ((start.at or start.after or Instant(0)).us, start.at is None)))
+
+
+def _unmarked_boots(view: TimelineIndex, node: str, known: list[BootStart]) -> list[BootStart]:
+    """Return the boots that only the kernel's uptime shows, each once although several files may show it."""
+    found: list[BootStart] = []
+    for boot in restarts_by_uptime(view, node):
+        first_us = (boot.after or Instant(0)).us
+        last_us = (boot.last or Instant(0)).us + _MATCH_US
+        if not any(each.at and first_us <= each.at.us <= last_us for each in (*known, *found)):
+            found.append(boot)
+    return found
 
 
 def _is_near(start: BootStart, at: Instant | None, before_us: int, after_us: int) -> bool:

@@ -24,7 +24,8 @@ class BootStart(Struct, frozen=True):
     """One boot's beginning. `at` None: a boot followed here, but no line of it is known; then `after` is the last line before it.
 
     `last` is the latest mark, `after` the last line before the first mark in the files that hold both. `by` is `marks`,
-    `daemons` (cluster daemons came up without having been stopped) or `ha_daemons` (both daemons of HA did).
+    `daemons` (cluster daemons came up without having been stopped), `ha_daemons` (both daemons of HA did)
+    or `uptime` (the uptime stamps of the kernel began again).
     """
 
     at: Instant | None

@@ -1,15 +1,30 @@
-"""Nodes that `pvecm status` lists as members of a quorate cluster, which shows that they were online at that time."""
+"""Nodes that command output lists as members of a quorate cluster, which shows that they were online at that time."""
 
 from collections.abc import Iterator
 
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.model import Interval
+
+_LIVE_LRM = ("active", "idle", "maintenance mode")
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<name>` `listed` for each member, without a time if the output has none."""
-    return tuple(_listings(view))
+    return (*_listings(view), *_live_resource_managers(view))
+
+
+def _live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
+    """An LRM needs quorum to write its status, and `ha-manager status` marks a status that is out of date."""
+    for dump in view.dumps("ha_status"):
+        if dump.fields.get("quorate") != "yes":
+            continue
+        for row in dump.rows:
+            if row.get("type") == "lrm" and row.get("status") in _LIVE_LRM:
+                subject = f"node:{view.resolve(row['name'])}"
+                at = dump.at or row_time(view, dump.node, row.get("at", ""))
+                yield Interval(subject, "listed", at, at, evidence=lines_of_rows(dump, row))
 
 
 def _listings(view: TimelineIndex) -> Iterator[Interval]:

@@ -192,6 +192,8 @@ def _signs_of_rings(calm: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
     before: tuple[str, ...] | None = None
     for ring, losses in losses_by_ring(ring_memberships(calm.view, node), node):
         for lost, back in losses:
+            if back == ring.at and lost not in ring.members:
+                continue  # The node returned at a time that no log shows.
             others = set() if lost in ring.members else set(ring.members) - set(ring.departed)
             pairs = frozenset(node_pair(name, lost) for name in {node, *others})
             why = calm.why_gone(lost, ring.at)

@@ -255,7 +255,7 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
     return {
         "manner": ending.manner,
         "by": ending.by,
-        "outcome": f"{ending.by}_requested" if ending.is_only_requested else ending.by,
+        "outcome": _outcome(life, ending),
         "carried_out": "yes" if ending.manner == "clean" and not ending.is_only_requested else "",
         "who": ending.who,
         "trigger": _TRIGGERS.get(ending.who, ""),
@@ -273,6 +273,14 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
         "booted_with": _nodes_booted_with(view, life) if ending.manner == "unclean" else "",
         "followed": "yes" if life.next is not None else "no",
     }
+
+
+def _outcome(life: NodeLife, ending: BootEnd) -> str:
+    """Return what came of a shutdown. A reboot is complete only if the node was seen again."""
+    if ending.is_only_requested:
+        return f"{ending.by}_requested"
+    is_open_reboot = ending.by in ("reboot", "kexec") and life.next is None
+    return f"{ending.by}_begun" if is_open_reboot else ending.by
 
 
 def _silent_ups(view: TimelineIndex, life: NodeLife) -> str:

@@ -1,7 +1,7 @@
 id: node-without-log
 class: evidence_gap
-title: "The bundle has no system log of {node}"
-summary: "{node} is named as a cluster node, but no journal or syslog of it was found in the bundle."
+title: "No system log of {node} was found"
+summary: "No journal or syslog in the bundle could be attributed to {node}."
 course: event
 criticality: info
 severity_reason: "this is a gap in the evidence, not a proven failure"

@@ -1,0 +1,52 @@
+"""How many nodes the cluster has. Logs prove only a minimum, because they need not mention every node."""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Case
+
+_ID = re.compile(r"node\d+")
+_FIELDS_WITH_IDS = {
+    "corosync_members": ("ids",),
+    "corosync_sync_members": ("ids",),
+    "totem_membership_changed": ("joined", "left"),
+    "pacemaker_peer_named": ("nodeid",),
+    "pacemaker_peer_state": ("nodeid",),
+}
+
+
+class ClusterSize(NamedTuple):
+    """A number of nodes, which is a minimum unless it is exact."""
+
+    nodes: int
+    is_exact: bool
+
+
+def find_cluster_size(case: Case) -> ClusterSize:
+    """Return the size. A corosync id without a name may belong to a named node, so the two are never added up."""
+    named = {node.name for node in case.nodes if node.name_basis not in ("placeholder", "id")} - {UNKNOWN_NODE}
+    cluster = case.history.cluster
+    configured = {member.name for member in cluster.members if member.addresses}
+    if configured:
+        return ClusterSize(len(cluster.members), is_exact=named <= configured)
+    sizes = [len({name for group in part.groups for name in group.nodes}) for part in case.history.partitions]
+    count = max(len(named), len(set(_logged_ids(case))), *sizes, *_sizes_of_listings(case))
+    # An admin may have lowered the expected votes to let one or two nodes be quorate.
+    is_lowered = count <= 2 and not cluster.two_node
+    return ClusterSize(count, is_exact=count == cluster.expected_votes and not is_lowered)
+
+
+def _sizes_of_listings(case: Case) -> Iterator[int]:
+    """Yield how many nodes each file of command output lists by name, and how many by id alone."""
+    rows = (each for each in case.history.intervals if each.state == "listed" and each.evidence)
+    by_file = group_by_key(((row.evidence[0].path, bool(_ID.fullmatch(row.node))), row.node) for row in rows)
+    return (len(set(nodes)) for nodes in by_file.values())
+
+
+def _logged_ids(case: Case) -> Iterator[str]:
+    for event in case.events:
+        for field in _FIELDS_WITH_IDS.get(event.kind, ()):
+            yield from (word for word in event.fields.get(field, "").split() if word.isdigit() and word != "0")

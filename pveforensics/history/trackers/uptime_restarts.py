@@ -1,0 +1,47 @@
+"""Boots that left no line of their own, but show in the uptime stamps of the kernel, which begin again at zero."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.boot_records import BootStart
+from pveforensics.history.trackers.undated_lines import uptime_us
+from pveforensics.model import Evidence
+from pveforensics.timebase import SECOND, Instant
+
+_DRIFT_US = 5 * SECOND
+_PROOF_US = 30 * SECOND
+
+
+class _Stamp(NamedTuple):
+    at: Instant
+    uptime_us: int
+    line: Evidence
+
+    @property
+    def boot_us(self) -> int:
+        return self.at.us - self.uptime_us
+
+
+def restarts_by_uptime(view: TimelineIndex, node: str) -> Iterator[BootStart]:
+    """Yield a boot wherever the uptime in a file falls, and the new uptime began after the line before."""
+    for stamps in group_by_key((each.line.path, each) for each in _stamps(view, node)).values():
+        for index in range(1, len(stamps)):
+            before, first = stamps[index - 1], stamps[index]
+            has_restarted = first.uptime_us < before.uptime_us and first.boot_us > before.at.us
+            if has_restarted and _keeps_pace(first, stamps[index:]):
+                at = first.at.plus(-first.uptime_us / SECOND)
+                yield BootStart(at, first.at, by="uptime", after=before.at, evidence=(first.line,))
+
+
+def _stamps(view: TimelineIndex, node: str) -> Iterator[_Stamp]:
+    for event in view.events_of_program(node, "kernel"):
+        if event.at is not None and (uptime := uptime_us(event)) is not None:
+            yield _Stamp(event.at, uptime, event.evidence[0])
+
+
+def _keeps_pace(first: _Stamp, following: list[_Stamp]) -> bool:
+    """Return whether the uptime runs with the clock. It does not where a restarted logger repeats old messages."""
+    later = next((each for each in following if abs(each.uptime_us - first.uptime_us) >= _PROOF_US), None)
+    return later is not None and abs(later.boot_us - first.boot_us) <= _DRIFT_US

@@ -1,0 +1,49 @@
+"""Writes a node that is known only by its corosync id as `corosync node 2`, because `node2` reads like a host name."""
+
+import re
+from typing import Any
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+
+_NUMBERED = re.compile(r"\bnode\d+\b")
+# Code and quotations come first, so that a name inside them is matched as a part of them and stays as it is.
+_IN_PROSE = re.compile(r"`[^`]*`|“[^”]*”|(?<![\w/.-])node(\d+)(?![\w/-])")
+_VERBATIM = frozenset({"command", "evidence", "events", "sources", "bundles", "generator", "not_read"})
+
+
+def describe_unnamed_nodes(document: schema.Document) -> schema.Document:
+    """Return the report for display. The JSON report keeps the names `node<id>`, which are released."""
+    unnamed = _find_unnamed(document)
+    described: schema.Document = _describe(document, unnamed) if unnamed else document
+    return described
+
+
+def _find_unnamed(document: schema.Document) -> set[str]:
+    """Return the names like `node2` that no file uses. A host may really have such a name."""
+    texts = [node.name for node in document.nodes]
+    texts += (name for part in document.partitions for group in part.groups for name in group.nodes)
+    texts += (each.subject for each in document.intervals)
+    texts += (text for each in document.findings for text in (each.title, each.summary))
+    candidates = set(_NUMBERED.findall(" ".join(texts)))
+    if not candidates:
+        return candidates
+    stated = [node.name for node in document.nodes if node.in_bundle or node.name_basis not in ("", "id")]
+    stated += (source.node for source in document.sources)
+    stated += (line.text for line in document.evidence.values())
+    return candidates - set(_NUMBERED.findall(" ".join(stated)))
+
+
+def _describe(value: Any, unnamed: set[str]) -> Any:
+    if isinstance(value, str):
+        return _IN_PROSE.sub(lambda name: f"corosync node {name[1]}" if name[0] in unnamed else name[0], value)
+    if isinstance(value, list | tuple):
+        return type(value)(_describe(each, unnamed) for each in value)
+    if isinstance(value, dict):
+        return {key: _describe(each, unnamed) for key, each in value.items()}
+    if isinstance(value, Struct):
+        names = (name for name in value.__struct_fields__ if name not in _VERBATIM)
+        return replace(value, **{name: _describe(getattr(value, name), unnamed) for name in names})
+    return value

@@ -1,0 +1,104 @@
+"""How nodes are named and counted, and what is said about their boots and their state, where the logs are excerpts."""
+
+import pytest
+
+from pveforensics.case.document import make_document
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+
+
+@pytest.fixture(scope="module")
+def pack():
+    return load_pack((), examples=False)
+
+
+@pytest.fixture
+def report(tmp_path, pack):
+    """Return the JSON report for rows of `HH:MM:SS program: text` by node, and for further files."""
+
+    def run(logs, files=()):
+        for node, rows in logs.items():
+            (tmp_path / node).mkdir()
+            lines = (f"2026-03-14T{row[:8]}+00:00 {node} {row[9:]}\n" for row in rows)
+            (tmp_path / node / "syslog").write_text("".join(lines))
+        for name, text in dict(files).items():
+            (tmp_path / name).write_text(text)
+        return make_document(analyze([str(tmp_path)], pack, Options()))
+
+    return run
+
+
+def text_of(document):
+    return " ".join(terminal_summary(document).split())
+
+
+def states(document):
+    return {node.name: node.state for node in document.at_end.nodes}
+
+
+def departure(time, ring):
+    return [
+        f"{time} corosync[9]:   [TOTEM ] A new membership (1.{ring}) was formed. Members left: 2",
+        f"{time} corosync[9]:   [TOTEM ] Failed to receive the leave message. failed: 2",
+        f"{time} corosync[9]:   [QUORUM] Members[2]: 1 3",
+    ]
+
+
+def blocked(time, uptime):
+    return f"{time} kernel: [{uptime:5}.000000] INFO: task sync:77 blocked for more than 120 seconds."
+
+
+def test_a_bare_id_is_no_host_name_and_the_size_is_a_minimum(report):
+    document = report({"birch": departure("02:10:05", 10)})
+    text = text_of(document)
+    assert "corosync node 2 has been unreachable" in text
+    assert "At least 3 nodes" in text
+    assert "no logs from" not in text
+    assert {node.name: node.name_basis for node in document.nodes}["node2"] == "id"
+
+
+def test_a_host_that_is_called_like_an_id_keeps_its_name(report):
+    assert "corosync node 7" not in text_of(report({"node7": departure("02:10:05", 10)}))
+
+
+def test_a_node_that_left_twice_is_unreachable_since_the_second_time(report):
+    text = text_of(report({"birch": [*departure("02:10:05", 10), *departure("05:20:05", 18)]}))
+    assert "unreachable since 05:20" in text
+    assert "regained" not in text
+
+
+def test_a_log_that_ends_in_a_token_loss_does_not_show_that_the_node_is_online(report):
+    line = "02:10:00 corosync[9]:   [TOTEM ] A processor failed, forming new configuration."
+    assert states(report({"birch": [line]}))["birch"] == "unknown"
+
+
+def test_only_a_live_lrm_shows_that_its_node_is_online(report):
+    status = (
+        "quorum OK\nmaster birch (active, Sat Mar 14 02:11:00 2026)\nlrm birch (active, Sat Mar 14 02:11:00 2026)\n"
+        "lrm cedar (idle, Sat Mar 14 02:11:00 2026)\nlrm maple (old timestamp - dead?, Sat Mar 14 02:05:00 2026)\n"
+    )
+    found = states(report({"birch": ["02:10:00 CRON[5]: (root) CMD (true)"]}, {"birch/ha-status.txt": status}))
+    assert (found["cedar"], found["maple"]) == ("online", "unknown")
+
+
+def test_an_uptime_that_begins_again_shows_a_boot_with_an_unknown_end(report):
+    rows = [blocked("02:00:00", 900), blocked("04:04:00", 240), blocked("04:06:00", 360)]
+    first, second = report({"birch": rows}).nodes[0].boots
+    assert first.manner == "unknown"
+    assert second.start.startswith("2026-03-14T04:00:00")
+
+
+def test_kernel_messages_that_a_logger_repeats_show_no_boot(report):
+    rows = [blocked("02:00:00", 900), blocked("04:04:00", 240), blocked("04:04:00", 360)]
+    assert len(report({"birch": rows}).nodes[0].boots) == 1
+
+
+def test_a_reboot_without_a_next_boot_is_not_reported_as_complete(report):
+    rows = [
+        "02:00:00 systemd-logind[7]: System is rebooting.",
+        "02:00:20 systemd[1]: Reached target reboot.target - System Reboot.",
+        "02:00:21 systemd-journald[4]: Journal stopped",
+    ]
+    assert "birch was shut down for a reboot" in text_of(report({"birch": rows}))
