@@ -78,9 +78,11 @@ class _Node:
         peers = last.fields.get("seen_by", "").split()
         if not any(self._would_log_loss(peer, last.end) for peer in peers):
             return None
-        memberships = (event for peer in peers for event in self.index.events(peer, *_MEMBERSHIPS))
-        lines = (*reversed(last.evidence), *(line for event in memberships for line in event.evidence))
+        lines = (*reversed(last.evidence), *self._membership_lines(peers))
         return self._state(NodeState.ONLINE, last.end, self.index.lines_at(last.end, lines))
+
+    def _membership_lines(self, peers: list[str]) -> list[Evidence]:
+        return [line for peer in peers for event in self.index.events(peer, *_MEMBERSHIPS) for line in event.evidence]
 
     def _would_log_loss(self, peer: str, since: Instant) -> bool:
         """Return whether a peer's corosync ran from a moment to the end of the logs, and so would show a new loss."""

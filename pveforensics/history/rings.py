@@ -176,9 +176,9 @@ def losses_by_ring(
     return reversed(found)
 
 
-def _returned_unseen(left: RingMembership, back: Instant | None, left_again: RingMembership | None) -> bool:
+def _returned_unseen(ring: RingMembership, back: Instant | None, left_again: RingMembership | None) -> bool:
     """Return whether a node left again without a logged return, so that the length of its first absence is unknown."""
-    if left_again is None or not (left.id and left_again.id) or left.id == left_again.id:
+    if left_again is None or not (ring.id and left_again.id) or ring.id == left_again.id:
         return False
     return back is None or back.us > left_again.at.us
 

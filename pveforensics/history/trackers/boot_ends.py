@@ -382,13 +382,17 @@ def _not_clean(
     return BootEnd("unclean", why, markers=markers, evidence=evidence)
 
 
+_INDIRECT_BOOTS = {
+    "ha_daemons": "both HA daemons started again after a gap in the log, and nothing else indicates a boot",
+    "uptime": "only the uptime stamps of the kernel show that it booted",
+}
+
+
 def _why_silence_proves_nothing(view: TimelineIndex, life: NodeLife, markers: tuple[str, ...]) -> str:
     """Empty if a whole log shows the end of the boot and the start of the next; else why the silence proves nothing."""
     end, start = life.end, life.next
-    if start is not None and start.by == "ha_daemons":
-        return "both HA daemons started again after a gap in the log, and nothing else indicates a boot"
-    if start is not None and start.by == "uptime":
-        return "only the uptime stamps of the kernel show that it booted"
+    if start is not None and start.by in _INDIRECT_BOOTS:
+        return _INDIRECT_BOOTS[start.by]
     stops = view.events_between(life.node, end.us - 90 * SECOND, end.us, DAEMON_STOP) if end is not None else ()
     if "rsyslog_stopped" in markers or any(_stays_away(view, life, at, event) for at, event in stops):
         return "daemons were being stopped when the log ended, which happens in an upgrade as well as in a shutdown"
