@@ -50,7 +50,7 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     bad += _guests(at_end, _BAD_GUESTS)
     at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
     good = [*_nodes(at_end, _GOOD_NODES, size), *_running_guests(at_end), *_guests(at_end, _STOPPED_GUESTS)]
-    unknown = [*_nodes(at_end, _UNKNOWN_NODES, size), *_guests(at_end, _UNKNOWN_GUESTS)]
+    unknown = [*_nodes(_without_hosts(at_end), _UNKNOWN_NODES, size), *_guests(at_end, _UNKNOWN_GUESTS)]
     if at_end.at is None and not good and not bad:
         unknown = ["The bundle has no system log that dates the state of the nodes."]
     if status is Status.UNKNOWN and leading:
@@ -103,6 +103,12 @@ def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
     """Return whether a name is a node of its own. A bare corosync id may be a named node whose state is known."""
     basis = index.nodes[node.name].name_basis
     return basis != "placeholder" and (basis, _label(node)) != ("id", "unknown")
+
+
+def _without_hosts(at_end: AtEnd) -> AtEnd:
+    """Leave out the nodes on which a guest is said to run, because doubt about them would contradict that."""
+    hosts = {guest.node for guest in at_end.guests if guest.state is GuestState.RUNNING}
+    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in hosts))
 
 
 def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
