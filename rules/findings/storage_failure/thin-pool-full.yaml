@@ -13,7 +13,7 @@ headline:
   reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] filled up"
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
-impact: {effect: unknown, text: "Affected by the full thin pool[[ (QEMU paused {store.fields.paused_names} with io-error)]]"}
+impact: {effect: unknown, text: "Affected by the full thin pool"}
 check: "Thin pool data space"
 component: lvm
 criticality: catastrophic
