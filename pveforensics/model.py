@@ -98,6 +98,8 @@ class Evidence(Struct, frozen=True, eq=False):
     match: tuple[int, int] | None = None
     before: tuple[str, ...] = ()
     after: tuple[str, ...] = ()
+    derived: bool = False
+    """True if `text` was put together from values in the file, so that it is no quotation."""
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Evidence) and self._identity() == other._identity()
@@ -201,6 +203,17 @@ class Snapshot(Struct, frozen=True):
     rows: tuple[Mapping[str, str], ...] = ()
     evidence: tuple[Evidence, ...] = ()
     saved: Instant | None = None
+    derived_texts: frozenset[str] = frozenset()
+    """The texts of the dump and its rows that are not in the file verbatim."""
+
+    def line_of_row(self, row: Mapping[str, str]) -> Evidence | None:
+        """Return the line of a row, or that of the dump if the row has none."""
+        if not self.evidence:
+            return None
+        head = self.evidence[0]
+        digits, text = row.get("_line") or row.get("line", ""), row.get("_text") or row.get("text") or head.text
+        number = int(digits) if digits.isdecimal() and len(digits) < 16 else 0
+        return Evidence(head.path, number or head.line, self.node, text, at=self.at, derived=text in self.derived_texts)
 
 
 class Member(Struct, frozen=True):

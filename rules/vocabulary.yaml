@@ -89,7 +89,7 @@ states:
 
   service:
     running: {fields: unit ended version}
-    down: {fields: unit ended version restarted restarts own reason status result count closed_by}
+    down: {fields: unit ended version restarted restarts own reason further_reason status result count closed_by}
     blocked: {fields: unit how sign count closed_by}
 
   modules:
@@ -179,7 +179,7 @@ states:
     failing: {fields: device kind how driver phase count closed_by}
 
   task:
-    failed: {fields: type how guest error reason told target user upid}
+    failed: {fields: type how guest error reason further_reason told target user upid undated_guests}
 
   config:
     votes: {fields: what present why votes total others decisive, shown_by: totem}
@@ -221,12 +221,12 @@ states:
     met: {fields: guest vmid lock held count closed_by}
 
   volume:
-    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run, shown_by: zfs_list}
+    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run later_sync, shown_by: zfs_list}
     orphan: {fields: guest disk volume source target rule ha, shown_by: zfs_list lvs}
 
   job:
-    stale: {fields: jobid guest target failures error cause ha level age_s age allowed, shown_by: replication_state pvesr_status}
-    failing: {fields: jobid guest target failures error cause ha level age_s age allowed, shown_by: replication_state pvesr_status}
+    stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
+    failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failed: {fields: jobid guest sid error cause target count closed_by recovered}
     unfinished: {fields: jobid guest sid last died}
 

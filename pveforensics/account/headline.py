@@ -54,6 +54,8 @@ def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimeP
     clause = write_clause(group, "perfect", index.count_nodes())
     if start is None or not is_ongoing or not clause:
         return ()
+    if index.end is not None and abs(index.end.seconds_since(start)) < 1:
+        return ()  # The logs end with the failure, so they show nothing of the time since.
     return (Phrase(clause, strong=True), *times.since(start))
 
 
@@ -71,6 +73,8 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
         return times.at("before", ends[0]) if ends and is_node_end else ()
     if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
         return _when_node_ended(index, group, starts, times)
+    if group[0].class_ == "task_failure" and group[0].course is Course.EVENT and not ends:
+        return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
     if _is_one_outage(group):
         seconds = ends[-1].seconds_since(starts[0])
         # A storage failure is first logged when a request times out, so it began earlier.

@@ -35,6 +35,7 @@ def mask_evidence(line: model.Evidence) -> schema.Evidence:
         match=line.match if text == line.text else _moved_match(line, text),
         before=around[:before],
         after=around[before + 1 :],
+        derived=line.derived,
     )
 
 

@@ -331,7 +331,10 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 
 class Evidence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """One line of one file: `at` is the node's own time in UTC, `written` its stamp as it stands there."""
+    """One line of one file: `at` is the node's own time in UTC, `written` its stamp as it stands there.
+
+    A `derived` text was put together from values in the file and is no quotation.
+    """
 
     path: str
     line: int = 0
@@ -342,6 +345,7 @@ class Evidence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     match: tuple[int, int] | None = None
     before: tuple[str, ...] = ()
     after: tuple[str, ...] = ()
+    derived: bool = False
 
 
 class NodeAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -117,7 +117,18 @@ def _evaluate_snapshot(clause: clauses.SnapshotClause, window: TimeWindow, conte
         return has_row and check_fields(where, match.fields) is Passes.YES
 
     found = _ordered(facts_of_nodes, window, where, passing, clause.pick, context.limit)
+    if rows:
+        found = tuple(_citing_rows(match, rows) for match in found)
     return Holds(found) if found else CLEAR
+
+
+def _citing_rows(match: FactMatch, tests: Where) -> FactMatch:
+    """Return the match with the rows that pass as its evidence, because the first line of a dump proves nothing."""
+    if match.dump is None:
+        return match
+    rows = (row for row in match.rows if check_fields(tests, row) is Passes.YES)
+    lines = filter(None, map(match.dump.line_of_row, islice(rows, 3)))
+    return replace(match, evidence=tuple(dict.fromkeys(lines)))
 
 
 def _describe_dump(kind: str) -> str:

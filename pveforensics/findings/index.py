@@ -35,6 +35,7 @@ class FactMatch(Struct, frozen=True):
     subject: str = ""
     count: int = 1
     rows: tuple[Mapping[str, str], ...] = ()
+    dump: Snapshot | None = None
 
     @classmethod
     def of_event(cls, event: Event) -> FactMatch:
@@ -57,7 +58,7 @@ class FactMatch(Struct, frozen=True):
     @classmethod
     def of_snapshot(cls, dump: Snapshot) -> FactMatch:
         """A status dump as a match, with its table."""
-        return cls(dump.node, dump.at, dump.at, dump.fields, dump.evidence, dump.kind, rows=dump.rows)
+        return cls(dump.node, dump.at, dump.at, dump.fields, dump.evidence, dump.kind, rows=dump.rows, dump=dump)
 
     @staticmethod
     def of_run(parts: Sequence[FactMatch]) -> FactMatch:

@@ -12,11 +12,7 @@ def whole_number(text: str | None) -> int:
 
 def evidence_of_row(dump: Snapshot, row: Mapping[str, str]) -> Evidence | None:
     """The line that a row stands on, with its text."""
-    if not dump.evidence:
-        return None
-    head = dump.evidence[0]
-    number, text = row.get("_line") or row.get("line"), row.get("_text") or row.get("text")
-    return Evidence(head.path, whole_number(number) or head.line, dump.node, text or head.text, at=dump.at)
+    return dump.line_of_row(row)
 
 
 def distinct_lines(*lines: Evidence | None) -> tuple[Evidence, ...]:
@@ -27,3 +23,10 @@ def distinct_lines(*lines: Evidence | None) -> tuple[Evidence, ...]:
 def lines_of_rows(dump: Snapshot, *rows: Mapping[str, str]) -> tuple[Evidence, ...]:
     """The lines on which some rows of a dump stand."""
     return distinct_lines(*(evidence_of_row(dump, row) for row in rows))
+
+
+def line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
+    """Return the line that shows a field, for the fields whose line the reader keeps."""
+    if f"{name}_line" not in dump.fields:
+        return dump.evidence[:1]
+    return lines_of_rows(dump, {"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]})

@@ -26,6 +26,7 @@ from pveforensics.history.time_bombs import cluster, guests
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers.guest_listings import listed_names
+from pveforensics.history.trackers.tasks import names_in_backup_logs
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
 
 ABOUT = {
@@ -87,7 +88,8 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     )
     changed: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
-    names = {**listed_names(view), **{guest.sid: guest.name for guest in known.guests.values() if guest.name}}
+    configured = {guest.sid: guest.name for guest in known.guests.values() if guest.name}
+    names = {**names_in_backup_logs(view), **listed_names(view), **configured}
     return replace(
         history, intervals=(*intervals, *more), placement=rows, changes=changed, backups=backups, guest_names=names
     )

@@ -41,7 +41,8 @@ class Quotes:
         self._quoted.add(key)
         before, after = (_join_lines(side) if has_context else "" for side in (line.before, line.after))
         parts = split_at_match(line.text, line.match, _LONGEST_LINE)
-        return Quote(anchor, location_of(line), parts, line.written if has_context else "", before, after)
+        written = line.written if has_context and _has_own_timestamp(line) else ""
+        return Quote(anchor, location_of(line), parts, written, before, after)
 
     def link(self, keys: Iterable[str]) -> tuple[str, str] | None:
         """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`."""
@@ -65,6 +66,11 @@ class Quotes:
 
     def _has_place(self, key: str) -> bool:
         return key in self._quoted or key in self._linked
+
+
+def _has_own_timestamp(line: schema.Evidence) -> bool:
+    """Return whether the timestamp is in the line itself. Lines of task logs and command output inherit theirs."""
+    return not line.derived and " ".join(line.written.split()) in " ".join(line.text.split())
 
 
 def _join_lines(lines: Iterable[str]) -> str:

@@ -176,6 +176,8 @@ class UndatedSnapshot(Struct, frozen=True):
     epoch_us: int | None = None
     fields: Mapping[str, str] = NO_FIELDS
     rows: tuple[Mapping[str, str], ...] = ()
+    derived_texts: frozenset[str] = frozenset()
+    """The texts of the dump and its rows that are not in the file verbatim."""
 
     def taken(self, node: str, epoch_us: int | None = None) -> Self:
         """The dump with the node and moment of what stands around it, as far as it tells none itself."""

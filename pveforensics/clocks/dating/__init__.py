@@ -142,8 +142,10 @@ def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByN
         for raw in document.snapshots:
             node = name_said(raw.node, naming.aliases) or home
             at = _snapshot_time(raw, zoned.zone(node, document.path))
-            evidence = Evidence(document.path, raw.line, node, raw.text, raw.local, at)
-            yield Snapshot(raw.kind, node, at, raw.fields, raw.rows, (evidence,), saved)
+            evidence = Evidence(
+                document.path, raw.line, node, raw.text, raw.local, at, derived=raw.text in raw.derived_texts
+            )
+            yield Snapshot(raw.kind, node, at, raw.fields, raw.rows, (evidence,), saved, raw.derived_texts)
 
 
 def _snapshot_time(raw: UndatedSnapshot, zone: NodeZone) -> Instant | None:

@@ -186,6 +186,8 @@ class ReplicationState(Struct, frozen=True):
     jobid: str = ""
     evidence: Evidence | None = None
     next_run: Instant | None = None
+    last_written: str = ""
+    """The `LastSync` column of `pvesr status`."""
 
 
 class Estate(Struct, frozen=True):

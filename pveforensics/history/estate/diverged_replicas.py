@@ -263,6 +263,7 @@ def _diverged(pair: VolumePair, fault: CopyFault, ha: str) -> Interval:
         else "the two snapshot lists may have been collected at different times or during a replication run",
         "last": Instant(newest * SECOND).utc_words() if newest else "",
         "age": duration_words(listed_at - newest) if newest and listed_at > newest else "",
+        "later_sync": Instant(pair.recorded * SECOND).utc_words() if pair.recorded > newest + 1 > 1 else "",
         "ha": ha,
         "next_run": pair.sync.next_run.utc_words() if pair.sync.next_run is not None else "",
         **fault.facts,

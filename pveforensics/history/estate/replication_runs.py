@@ -121,6 +121,7 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         jobid=row.get("job", ""),
         evidence=evidence_of_row(dump, row),
         next_run=_next_run(view, dump, row),
+        last_written=word if last is not None and dump.kind == "pvesr_status" else "",
     )
 
 
@@ -194,6 +195,7 @@ def _interval(
         "error": "" if error.lower() in _BARE_STATES else error,
         "cause": meaning_of("replication", sync.error, "unknown"),
         "ha": ha,
+        "last_written": sync.last_written,
         **dict.fromkeys(("level", "age_s", "age", "allowed"), ""),
         **age,
     }

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import Estate, Storage, split_words
-from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
+from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.time_bombs import time_bomb
 from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
@@ -92,25 +92,18 @@ def _votes(nodes: int, *, two_node: bool) -> tuple[str, dict[str, object]] | Non
     return None if nodes % 2 else ("even", {"votes": nodes})
 
 
-def _line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
-    """Return the line of a quorum status that shows a field."""
-    return lines_of_rows(
-        dump, {"line": dump.fields.get(f"{name}_line", ""), "text": dump.fields.get(f"{name}_text", "")}
-    )
-
-
 def _faults_in_status(view: TimelineIndex) -> Iterator[Interval]:
     """Yield what `pvecm status` shows of flags and votes."""
     newest = max((dump.at for dump in view.dumps("quorum_status") if dump.at), default=None)
     for dump in view.dumps("quorum_status"):
         flags, nodes = dump.fields.get("flags", "").split(), _number(dump.fields, "nodes") or len(dump.rows)
         if "2Node" in flags and nodes > 2:  # a leftover of the cluster's first days
-            yield time_bomb("flags", dump.node, "two_node", _line_of_field(dump, "flags"), nodes=nodes)
+            yield time_bomb("flags", dump.node, "two_node", line_of_field(dump, "flags"), nodes=nodes)
         if silent := [row for row in dump.rows if row["local"] == "yes" and "NV" in row["qdevice"].split(",")]:
             yield time_bomb("votes", dump.node, "silent_qdevice", lines_of_rows(dump, *silent))
         expected = _number(dump.fields, "expected_votes")
         if view.timeline.clusters and 0 < expected < (view.cluster.expected_votes or 0):
-            yield time_bomb("expected", dump.node, "lower", _line_of_field(dump, "expected_votes"), shown=expected)
+            yield time_bomb("expected", dump.node, "lower", line_of_field(dump, "expected_votes"), shown=expected)
         if not view.timeline.clusters and dump.at == newest:  # Nodes may have joined or left since an older one.
             yield from _votes_in_status(dump)
 
@@ -122,7 +115,7 @@ def _votes_in_status(dump: Snapshot) -> Iterator[Interval]:
     expected, total = _number(dump.fields, "expected_votes"), _number(dump.fields, "total")
     is_complete = expected == total == len(dump.rows) > 0
     if is_complete and not has_tie_breaker and (fault := _votes(expected, two_node="2Node" in flags)):
-        lines = distinct_lines(*_line_of_field(dump, "expected_votes"), *_line_of_field(dump, "flags"))
+        lines = distinct_lines(*line_of_field(dump, "expected_votes"), *line_of_field(dump, "flags"))
         yield time_bomb("votes", dump.node, fault[0], lines, **fault[1])
 
 

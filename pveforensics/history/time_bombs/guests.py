@@ -190,6 +190,6 @@ def _journals(view: TimelineIndex) -> Iterator[Interval]:
             found.setdefault(dump.node, time_bomb("journal", dump.node, "volatile", lines, setting=setting))
     for source in view.timeline.sources:
         if "run/log/journal/" in source.path and source.node and source.node not in on_disk:
-            line = Evidence(source.path, 1, source.node, "a journal below /run/log/journal")
+            line = Evidence(source.path, 1, source.node, "a journal below /run/log/journal", derived=True)
             found.setdefault(source.node, time_bomb("journal", source.node, "volatile", (line,)))
     yield from (bomb for node, bomb in found.items() if node not in texts)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node, remembered
-from pveforensics.history.evidence import distinct_lines, evidence_of_row
+from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
@@ -47,7 +47,7 @@ def _damaged_pools(view: TimelineIndex, node: str) -> Iterator[Interval]:
         about = {"pool": name, "type": "zfs", "place": f"ZFS pool {name}", "copies": "both" if disks <= 2 else "all"}
         fields = {**about, "guests": guests, "count": str(max(1, len(events)))}
         shown = [
-            line for dump, rows in alike for line in (*dump.evidence[:1], *(evidence_of_row(dump, row) for row in rows))
+            line for dump, rows in alike for line in (*(evidence_of_row(dump, row) for row in rows), *dump.evidence[:1])
         ]
         lines = distinct_lines(*first_lines((event for _, event in events), 8), *shown[:8])
         yield Interval(f"pool:{name}@{node}", "damaged", events[0][0] if events else None, None, fields, lines)
@@ -102,7 +102,9 @@ def _lost_data(view: TimelineIndex, node: str, name: str, status: Snapshot) -> I
             if event.fields.get("pool") == name
         )
         dated = [(at, event) for at, event in own if event.fields.get("class", "").endswith(("checksum", "data"))]
-        lines = distinct_lines(*first_lines((event for _, event in dated), 4), *status.evidence[:2])
+        lines = distinct_lines(
+            *first_lines((event for _, event in dated), 4), *line_of_field(status, "errors"), *status.evidence[:2]
+        )
         fields = {
             "pool": name,
             "guests": " ".join(dict.fromkeys(_guests_in_errors(files))),

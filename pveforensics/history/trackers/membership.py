@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import last_end, remembered, sort_times_by_name
 from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_number
+from pveforensics.history.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.rings import losses_by_ring, orderly_leaves, ring_memberships
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -122,21 +122,13 @@ def _missed_by_votes(view: TimelineIndex) -> Iterator[Interval]:
             row["nodeid"]: row["name"] for dump in dumps for row in dump.rows if row.get("nodeid") and row.get("name")
         }
         away = [name for number, name in names.items() if number not in there]
+        lines = distinct_lines(*line_of_field(last, "total"), *line_of_field(last, "expected_votes"), *last.evidence)
         if len(away) == expected - votes:
-            yield from (
-                Interval(f"node:{view.resolve(name)}", "missed", last.at, None, {}, last.evidence) for name in away
-            )
+            yield from (Interval(f"node:{view.resolve(name)}", "missed", last.at, None, {}, lines) for name in away)
         else:
             counted = {"votes": str(votes), "expected": str(expected), "needed": last.fields.get("quorum", "")}
             fields = {**counted, "count": str(expected - votes)}
-            yield Interval(f"node:{last.node}", "short_of_votes", last.at, None, fields, _lines_of_votes(last))
-
-
-def _lines_of_votes(dump: Snapshot) -> tuple[Evidence, ...]:
-    """Return the lines of a quorum status that show the total and the expected votes."""
-    names = (name for name in ("total", "expected_votes") if f"{name}_line" in dump.fields)
-    rows = [{"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]} for name in names]
-    return lines_of_rows(dump, *rows) or dump.evidence
+            yield Interval(f"node:{last.node}", "short_of_votes", last.at, None, fields, lines)
 
 
 @remembered

@@ -96,7 +96,16 @@ class _UnitFailure(NamedTuple):
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """`service:<unit>@<n>` down, `service:pve-cluster@<n>` blocked and `modules:<program>@<n>` broken."""
-    return (*_outages(view, node), *_blocked_pmxcfs(view, node), *_broken_modules(view, node))
+    outages = map(_with_further_reason, _outages(view, node))
+    return (*outages, *_blocked_pmxcfs(view, node), *_broken_modules(view, node))
+
+
+def _with_further_reason(outage: Interval) -> Interval:
+    """Add `further_reason`: the reason, unless the first line states it, which a finding quotes anyway."""
+    reason = outage.fields.get("reason", "")
+    first_lines = (line.text[slice(*line.match)] if line.match else line.text for line in outage.evidence[:1])
+    is_quoted = any(reason in text for text in first_lines)
+    return replace(outage, fields={**outage.fields, "further_reason": "" if is_quoted else reason})
 
 
 def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_field
-from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
+from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot, join_names
@@ -293,7 +293,8 @@ def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     ] or erring
     devices = ", ".join(f"{row.get('name')} {_state_of_device(row)}" for row in bad[:4])
     pool = StorageSign(dump.fields.get("pool", ""), "pool", "zfs", "degraded", "dump", devices=devices)
-    lines = distinct_lines(*dump.evidence, *(evidence_of_row(dump, row) for row in bad[:4]))
+    state_line = line_of_field(dump, "state") if state != "ONLINE" else ()
+    lines = distinct_lines(*state_line, *lines_of_rows(dump, *bad[:4]), *dump.evidence)
     if state in {"SUSPENDED", "UNAVAIL", "FAULTED"}:
         how = "suspended" if state == "SUSPENDED" else "faulted"
         yield pool._replace(state="offline", how=how, unusable=_unusable_devices(parts)), lines

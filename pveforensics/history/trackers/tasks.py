@@ -16,7 +16,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest_changes import name_guest
-from pveforensics.model import Event, Evidence, Interval, NodeClock
+from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import is_vague, shorten_command, unwrap_reason
@@ -133,7 +133,7 @@ def _mentions_of_tasks(
             dump.fields,
             (dump.fields.get("error") or "?") if result == "error" else result.upper(),
             dump.at,
-            None,
+            _failure_time(dump),
             lines,
         )
     for dump in view.snapshots_of(node, "task_list"):
@@ -147,6 +147,19 @@ def _mentions_of_tasks(
                     end,
                     lines_of_rows(dump, row),
                 )
+
+
+def _failure_time(task_log: Snapshot) -> Instant | None:
+    delay = task_log.fields.get("failed_after_s")
+    return task_log.at.plus(int(delay)) if task_log.at is not None and delay else None
+
+
+def names_in_backup_logs(view: TimelineIndex) -> dict[str, str]:
+    """Return the guest names that backup logs state, by ID such as `vm:101`. The latest log counts."""
+    logs = [dump for dump in view.dumps("task_log") if "names" in dump.fields]
+    logs.sort(key=lambda dump: dump.at.us if dump.at is not None else 0)
+    pairs = (pair.partition("=") for dump in logs for pair in dump.fields["names"].split())
+    return {guest: name for guest, _, name in pairs}
 
 
 @for_every_node
@@ -165,7 +178,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = _with_lines_of_backup(view, failure)
         if task.type == "vzstart" and is_vague(task.reason):
             failure = replace(failure, reason=_said_by_hook(view, node, failure) or task.reason)
-        yield _failure_interval(failure)
+        yield _failure_interval(failure, _guests_of_undated_errors(view, node))
 
 
 def _start_on_clock_of_end(view: TimelineIndex, task: NodeTask) -> Instant | None:
@@ -217,7 +230,14 @@ def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]
     return replace(task, guest=guests, reason=unwrap_reason(failed[0].fields.get("reason", "")))
 
 
-def _failure_interval(task: NodeTask) -> Interval:
+@remembered
+def _guests_of_undated_errors(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
+    """Return the VMIDs of the `Backup of VM ... failed` lines without a timestamp, by file."""
+    events = (event for event in view.events_of(node, "backup.guest_failed") if event.at is None and event.evidence)
+    return group_by_key((event.evidence[0].path, event.fields["vmid"]) for event in events)
+
+
+def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
     reason = "" if is_vague(task.reason) else task.reason.rstrip(".! ")[:300]
@@ -227,6 +247,10 @@ def _failure_interval(task: NodeTask) -> Interval:
         "guest": task.guest,
         "error": error,
         "told": error if reason in error else f"{error} ({reason})",
+        "further_reason": "" if reason in error else reason,
+        "undated_guests": " ".join(
+            sorted({vmid for line in task.evidence for vmid in undated_errors.get(line.path, ())})
+        ),
         "user": task.user,
         "target": task.target,
         "reason": reason,
@@ -320,7 +344,10 @@ def _locks_met(view: TimelineIndex, node: str) -> list[Interval]:
     episodes = NodeEpisodes(view, node, 1800 * SECOND, outlives_boot=True)
     for at, event in events_of_kinds(view, node, "lock.guest_locked"):
         of_task = upid_of_file(event.evidence[0].path).get("tid") if event.evidence else ""
-        vmid, lock = event.fields.get("vmid") or of_task or guest_beside(event), event.fields.get("lock", "")
+        vmid, lock = (
+            event.fields.get("vmid") or of_task or _guest_of_worker(view, node, event) or guest_beside(event),
+            event.fields.get("lock", ""),
+        )
         # a hibernated guest is locked and nobody holds the lock
         if lock == "suspended":
             continue
@@ -331,6 +358,25 @@ def _locks_met(view: TimelineIndex, node: str) -> list[Interval]:
         if holder == "yes" or episode.fields["held"] == "untold":
             episode.fields["held"] = holder
     return episodes.close()
+
+
+_UPID_GUEST = re.compile(r"UPID:[^:\s]+(?::[0-9A-F]{8,9}){3}:(?:qm|vz|ha)[a-z]*:(\d{3,9}):")
+
+
+def _guest_of_worker(view: TimelineIndex, node: str, event: Event) -> str:
+    """Return the VMID of the task that a line names, or whose process has just logged it."""
+    text = event.evidence[0].text if event.evidence else ""
+    if named := _UPID_GUEST.search(text):
+        return named[1]
+    process = _PROCESS.search(text)
+    if process is None or event.at is None:
+        return ""
+    for _, start in view.events_between(node, event.at.us - 60 * SECOND, event.at.us + SECOND, "task.start"):
+        if int(start.fields["pid"], 16) == int(process[1]) and _is_vmid(
+            start.fields.get("tid", ""), start.fields["type"]
+        ):
+            return start.fields["tid"]
+    return ""
 
 
 def guest_beside(event: Event) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from msgspec.structs import asdict, replace
 
 from pveforensics.sources.documents import dumps, settings
+from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page
@@ -108,7 +109,7 @@ def _score(reader: DocumentReader, page: DocumentPage) -> float:
 def _read(reader: DocumentReader, page: DocumentPage) -> DocumentReading:
     """What the reader finds; a page that makes it stumble is damaged."""
     try:
-        return reader.read(page)
+        return mark_derived_texts(reader.read(page), page)
     except STUMBLES as error:
         return DocumentReading(problems=(f"damaged {reader.kind}: {type(error).__name__}: {error}"[:200],))
 

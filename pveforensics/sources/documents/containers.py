@@ -40,7 +40,9 @@ def documents_of_config_db(path: str, data: bytes, wal: bytes, mtime: float | No
         fields |= _last_change(head)
         text += f", version {head.version}"
         epoch = head.mtime * SECOND if 978_307_200 <= head.mtime < 4_102_444_800 else None
-    snapshot = UndatedSnapshot("config_db", 1, text, epoch_us=epoch, fields=fields, rows=rows)
+    snapshot = UndatedSnapshot(
+        "config_db", 1, text, epoch_us=epoch, fields=fields, rows=rows, derived_texts=frozenset({text})
+    )
     own = replace(
         _bare_document(path, DATABASE, data, mtime), lines=len(rows), snapshots=(snapshot,), problems=found.problems
     )

@@ -5,10 +5,10 @@ summary: "`ha-manager status` shows quorum but no active master, and lists {gues
 headline:
   subject: "{guests}"
   says: "stayed queued in HA"
-  since: "has been queued"
-  since_many: "have been queued"
-  now: "is stuck in the queued state"
-  now_many: "are stuck in the queued state"
+  since: "has been queued in HA"
+  since_many: "have been queued in HA"
+  now: "is stuck in the HA state queued"
+  now_many: "are stuck in the HA state queued"
   because: "HA has no master"
   weight: 30
 check: "HA master"

@@ -7,7 +7,7 @@ headline:
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
   now: "is missing its newest data"
-  because: "HA recovered it on {back.fields.node_after} from a replica with {back.fields.data}"
+  because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 check: "Data age after HA recovery"
 component: replication
 course: fault

@@ -7,7 +7,7 @@ headline:
   says: "started on {old.fields.node_after} from an old leftover disk"
   since: "has been using an old leftover disk on {old.fields.node_after}"
   now: "is using an old leftover disk on {old.fields.node_after}"
-  because: "HA recovered it without its current disk, which is on {old.fields.node_before}"
+  because: "HA recovered the guest without its current disk, which is on {old.fields.node_before}"
 check: "Guests started from leftover disks"
 component: ha
 course: fault

@@ -7,7 +7,7 @@ headline:
   says: "was disabled"
   since: "has been disabled"
   now: "is disabled"
-  because: "no driver handled it"
+  because: "no driver handled the interrupt"
   reason: "the kernel[[ of {elsewhere}]] disabled IRQ {part.fields.device}"
 course: fault
 criticality: medium

@@ -7,7 +7,7 @@ headline:
   says: "was inconsistent"
   since: "has been inconsistent"
   now: "is inconsistent"
-  because: "its disks are from different replication runs"
+  because: "the replicated disks are from different replication runs"
 check: "Consistency of replicated disks"
 component: replication
 course: fault

@@ -7,7 +7,7 @@ headline:
   says: "was missing its newest data"
   since: "has been missing its newest data"
   now: "is missing its newest data"
-  because: "that data exists only on {lost.fields.target}"
+  because: "the newest data exists only on {lost.fields.target}"
 check: "Newer data on replication targets"
 component: replication
 course: fault

@@ -1,13 +1,13 @@
 id: replica-diverged
 class: replication_divergence
 title: "The replica of {lost.fields.guest} on {lost.fields.target} has diverged"
-summary: "{lost.fields.rule}.[[ The replica is from {lost.fields.last}.]][[ It was at least {lost.fields.age} old when the snapshots were listed.]]"
+summary: "{lost.fields.rule}.[[ The newest replication snapshot listed on {lost.fields.target} is from {lost.fields.last}.]][[ {lost.fields.source} recorded a later successful sync at {lost.fields.later_sync}, but the list of {lost.fields.target} lacks its snapshot.]]"
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
   says: "was unusable for replication"
   since: "has been unusable for replication"
   now: "is unusable for replication"
-  because: "it has no snapshot in common with its source"
+  because: "the source and the replica have no snapshot in common"
 phrases:
   lost.fields.rule:
     a: "{lost.fields.source} and {lost.fields.target} have no common snapshot of {lost.fields.volume}, so incremental replication cannot succeed"

@@ -1,10 +1,10 @@
 id: job-failing-by-state
 class: replication_failure
 title: "Replication[[ job {job.fields.jobid}]] to {job.fields.target} is failing"
-summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: “{job.fields.error}”.]][[ The last successful sync was at {job.start}.]]"
+summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: “{job.fields.error}”.]][[ The last successful sync was at {job.start}.]][[ `LastSync` reads `{job.fields.last_written}`.]]"
 headline:
   subject: "Replication[[ job {job.fields.jobid}]] to {job.fields.target}"
-  says: "last succeeded"
+  says: "stopped syncing after a last successful run"
   since: "has not succeeded"
   now: "is failing"
   detail: "[[{job.fields.error}]]"

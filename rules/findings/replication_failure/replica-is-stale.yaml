@@ -4,7 +4,7 @@ title: "Replication job {job.fields.jobid} of {job.fields.guest} is {job.fields.
 summary: "The last known successful sync of job {job.fields.jobid}[[ from {node}]] to {job.fields.target} was {job.fields.age} old at the end of the collected data. Its schedule allows {job.fields.allowed} between runs.[[ Last error: “{job.fields.error}”.]]"
 headline:
   subject: "The replica of {job.fields.guest} on {job.fields.target}"
-  says: "was last updated"
+  says: "fell behind after its last known update"
   since: "has not been updated"
   now: "is {job.fields.age} behind"
   consequence: "Replication is {job.fields.age} behind."

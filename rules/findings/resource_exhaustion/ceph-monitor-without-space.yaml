@@ -8,7 +8,7 @@ headline:
   says: "stopped"
   since: "has been down"
   now: "is down"
-  because: "its disk had only {space.fields.left} of free space"
+  because: "the disk of the monitor had only {space.fields.left} of free space"
   reason: "the Ceph monitor[[ on {elsewhere}]] ran low on disk space"
 check: "Disk space of Ceph monitors"
 component: ceph

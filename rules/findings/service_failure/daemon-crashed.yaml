@@ -1,7 +1,7 @@
 id: daemon-crashed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
-summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: “{svc.quote}”]].[[ It reported: “{svc.fields.reason}”.]][[ {svc.fields.closed_by}]]"
+summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: “{svc.quote}”]].[[ It reported: “{svc.fields.further_reason}”.]][[ {svc.fields.closed_by}]]"
 check: "Failures of Proxmox VE daemons, other than start limits"
 course: outage
 headline:

@@ -1,16 +1,18 @@
 id: emergency-mode
 class: service_failure
 title: "{node} booted into emergency mode"
-summary: "The boot of {node} stopped in emergency mode[[ at {halt.start}]]. In this mode, the node waits for input at its console and starts neither cluster services nor guests."
+summary: "The boot of {node} stopped in emergency mode[[ at {halt.start}]]. In this mode, the node waits for input at its console and starts neither cluster services nor guests.[[ {mount.fields.desc} could not be mounted during this boot.]][[ The node completed a normal boot at {normal.start}.]]"
 check: "Boots into emergency mode"
 course: fault
 headline:
-  says: "booted into emergency mode"
+  says: "was in emergency mode"
+  many: "were in emergency mode"
   since: "has been in emergency mode"
   since_many: "have been in emergency mode"
   now: "is in emergency mode"
   now_many: "are in emergency mode"
-  consequence: "No guests start until the boot is continued at the console."
+  recovered: "completed a normal boot"
+  consequence: "[[{mount.fields.desc} could not be mounted. ]]No guests start in this mode."
   reason: "the node[[ {elsewhere}]] booted into emergency mode"
 criticality: high
 severity_reason: "a node in emergency mode starts neither cluster services nor guests"
@@ -19,6 +21,12 @@ per: node
 merge: 10m
 find:
   - {as: halt, event: boot.emergency_mode, on: same}
+  - {as: mount, event: service.dependency_failed, where: {unit: {contains: .mount}}, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first, optional: true}
+  - {as: normal, event: boot_target_multiuser, on: same, between: [halt.start + 2s, halt.start + 7d], pick: first, optional: true}
+end: normal.start
+# The span can include a reboot, so the report gives no duration.
+intermittent: true
+proof: [halt, mount]
 causes:
   - name: mount
     cause: configuration

@@ -9,7 +9,7 @@ headline:
   says: "lost access to its guests"
   since: "has had no access to its guests"
   now: "has no access to its guests"
-  because: "their configurations remain under its old name {renamed.fields.former}"
+  because: "the guest configurations remain under the old node name {renamed.fields.former}"
   reason: "node {renamed.fields.former} was renamed to {node}"
   weight: 20
 impact: {effect: down, text: "Cannot be started"}

@@ -1,15 +1,17 @@
 id: rescue-mode
 class: service_failure
 title: "{node} entered rescue mode"
-summary: "{node} entered rescue mode[[ at {rescue.start}]], which an administrator normally requests. This mode provides a shell at the console, without cluster services or guests."
+summary: "{node} entered rescue mode[[ at {rescue.start}]], which an administrator normally requests. This mode provides a shell at the console, without cluster services or guests.[[ The node completed a normal boot at {normal.start}.]]"
 check: "Boots into rescue mode"
 course: fault
 headline:
-  says: "entered rescue mode"
+  says: "was in rescue mode"
+  many: "were in rescue mode"
   since: "has been in rescue mode"
   since_many: "have been in rescue mode"
   now: "is in rescue mode"
   now_many: "are in rescue mode"
+  recovered: "completed a normal boot"
   consequence: "Neither cluster services nor guests run in this mode."
   reason: "the node[[ {elsewhere}]] entered rescue mode"
 criticality: medium
@@ -19,6 +21,10 @@ per: node
 merge: 10m
 find:
   - {as: rescue, event: boot.rescue_mode, on: same}
+  - {as: normal, event: boot_target_multiuser, on: same, between: [rescue.start + 2s, rescue.start + 7d], pick: first, optional: true}
+end: normal.start
+# The span can include a reboot, so the report gives no duration.
+intermittent: true
 look:
   - text: "Check whether the kernel command line contains `single`, `rescue` or `1`"
     on: "the console of {node}"

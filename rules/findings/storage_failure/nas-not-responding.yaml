@@ -10,7 +10,7 @@ headline:
   now: "is unresponsive"
   recovered: "responded again"
   nodes_after: on
-  because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
   consequence: "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
   reason: "storage {store.fields.storage} stopped responding"
 phrases:

@@ -1,6 +1,6 @@
 id: pool-of-another-host
 class: storage_failure
-title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]] because another system used it last"
+title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]] because another system used the pool last"
 summary: "{node} did not import ZFS pool {store.fields.pool} because its label names another system.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:

@@ -10,7 +10,7 @@ headline:
   now: "is unusable"
   recovered: "responded again"
   nodes_after: on
-  because: "its mount went stale"
+  because: "the mount went stale"
   reason: "the mount of storage {store.fields.storage}[[ on {elsewhere}]] went stale"
 impact: {effect: unknown, text: "Disk on the stale mount"}
 check: "Stale NFS mounts"

@@ -10,7 +10,7 @@ headline:
   now: "is offline"
   recovered: "came online again"
   nodes_after: on
-  because: "[[its server, {store.fields.server}, went down with {store.fields.host}]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} went offline"
 phrases:
   store.fields.named_by: {vg: "on volume group"}

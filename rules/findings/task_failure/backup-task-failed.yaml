@@ -1,7 +1,7 @@
 id: backup-task-failed
 class: task_failure
 title: "A backup[[ of {guests}]][[ on {node}]] failed"
-summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.told}”]]"
+summary: "A backup[[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
 headline:
   subject: "A backup[[ of {guests}]][[ on {node}]]"
   says: "failed"
@@ -38,6 +38,8 @@ press:
     on: "{node}"
     command: "timeout -k 5 20 df -h"
     where: {reason: {contains: "No space left"}}
+  - text: "Raise the quota of the backup storage[[ {task.fields.target}]], or prune old backups on it"
+    where: {reason: {contains: "quota exceeded"}}
   - text: "Check that the backup storage exists and that its server is reachable from {node}"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"

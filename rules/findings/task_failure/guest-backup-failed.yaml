@@ -16,6 +16,8 @@ merge: 1m
 find:
   - {as: error, event: backup.guest_failed, on: same}
   - {as: task, absence: {state: task.failed, where: {how: backup, guest: {contains: ":{error.fields.vmid}"}}, on: same, between: [error.start - 2s, error.end + 12h]}, coverage: best_effort}
+  # The error line of a backup log has no timestamp, so that no window around it holds the task.
+  - {as: own_log, absence: {state: task.failed, where: {undated_guests: {has: "{error.fields.vmid}"}}, on: same}, coverage: best_effort}
 look:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"

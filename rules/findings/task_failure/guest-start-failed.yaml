@@ -1,7 +1,7 @@
 id: guest-start-failed
 class: task_failure
 title: "{guests} could not be started[[ on {node}]]"
-summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{task.fields.told}”]]"
+summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"

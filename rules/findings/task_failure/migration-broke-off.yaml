@@ -1,11 +1,11 @@
 id: migration-broke-off
 class: task_failure
 title: "A migration[[ from {node}]] failed: {broken.quote}"
-summary: "A migration[[ from {node}]] failed: “{broken.quote}”."
+summary: "A migration[[ from {node}]] failed: “{broken.quote}”.[[ The log also states: “{lock.quote}”.]]"
 headline:
   subject: "A migration[[ from {node}]]"
   says: "failed"
-  detail: "{broken.quote}[[: {lock.quote}]]"
+  detail: "{broken.quote}"
 check: "Migration errors outside task logs"
 course: event
 proof: [broken, lock]

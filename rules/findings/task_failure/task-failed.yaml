@@ -1,7 +1,7 @@
 id: task-failed
 class: task_failure
 title: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]]"
-summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.end}]][[: “{task.fields.told}”]]"
+summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
 headline:
   subject: "{task.fields.type}[[ of {guests}]]"
   says: "failed[[ on {node}]]"

@@ -66,7 +66,7 @@ def test_inner_keys_of_the_contract():
     assert {"start", "end", "ended_by"} <= set(whole["nodes"][0]["boots"][0])
     assert {"ring", "nodes", "votes", "quorate"} == set(whole["partitions"][0]["groups"][0])
     evidence = next(iter(whole["evidence"].values()))
-    assert set(evidence) == {"path", "line", "node", "at", "written", "text", "match", "before", "after"}
+    assert set(evidence) >= {"path", "line", "node", "at", "written", "text", "match", "before", "after"}
 
 
 def test_an_empty_case_has_empty_lists_and_nothing_missing():

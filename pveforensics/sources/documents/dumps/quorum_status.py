@@ -131,11 +131,7 @@ def _take_pair(dump: _QuorumDump, section: str, number: int, text: str, *, sure:
         value = decimal_node_id(value)
     elif name == "date":
         dump.date = number
-    elif name in (
-        "flags",
-        "expected_votes",
-        "total",
-    ):  # Findings about the votes and the configuration quote these lines.
+    elif name in ("flags", "expected_votes", "total"):  # Findings about votes quote these lines.
         dump.fields |= {f"{name}_line": str(number), f"{name}_text": text.strip()[:300]}
     dump.fields[name] = value
     return sure

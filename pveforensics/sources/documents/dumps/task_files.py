@@ -2,6 +2,7 @@
 
 import itertools
 import re
+from collections.abc import Sequence
 
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
@@ -11,15 +12,17 @@ from pveforensics.sources.documents.dumps.command_output import (
 )
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
 from pveforensics.sources.documents.dumps.task_text import (
+    failure_times,
     finished_backups,
     is_named_after_task,
+    names_of_guests,
     read_task_text,
     says_what_task_does,
     shorten_command,
 )
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import MINUTE, SECOND, parse_local
 
 LOG, LIST, TYPED = "task_log", "task_list", "typed_tasks"
 
@@ -112,9 +115,26 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     fields.update(line=str(text.proof[0]), text=text.proof[1][:300])
     ending, node, rows = page.lines[number - 1].strip()[:300], upid.get("node", ""), tuple(finished_backups(page.lines))
     at = task_start_us(upid)
+    fields |= _details_of_log(page.lines, fields, text.began)
     return DocumentReading(
         snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)
     )
+
+
+def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) -> dict[str, str]:
+    """Return `names` (as `vm:101=web`) and `failed_after_s`, counted from the time of the dump, where the log has them."""
+    details = {}
+    if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
+        details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
+    failures = failure_times(lines) if fields["result"] == "error" else []
+    first_us = parse_local(began)
+    if not failures or first_us is None or failures[-1] < first_us:
+        return details
+    # A UPID holds UTC and the log local time. They differ by whole quarter hours, unless the task had to wait.
+    waited_us = (first_us - (task_start_us(fields) or first_us)) % (15 * MINUTE)
+    if waited_us < MINUTE:
+        details["failed_after_s"] = str((failures[-1] - first_us + waited_us) // SECOND)
+    return details
 
 
 def _cluster_log(page: DocumentPage) -> CommandOutput:

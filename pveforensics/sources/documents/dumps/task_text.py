@@ -28,6 +28,9 @@ _FAILED_GUEST = re.compile(r"ERROR: Backup of VM (?P<tid>\d+) failed - (?P<why>.
 _BACKUP_STEP = re.compile(
     rf"^INFO: (?:(?P<starts>Starting Backup of VM )|Backup started at (?P<began>{_DATE})|Finished Backup of VM (?P<vmid>\d+) )"
 )
+_GUEST_START = re.compile(r"^INFO: Starting Backup of VM (?P<vmid>\d+) ")
+_GUEST_NAME = re.compile(r"^INFO: (?P<kind>VM|CT) Name: (?P<name>[\w.-]{1,253})\s*$")
+_FAILED_AT = re.compile(rf"^INFO: Failed at ({_DATE})|^({_DATE}) ERROR: ")
 _ERROR = re.compile(
     rf"^(?:{_DATE} )?ERROR: (?!could not notify|VM \d+ qga command|prune )|^temporary volume '[^']+' suc+es+ful+y removed"
 )
@@ -76,6 +79,29 @@ def finished_backups(lines: Sequence[str]) -> Iterator[dict[str, str]]:
             began = found["began"] or ("" if found["starts"] else began)
             if found["vmid"]:
                 yield {"vmid": found["vmid"], "at": began, "line": str(number), "text": line.strip()[:300]}
+
+
+def failure_times(lines: Sequence[str]) -> list[int]:
+    """Return the local times, in microseconds, that the log states for its errors."""
+    found = (_FAILED_AT.match(line) for line in lines)
+    times = (parse_local((each[1] or each[2]).replace("T", " ")) for each in found if each)
+    return [us for us in times if us is not None]
+
+
+def names_of_guests(lines: Sequence[str], only_vmid: str) -> dict[str, str]:
+    """Return the guest names that a backup log states, by ID such as `vm:101`.
+
+    An excerpt may lack the line that starts a backup. Its first name is then that of `only_vmid`, if known.
+    """
+    names = {}
+    vmid = "" if any(map(_GUEST_START.match, lines)) else only_vmid
+    for line in lines:
+        if started := _GUEST_START.match(line):
+            vmid = started["vmid"]
+        elif vmid and (named := _GUEST_NAME.match(line)):
+            names[f"{named['kind'].lower()}:{vmid}"] = named["name"]
+            vmid = ""
+    return names
 
 
 def dated_lines(lines: Sequence[str]) -> list[tuple[int, int]]:

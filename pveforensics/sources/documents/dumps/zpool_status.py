@@ -62,13 +62,23 @@ def read(page: DocumentPage) -> DocumentReading:
                 key = "errors"
         elif found := _KEY.match(text):
             key = found["key"]
-            pools[-1].fields.setdefault(key, (found["value"] or "").strip()[:500])
+            _take_key(pools[-1], found, output)
         elif key == "config":
             if (found := _ROW.match(text)) and not _HEADING.match(text):
                 output.add(_row(pools[-1], found))
         elif key in ("status", "action", "scan", "errors"):
             pools[-1].fields[key] = f"{pools[-1].fields[key]} {text.strip()}".strip()[:500]
     return output.reading(KIND)
+
+
+def _take_key(pool: DumpDraft, found: re.Match[str], output: CommandOutput) -> None:
+    """Keep the first value of a key, and the lines that findings quote."""
+    key = found["key"]
+    if key in pool.fields:
+        return
+    pool.fields[key] = (found["value"] or "").strip()[:500]
+    if key in ("state", "errors"):
+        pool.fields |= {f"{key}_{name}": value for name, value in output.line_and_text().items()}
 
 
 def _row(pool: DumpDraft, found: re.Match[str]) -> dict[str, str]:
