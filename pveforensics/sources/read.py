@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import importlib
 import itertools
+import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -28,7 +29,7 @@ from pveforensics.sources.documents.containers import (
 )
 from pveforensics.sources.documents.dumps import DATED, QUOTING
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session
-from pveforensics.sources.documents.dumps.task_files import is_stored_task_log, task_start_us, upid_of_file
+from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
 from pveforensics.sources.documents.dumps.task_text import dated_lines
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
 from pveforensics.sources.documents.terminal_session import heed_words_above
@@ -364,7 +365,21 @@ class _MemberReader:
             document = replace(document, problems=(*document.problems, *problems))
         if document is not None and isinstance(member, RestoredMember) and member.is_cut:
             document = _mark_cut_list(document)
-        return _reading_of(stored, scan, document)
+        return _reading_of(stored, _without_false_hosts(scan, document, start), document)
+
+
+_HOST_COLUMN = re.compile(rb"(?<= )(\S{1,253}) (?:\S{1,64}\[\d+\]|kernel):")
+
+
+def _without_false_hosts(scan: ScannedLog | None, document: Document | None, text: bytes) -> ScannedLog | None:
+    """Drop the hosts of a task log that are only the first word of a message, as in `cannot receive: ...`."""
+    if scan is None or document is None or document.kind != TASK_LOGS.kind or not scan.hosts:
+        return scan
+    if _HOST_COLUMN.search(text):
+        return scan  # Lines of a system log were pasted into it.
+    records = tuple(replace(record, host="") for record in scan.records)
+    alarming = tuple(replace(record, host="") for record in scan.alarming)
+    return replace(scan, hosts={}, runs_of_hosts={}, records=records, alarming=alarming)
 
 
 def _read_journal(
