@@ -37,9 +37,16 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
         if guest in downs:
             row = row_of_downtime(index, view, downs[guest])
         else:
-            row = _row_of_findings(index, view, guest, naming[guest])
+            row = _row_of_named_guest(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
     return [_with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
+
+
+def _row_of_named_guest(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    """Return what the findings say of a guest or, if they know no effect, its lasting stop during the incident."""
+    row = _row_of_findings(index, view, guest, findings)
+    stops = [hit for hit in view.incident.guests if hit.guest == guest and hit.planned and hit.down_to is None]
+    return row_of_downtime(index, view, stops[-1:]) if stops and row.effect == "unknown" else row
 
 
 def _name_of(index: CaseIndex, guest: str) -> str:

@@ -9,6 +9,7 @@ from pveforensics.timebase import SECOND, Instant
 
 RECOVERY_S = 600.0  # how long after the end of the findings a guest may go down for the same reason: fence delay, lock expiry and recovery
 EARLY_S = 5.0  # a guest's first sign of being down may be logged so much before the first sign of its reason
+SHUTDOWN_S = 180.0  # A guest that was asked to stop during an incident may take this long to do so.
 MOST_GUESTS = 200  # guests of one incident whose last backup is told
 
 
@@ -50,10 +51,11 @@ class _HarmArea:
 
 
 def _was_hit_by(down: Interval, area: _HarmArea) -> bool:
-    # A requested stop is no consequence, so it counts only during the incident. An open one lasts for its own guests.
     is_named = down.subject.removeprefix("guest:") in area.guests
-    is_late_stop_unrelated = down.fields.get("planned") == "yes" and not (is_named and area.incident.end is None)
-    until = area.until + (EARLY_S if is_late_stop_unrelated else RECOVERY_S) * SECOND
+    slack_s = RECOVERY_S
+    if down.fields.get("planned") == "yes":  # A requested stop is no consequence, and counts only during the incident.
+        slack_s = SHUTDOWN_S if is_named else EARLY_S
+    until = area.until + slack_s * SECOND
     moment, error = (down.start, down.start.error_us) if down.start else (down.end, 0)
     if moment is None or not area.since - error <= moment.us <= until:
         return False

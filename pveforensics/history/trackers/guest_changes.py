@@ -156,9 +156,7 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord
         to = _order_of_task(kind)
         what = "order" if to else ""
     else:
-        # At a node shutdown, pve-guests logs no status. It stops a guest by force if the shutdown times out.
-        is_stop_with_node = event.program == "pve-guests" and kind in STOPPING_TASKS
-        what = _outcome_of_task(kind, event.fields.get("status") or ("OK" if is_stop_with_node else ""))
+        what = _outcome_of_task(kind, event.fields.get("status", ""))
         to = "boot" if what == "started" and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None

@@ -374,8 +374,3 @@ def test_a_replication_run_shows_that_a_guest_was_running_before_and_after_a_cra
     seen = ("alpha", "replication.run_guest", {"gtype": "CT", "vmid": "200", "running": "4711"})
     assert down((50, *seen), (900, *seen), deaths=[(100, "alpha")]) == [("guest:ct:200", 100, 900, "no", "alpha")]
     assert down((50, *seen), deaths=[(9000, "alpha")]) == []
-
-
-def test_a_stop_at_a_node_shutdown_is_logged_without_a_status():
-    stop = {**task("qmshutdown", "101"), "by": "pve-guests"}
-    assert down((20, "alpha", "task.end", stop)) == [("guest:vm:101", 20, None, "yes", "")]
