@@ -30,19 +30,48 @@
 
 - causes: network_failure
   effects: quorum_loss
+  except_rules: [ssh-between, qdevice-, quorum-forced, both-halves, quorate-apart]
   shared: any
   within: 1m
   while_it_lasts: true
-  because: nodes need the cluster network to maintain quorum
+  because: a node that loses contact with other nodes loses their votes
+
+- causes: network_failure
+  effects: quorum_loss
+  cause_rules: qdevice-
+  except_rules: [quorum-forced, both-halves, quorate-apart]
+  shared: any
+  within: 1m
+  while_it_lasts: true
+  because: a node that loses contact with the QDevice loses its vote
+
+- causes: network_failure
+  effects: quorum_loss
+  effect_rules: [quorum-forced, both-halves, quorate-apart]
+  except_rules: ssh-between
+  shared: any
+  within: 1m
+  while_it_lasts: true
+  because: a network failure can separate the cluster into partitions
 
 - causes: network_failure
   effects: network_failure
-  cause_rules: [card-, nic-trouble]
+  cause_rules: [card-, nic-trouble, all-ports]
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, ring-missed, token-late]
   shared: same
   within: 1m
   logged_late: 15s
   because: a NIC failure interrupts the corosync links that use the NIC
+
+- causes: network_failure
+  effects: network_failure
+  cause_rules: nic-trouble
+  effect_rules: card-hung
+  shared: same
+  within: 1m
+  logged_late: 1m
+  only_related: true
+  because: a driver resets the link of a NIC that hangs
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
@@ -73,7 +102,7 @@
 
 - causes: network_failure
   effects: storage_failure
-  cause_rules: [card-, nic-trouble]
+  cause_rules: [card-, nic-trouble, all-ports]
   effect_rules: [nas-, storage-offline, iscsi]
   shared: same
   within: 2m
@@ -86,7 +115,7 @@
   effect_rules: [nas-, storage-offline, iscsi]
   shared: same
   within: 2m
-  because: cluster links and storage traffic fail together when they share a network path
+  because: a network failure can interrupt both the cluster links and the storage traffic if they share a path
 
 - causes: network_failure
   effects: storage_failure
@@ -102,11 +131,12 @@
   effect_rules: start-without
   shared: same
   within: 15m
-  because: a reboot does not restore quorum while the missing votes remain unreachable
+  because: a node starts without quorum while the missing votes remain unreachable
 
 - causes: service_failure
   effects: quorum_loss
   cause_rules: corosync
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 1m
   because: a node cannot be quorate without a working corosync
@@ -114,6 +144,9 @@
 - causes: service_failure
   effects: network_failure
   cause_rules: corosync-crashed
+  except_rules:
+    [card-, nic-trouble, all-ports, bond-, switch-, address-, network-, path-mtu, large-packets, damaged-, firewall-,
+     ssh-]
   shared: any
   within: 1m
   because: a stopped or stalled corosync looks like a network failure to its peers
@@ -121,6 +154,9 @@
 - causes: service_failure
   effects: network_failure
   cause_rules: corosync-paused
+  except_rules:
+    [card-, nic-trouble, all-ports, bond-, switch-, address-, network-, path-mtu, large-packets, damaged-, firewall-,
+     ssh-]
   shared: any
   within: 1m
   while_it_lasts: true
@@ -137,6 +173,7 @@
 
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: quorum_loss
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: other
   within: 1m
   while_it_lasts: true
@@ -144,33 +181,69 @@
 
 - causes: planned_shutdown
   effects: quorum_loss
+  except_rules: [quorum-forced, both-halves, quorate-apart, start-without]
   shared: same
   within: 1m
-  because: a node leaves the quorum when its corosync is stopped
+  because: a node that stops corosync has no quorum until it rejoins the other nodes
+
+# A restart does not explain why the node finds no peers afterward.
+- causes: planned_shutdown
+  effects: quorum_loss
+  effect_rules: start-without
+  shared: same
+  within: 1m
+  only_related: true
+  because: the node has to rejoin the cluster after a planned stop
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure
+  effect_rules:
+    [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, ring-missed, token-late,
+     corosync-finds, link-disconnected]
   shared: any
   within: 1m
-  because: corosync reports the links to a node as down when that node leaves
+  because: corosync loses contact with a node that stops or leaves the cluster
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: node_lost
   shared: same
   within: 1m
-  because: a node that is down is unreachable for its peers
+  because: a node that is down or has left the cluster is unreachable for its peers
 
 - causes: planned_shutdown
   effects: [service_failure, task_failure]
+  effect_rules:
+    [backup-broke, backup-interrupted, backup-task, guest-backup, migration-broke, migration-failed, task-failed,
+     guest-not, pvestatd, pmxcfs-without]
+  except_rules: [corosync-stopped, left-cleanly, removed-while]
   shared: same
   within: 1m
+  while_it_lasts: true
   because: a shutdown interrupts the services and tasks that are running on the node
 
 - causes: planned_shutdown
-  effects: [ha_failure, replication_failure]
+  effects: service_failure
+  cause_rules: corosync-stopped
+  effect_rules: [corosync-, pmxcfs-]
+  shared: same
+  within: 1m
+  only_related: true
+  because: both concern the cluster services of one node
+
+- causes: planned_shutdown
+  effects: ha_failure
+  effect_rules: [stuck-in-freeze, stuck-in-fence, recovery-without, migration-fails, lrm-dead, node-kept]
   shared: any
   within: 1m
-  because: HA and replication cannot use a node that is shutting down or is down
+  because: HA cannot use a node that is shutting down or has left the cluster
+
+- causes: planned_shutdown
+  effects: replication_failure
+  effect_rules: [job-fail, transfer-broke, zsync]
+  except_rules: [corosync-stopped, left-cleanly, removed-while]
+  shared: any
+  within: 1m
+  because: replication fails if its source or target is shutting down or is down
 
 - causes: planned_shutdown
   cause_rules: corosync-stopped
@@ -181,12 +254,21 @@
 
 - causes: quorum_loss
   effects: fencing
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 3m
   because: without quorum, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: quorum_loss
+  effects: [fencing, ha_failure, ha_replication_mismatch]
+  cause_rules: [quorum-forced, both-halves, quorate-apart]
+  shared: any
+  within: 3m
+  because: with two quorate partitions, HA in each one acts without knowing what the other does
+
+- causes: quorum_loss
   effects: unclean_boot
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 1m
   while_it_lasts: true
@@ -195,24 +277,28 @@
 
 - causes: quorum_loss
   effects: near_miss
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 2m
-  because: without quorum, the LRM cannot renew its lock and stops updating the watchdog
+  because: without quorum, the HA services cannot write to /etc/pve or renew their locks
 
 - causes: network_failure
   effects: fencing
+  except_rules: ssh-between
   shared: same
   within: 3m
-  because: a node needs a working cluster network to renew its HA lock and update the watchdog
+  because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
   effects: near_miss
+  except_rules: ssh-between
   shared: same
   within: 2m
-  because: a node needs a working cluster network to renew its HA lock and update the watchdog
+  because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
   effects: node_lost
+  except_rules: [ssh-between, qdevice-]
   shared: same
   within: 2m
   because: a node whose corosync links fail is unreachable for its peers
@@ -220,6 +306,7 @@
 - causes: service_failure
   effects: [fencing, near_miss]
   cause_rules: [corosync, pmxcfs, base-service, daemon]
+  except_rules: daemon-reports
   shared: same
   within: 3m
   because: the HA lock and the watchdog updates depend on the cluster services of the node
@@ -227,23 +314,57 @@
 - causes: storage_failure
   effects: service_failure
   effect_rules: [pvestatd, pmxcfs, corosync, daemon]
+  except_rules:
+    [boot-loader, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
+     path-failed, data-]
   shared: same
   within: 5m
-  because: a service stalls while it waits for storage I/O
+  because: a service can stall or fail while storage that it uses is slow or unavailable
 
 # The kernel reports a dead server or a hung task up to 3 min after the first I/O began to wait.
 - causes: storage_failure
   effects: service_failure
   cause_rules:
     [nas-, storage-offline, storage-commands, share-mount, mount-killed, iscsi, san-lost, ceph-unreachable, pool-suspended, raid-volume,
-     slow-storage, disk-slows, tasks-hang, thin-pool-full, thin-pool-metadata, thin-pool-damaged, device-without]
+     slow-storage, disk-slows, thin-pool-full, thin-pool-metadata, thin-pool-damaged, device-without]
   effect_rules: guest-not
   shared: same
   within: 2m
   while_it_lasts: true
   logged_late: 3m
   blocks_io: true
-  because: a VM stops responding while its QEMU process waits for storage I/O
+  because: a VM can stop responding while its QEMU process waits for storage I/O
+
+# A hung task need not wait for storage, so its reason names none.
+- causes: storage_failure
+  effects: service_failure
+  cause_rules: tasks-hang
+  effect_rules: guest-not
+  shared: same
+  within: 2m
+  while_it_lasts: true
+  logged_late: 3m
+  blocks_io: true
+  because: a VM can stop responding while a process that it depends on hangs in the kernel
+
+- causes: storage_failure
+  effects: task_failure
+  cause_rules: tasks-hang
+  effect_rules: [guest-action, guest-start, container-start]
+  shared: same
+  logged_late: 3m
+  only_related: true
+  because: the kernel reports a hung task two minutes or more after it began to hang
+
+- causes: storage_failure
+  effects: service_failure
+  cause_rules: nas-
+  effect_rules: guest-not
+  shared: same
+  logged_late: 10m
+  blocks_io: true
+  only_related: true
+  because: an NFS client can retry for minutes before it reports the server
 
 # A monitor reports for the whole cluster, so the guests may run on any node.
 - causes: storage_failure
@@ -268,6 +389,9 @@
 
 - causes: storage_failure
   effects: [fencing, near_miss]
+  except_rules:
+    [boot-loader, backup-server, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-,
+     snapshot-over, path-failed, data-, share-full, storage-refuses]
   shared: same
   within: 5m
   because: HA services that wait for storage I/O cannot renew their locks or update the watchdog
@@ -275,6 +399,7 @@
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: storage_failure
   effect_rules: ceph-
+  except_rules: [ceph-told, corosync-stopped, removed-while]
   shared: other
   within: 5m
   because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable
@@ -317,10 +442,37 @@
   because: watchdog-mux uses the wall clock, so a forward step looks like a missed update
 
 - causes: resource_exhaustion
-  effects: [service_failure, fencing, near_miss, unclean_boot]
+  effects: service_failure
+  effect_rules:
+    [base-service, corosync-, daemon-, pmxcfs-, pvestatd, guest-not, guest-process, worker-, broken-upgrade,
+     report-commands, reload-]
+  except_rules: [guest-out-of, swap-not, ceph-monitor]
   shared: same
   within: 5m
-  because: a shortage of memory, disk space or another resource can make services or the kernel fail
+  because: a shortage of memory, disk space or another resource can make a service fail
+
+- causes: resource_exhaustion
+  effects: [fencing, near_miss, unclean_boot]
+  except_rules: [guest-out-of, swap-not, ceph-monitor, reset-by]
+  shared: same
+  within: 5m
+  because: a shortage of memory, disk space or another resource can stall a node or its HA services
+
+- causes: resource_exhaustion
+  effects: service_failure
+  cause_rules: ceph-monitor
+  effect_rules: daemon-
+  shared: same
+  within: 1m
+  because: a Ceph monitor exits and does not start while its file system is nearly full
+
+- causes: resource_exhaustion
+  effects: storage_failure
+  cause_rules: ceph-monitor
+  effect_rules: ceph-
+  shared: line
+  within: 30d
+  because: a Ceph monitor that has stopped is missing from the monitor quorum
 
 - causes: resource_exhaustion
   effects: stuck_lock
@@ -333,9 +485,12 @@
 - causes: resource_exhaustion
   effects: [resource_exhaustion, storage_failure, task_failure]
   cause_rules: memory-short
+  except_rules:
+    [file-system, root-full, backups-on, ceph-monitor, conntrack, neighbour, corosync-cannot, thin-pool, volume-,
+     share-full, device-without]
   shared: same
   within: 5m
-  because: a memory shortage slows all processes and can end in an OOM kill
+  because: a memory shortage can slow all processes, cause timeouts and end in an OOM kill
 
 - causes: resource_exhaustion
   effects: [resource_exhaustion, service_failure, task_failure, stuck_lock, near_miss]
@@ -363,10 +518,39 @@
   because: a node with a failed fan can overheat and power itself off
 
 - causes: hardware_error
-  effects: [kernel_crash, unclean_boot, fencing, node_lost, storage_failure]
+  effects: [kernel_crash, unclean_boot, fencing, node_lost]
+  except_rules: [disk-unhealthy, raid-degraded, reset-by]
   shared: same
   within: 10m
-  because: hardware errors can crash a node or make its storage fail
+  because: a hardware fault can stall or crash a node
+
+- causes: hardware_error
+  effects: storage_failure
+  cause_rules: [disk-, disks-, several-disks, raid-, usb-hub, pcie-, interrupt-, device-]
+  except_rules:
+    [nas-, iscsi, share-, backup-server, storage-refuses, thin-pool-fill, thin-pool-full, thin-pool-metadata,
+     volume-group-full, volume-group-twice, device-without, snapshot-over, pool-of-another, ceph-told]
+  shared: same
+  within: 10m
+  because: storage can fail or slow down when one of its disks or controllers fails
+
+- causes: hardware_error
+  effects: storage_failure
+  cause_rules: [memory-, machine-check, programs-crash, hardware-error]
+  effect_rules: [data-, pool-found, filesystem-damaged]
+  shared: same
+  within: 10m
+  because: faulty memory or a faulty CPU can corrupt data on its way to or from the disks
+
+- causes: hardware_error
+  effects: hardware_error
+  cause_rules: [disk-controller, disk-errors]
+  effect_rules: [several-disks, disks-fail, disk-unhealthy, disk-vanished]
+  shared: same
+  within: 30s
+  logged_late: 30s
+  only_related: true
+  because: disk errors of one node at one time usually have one cause
 
 # An unclean boot is dated by its last log line, which can be minutes before the fault that the BMC records.
 - causes: hardware_error
@@ -381,7 +565,7 @@
   effects: [unclean_boot, node_lost, fencing]
   shared: same
   within: 10m
-  because: a kernel crash or lockup stops the node without a clean shutdown
+  because: a kernel crash or lockup can stop the node without a clean shutdown
 
 - causes: unclean_boot
   effects: [kernel_crash, unclean_boot]
@@ -391,9 +575,11 @@
 
 - causes: [fencing, unclean_boot, node_lost]
   effects: ha_failure
+  except_rules:
+    [migration-fails, moved-back, stop-fails, stuck-in-queue, stuck-in-freeze, watchdog-not-fed, rounds-fail]
   shared: any
   within: 10m
-  because: HA has to recover the guests of a failed node
+  because: HA tries to fence a node that it has lost and to recover its guests
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
   effects: ha_replication_mismatch
@@ -416,12 +602,39 @@
   within: 2h
   because: a guest cannot start on a node that does not have its disk
 
+# Only a logged failure shows that replication failed before the recovery. A failing status can be its result.
+- causes: replication_failure
+  effects: ha_replication_mismatch
+  effect_rules: [came-back, newer-data]
+  cause_rules: [job-failed, target-, transfer-broke, replication-held]
+  shared: guest
+  within: 30m
+  because: a replica falls behind while its replication is not working
+
 - causes: [replication_failure, replication_divergence]
   effects: ha_replication_mismatch
   effect_rules: [came-back, newer-data]
+  except_rules: [job-failed, target-, transfer-broke, replication-held]
   shared: guest
   standing: true
-  because: a replica falls behind while its replication is not working
+  only_related: true
+  because: both concern the replica of one guest
+
+# The log of a replication run is dated by its start.
+- causes: [fencing, unclean_boot, kernel_crash]
+  effects: evidence_gap
+  effect_rules: replication-log-unfinished
+  shared: same
+  logged_late: 5m
+  because: a reset or crash interrupts a running replication job
+
+- causes: evidence_gap
+  effects: replication_divergence
+  cause_rules: replication-log-unfinished
+  effect_rules: disks-of-different
+  shared: job
+  undated: true
+  because: a replication run that stops between two disks leaves only one of them updated
 
 - causes: replication_divergence
   effects: replication_failure
@@ -449,9 +662,11 @@
 
 - causes: [fencing, unclean_boot, kernel_crash]
   effects: [task_failure, stuck_lock]
+  except_rules:
+    [notification-, migration-met, guest-files, cfs-lock, lock-file, guest-start, container-start, guest-action]
   shared: same
   within: 1m
-  because: a reset or crash aborts running tasks and leaves their locks behind
+  because: a reset or crash aborts running tasks and can leave their locks behind
 
 - causes: [fencing, unclean_boot, kernel_crash]
   effects: service_failure
@@ -463,6 +678,7 @@
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
   effects: replication_failure
+  effect_rules: [job-fail, transfer-broke, zsync]
   shared: other
   within: 1m
   because: replication fails while the node at the other end is down or unreachable
@@ -492,22 +708,52 @@
 
 - causes: quorum_loss
   effects: [task_failure, replication_failure]
+  except_rules: [quorum-forced, both-halves, quorate-apart, notification-, target-]
   shared: same
-  because: "/etc/pve is read-only without quorum"
+  because: tasks and jobs that write to /etc/pve fail without quorum
 
 - causes: quorum_loss
   effects: ha_failure
+  except_rules: [quorum-forced, both-halves, quorate-apart, recovered-without]
   shared: any
-  because: "/etc/pve is read-only without quorum"
+  because: HA cannot manage the guests of a node that has no quorum
+
+- causes: quorum_loss
+  effects: ha_failure
+  effect_rules: recovered-without
+  except_rules: [quorum-forced, both-halves, quorate-apart]
+  shared: other
+  because: HA assumes that the watchdog has reset a node without quorum, and then recovers its guests
+
+- causes: service_failure
+  effects: ha_failure
+  cause_rules: watchdog-not-available
+  effect_rules: stuck-in-queue
+  shared: any
+  within: 1h
+  undated: true
+  because: a CRM cannot become the HA master without a working watchdog
+
+- causes: ha_failure
+  effects: ha_failure
+  cause_rules: [start-fails, stop-fails]
+  effect_rules: service-in-error
+  shared: guest
+  within: 5m
+  because: HA puts a guest into the error state when it cannot start or stop it
 
 - causes: quorum_loss
   effects: stuck_lock
   effect_rules: cfs-lock
+  except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   because: a node cannot acquire a cluster lock without quorum
 
 - causes: network_failure
   effects: [replication_failure, ha_failure]
+  except_rules:
+    [qdevice-, stop-fails, watchdog-not-fed, moved-back, recovered-without, target-, copy-newer, moved-off,
+     replication-state]
   shared: any
   within: 1m
   because: HA and replication need a working network between the nodes
@@ -562,4 +808,4 @@
   effect_rules: [service-in-error, start-fails, recovery, guest-start]
   shared: guest
   standing: true
-  because: the collected configuration prevents this guest from starting on some or all nodes
+  because: the collected configuration can prevent this guest from starting on some or all nodes

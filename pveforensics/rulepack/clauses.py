@@ -280,6 +280,10 @@ class CausalPath(Struct, frozen=True):
     it, or where it is about the very guest that the effect is about. Its first line may come `logged_late` seconds after it began, so after
     its effects. One that `lasted` less leads to nothing. One that `blocks_io` lasts until an end is logged, and
     does not reach guests that are known to have their disks elsewhere.
+
+    `shared` can also be a replication `job`, or a `line` of the cause that the effect cites. `except_rules` leaves out
+    rules on both sides. With `undated`, the effect may be a status without a time. With `only_related`, both findings
+    become one incident, but no link is claimed.
     """
 
     causes: tuple[str, ...]
@@ -294,6 +298,9 @@ class CausalPath(Struct, frozen=True):
     logged_late: float = 0.0
     lasted: float = 0.0
     blocks_io: bool = False
+    except_rules: tuple[str, ...] = ()
+    undated: bool = False
+    only_related: bool = False
 
 
 class Rule(Struct, frozen=True):

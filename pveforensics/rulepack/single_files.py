@@ -61,11 +61,11 @@ _CLASSES, _BEGINNINGS = (
 )
 _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
-    "shared": Required(fields.parse_one_of(("same", "other", "any", "guest", "storage"))),
+    "shared": Required(fields.parse_one_of(("same", "other", "any", "guest", "storage", "job", "line"))),
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted"), fields.parse_duration),
-    **dict.fromkeys(("cause_rules", "effect_rules"), _BEGINNINGS),
-    **dict.fromkeys(("while_it_lasts", "standing", "blocks_io"), fields.parse_flag),
+    **dict.fromkeys(("cause_rules", "effect_rules", "except_rules"), _BEGINNINGS),
+    **dict.fromkeys(("while_it_lasts", "standing", "blocks_io", "undated", "only_related"), fields.parse_flag),
 }
 
 

@@ -5,8 +5,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.findings.incidents.grouping import group_findings
 from pveforensics.findings.incidents.impact import backups_by_guest, guests_hit, last_backups
-from pveforensics.findings.incidents.links import find_links, group_findings, surrounding_findings, time_order
+from pveforensics.findings.incidents.links import find_links, related_pairs, surrounding_findings, time_order
 from pveforensics.findings.incidents.order import count_recurrences, make_incident
 from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.rulepack.clauses import CausalPath
@@ -21,7 +22,8 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
         links_to[link.effect].append(link)
     groups: list[list[Finding]] = []
     loose: list[Finding] = []
-    for group in group_findings(tuple(by_id.values()), links):
+    pairs = [(link.cause, link.effect) for link in links] + related_pairs(tuple(by_id.values()), paths)
+    for group in group_findings(tuple(by_id.values()), pairs):
         if len(group) == 1 and group[0].criticality is Criticality.INFO:
             loose += group
         else:

@@ -1,10 +1,9 @@
-"""Which findings led to which, by class, nodes and time, and which are one incident; and what is said where clocks do not tell."""
+"""Which findings led to which, by class, nodes and time, and what is said where clocks do not tell."""
 
 import math
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import product
 from typing import Any
 
 from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, Link
@@ -25,16 +24,18 @@ MOST_DOUBT_S = 60.0
 
 LOOKED_BACK = 64  # causes of one kind that are considered for one effect at most: the latest
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
-OUTAGE_S = 120.0  # one outage of a storage is seen by kernel and pvestatd, and by several nodes, with so much between
 CONTEXT_S = 60.0  # seconds before and after an incident in which what is only told belongs to it
-
-STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
-"""The classes whose undated findings are one incident if they name the same storage or device on the same node."""
 
 
 def find_links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:
     """The links that time and nodes allow, without circles and without those that a chain of others already says."""
-    return _drop_implied_links(_links(findings, paths))
+    return _drop_implied_links(_links(findings, [leads for leads in paths if not leads.only_related]))
+
+
+def related_pairs(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[tuple[str, str]]:
+    """Return the pairs of findings that belong to one incident although neither is said to have led to the other."""
+    links = _links(findings, [leads for leads in paths if leads.only_related])
+    return [(link.cause, link.effect) for link in links]
 
 
 def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:
@@ -51,11 +52,27 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
                 if _may_have_led_to(leads, cause, effect) and effect.id not in reach(cause.id, causes_of):
                     causes_of[effect.id].add(cause.id)
                     links.append(Link(cause.id, effect.id, _link_reason(leads, cause, effect)))
-    for link in _links_by_lines(findings):
+    for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths)):
         if link.effect not in reach(link.cause, causes_of):
             causes_of[link.effect].add(link.cause)
             links.append(link)
     return links
+
+
+def _links_to_statuses(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> Iterator[Link]:
+    """Yield a link to each undated status from the latest fitting cause for which the logs show no recovery."""
+    for leads in (each for each in paths if each.undated):
+        causes = [each for each in findings if each.class_ in leads.causes and each.ending is not Ending.RECOVERY]
+        for effect in _statuses(findings, leads):
+            latest = next((cause for cause in reversed(causes) if _fits(leads, cause, effect)), None)
+            if latest is not None:
+                yield Link(latest.id, effect.id, leads.because)
+
+
+def _statuses(findings: Sequence[Finding], leads: CausalPath) -> list[Finding]:
+    """Return the undated findings that can be the effect of a path."""
+    undated = (each for each in findings if each.start is None)
+    return [each for each in undated if each.class_ in leads.effects and each.rule.startswith(leads.effect_rules)]
 
 
 def _links_by_lines(findings: Sequence[Finding]) -> Iterator[Link]:
@@ -110,7 +127,7 @@ def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding
     return [
         cause
         for cause in near
-        if cause.start is not None and (_is_still_blocking(leads, cause) or _end_us(cause) >= earliest)
+        if cause.start is not None and (_is_still_blocking(leads, cause) or end_us(cause) >= earliest)
     ]
 
 
@@ -133,9 +150,7 @@ def _can_block(cause: Finding, effect: Finding) -> bool:
 
 def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     """True if this cause may have led to this effect: rule, nodes, and never a cause that begins after its effect."""
-    if cause.id == effect.id or not cause.rule.startswith(leads.cause_rules) or effect.start is None:
-        return False
-    if not _is_same_subject(leads.shared, cause, effect) or (leads.blocks_io and not _can_block(cause, effect)):
+    if effect.start is None or not _fits(leads, cause, effect) or (leads.blocks_io and not _can_block(cause, effect)):
         return False
     weight = _weight_of_cause(cause, effect)
     if weight is not None and weight < OUT_OF_THE_QUESTION:
@@ -143,6 +158,14 @@ def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool
     if leads.standing and leads.shared != "guest" and (weight or 0) < NAMED:
         return False
     return _is_in_time(leads, cause, effect)
+
+
+def _fits(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
+    """Return whether the rules and the subjects of two findings fit a path, whatever their times."""
+    if cause.id == effect.id or not cause.rule.startswith(leads.cause_rules):
+        return False
+    is_excepted = cause.rule.startswith(leads.except_rules) or effect.rule.startswith(leads.except_rules)
+    return not is_excepted and _is_same_subject(leads.shared, cause, effect)
 
 
 def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
@@ -161,7 +184,7 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
 
 def _failed_us(effect: Finding) -> int:
     """When it showed that it failed: a task runs well until its end."""
-    return _end_us(effect) if effect.class_ == "task_failure" else start_us(effect)
+    return end_us(effect) if effect.class_ == "task_failure" else start_us(effect)
 
 
 def _ahead_us(cause_us: int, effect: Finding) -> int:
@@ -172,7 +195,7 @@ def _ahead_us(cause_us: int, effect: Finding) -> int:
 def _is_same_subject(what: str, cause: Finding, effect: Finding) -> bool:
     if what in ("any", "other"):
         return what == "any" or not set(effect.nodes).issubset(cause.nodes)
-    names = {"same": "nodes", "guest": "guests", "storage": "storages"}[what]
+    names = {"same": "nodes", "guest": "guests", "storage": "storages", "job": "jobs", "line": "evidence"}[what]
     return not set(getattr(cause, names)).isdisjoint(getattr(effect, names))
 
 
@@ -253,61 +276,8 @@ def start_us(finding: Finding) -> int:
     return finding.start.us if finding.start else 0
 
 
-def group_findings(findings: Sequence[Finding], links: Iterable[Link]) -> list[list[Finding]]:
-    """Findings that are linked, or are one thing that happened to several nodes; each group by time."""
-    related: dict[str, set[str]] = defaultdict(set)
-    for one, other in (
-        *((link.cause, link.effect) for link in links),
-        *_on_several_nodes(findings),
-        *_same_storage(findings),
-        *_undated_on_same_storage(findings),
-    ):
-        related[one].add(other)
-        related[other].add(one)
-    group_of: dict[str, list[Finding]] = {}
-    groups: list[list[Finding]] = []
-    for finding in findings:
-        if finding.id not in group_of:
-            groups.append([])
-            group_of.update(dict.fromkeys(reach(finding.id, related), groups[-1]))
-        group_of[finding.id].append(finding)
-    return groups
-
-
-def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
-    """Pairs of one class that began together on different nodes."""
-    recent: dict[str, list[Finding]] = defaultdict(list)
-    for finding in findings:
-        within_s = CLASSES.get(finding.class_, {}).get("together_s")
-        if within_s is not None and finding.start is not None:
-            near = [each for each in recent[finding.class_] if start_us(finding) - start_us(each) <= within_s * SECOND]
-            yield from ((each.id, finding.id) for each in near if set(each.nodes).isdisjoint(finding.nodes))
-            recent[finding.class_] = [*near[-LOOKED_BACK:], finding]
-
-
-def _same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
-    """Pairs of failures of one storage that overlap: what the kernel, pvestatd and other nodes say of one outage."""
-    latest: dict[str, Finding] = {}
-    for finding in findings:
-        for storage in finding.storages if finding.class_ == "storage_failure" and finding.start is not None else ():
-            before = latest.get(storage, finding)
-            if start_us(finding) <= _end_us(before) + OUTAGE_S * SECOND:
-                yield before.id, finding.id
-            if _end_us(finding) >= _end_us(before):
-                latest[storage] = finding
-
-
-def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
-    """Yield pairs of undated findings about one storage or device. Names such as `sdb` are unique only per node."""
-    first: dict[tuple[str, str], Finding] = {}
-    for finding in findings:
-        is_undated = finding.start is None and finding.end is None
-        if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
-            for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
-                yield first.setdefault(key, finding).id, finding.id
-
-
-def _end_us(finding: Finding) -> int:
+def end_us(finding: Finding) -> int:
+    """The end in microseconds, or the start where no end is known."""
     return finding.end.us if finding.end is not None else start_us(finding)
 
 
@@ -321,7 +291,7 @@ def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable
         for start, end, nodes, group, context in areas if finding.start is not None else ():
             if start is None or end is None or not _concerns(finding, nodes, group):
                 continue
-            if start_us(finding) <= end.us + CONTEXT_S * SECOND and _end_us(finding) >= start.us - CONTEXT_S * SECOND:
+            if start_us(finding) <= end.us + CONTEXT_S * SECOND and end_us(finding) >= start.us - CONTEXT_S * SECOND:
                 context.append(finding)
                 break
     return [context for *_, context in areas]
@@ -332,7 +302,7 @@ def _concerns(finding: Finding, nodes: set[str], incident: Sequence[Finding]) ->
     if not nodes.isdisjoint(finding.nodes):
         return True
     losses = (start_us(each) for each in incident if each.class_ == "quorum_loss" and each.start is not None)
-    return finding.class_ == "planned_shutdown" and any(start_us(finding) <= at <= _end_us(finding) for at in losses)
+    return finding.class_ == "planned_shutdown" and any(start_us(finding) <= at <= end_us(finding) for at in losses)
 
 
 def time_of_findings(group: Iterable[Finding]) -> tuple[Instant | None, Instant | None]:

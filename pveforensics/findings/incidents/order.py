@@ -34,7 +34,8 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     order = _causal_order(group, causes, root)
     places = {finding.id: index for index, finding in enumerate(order)}
     start, end = time_of_findings(group)
-    worst = max(came_of[root.id], key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
+    later = [each for each in came_of[root.id] if _is_known_to_follow(root, each)]
+    worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
     led_to = f", followed by: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
     return Incident(
         title=f"{root.title}{led_to}",
@@ -45,6 +46,11 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         end=end,
         trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], came_of, by_id),
     )
+
+
+def _is_known_to_follow(root: Finding, effect: Finding) -> bool:
+    """Return whether an effect is dated and does not precede its cause, as it does if the cause was logged late."""
+    return effect.start is not None and start_us(effect) >= start_us(root)
 
 
 def _root(free: Sequence[Finding], came_of: Mapping[str, Sequence[Finding]]) -> Finding:

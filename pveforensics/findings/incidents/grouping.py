@@ -1,0 +1,145 @@
+"""Which findings are one incident: those that are linked, and those that describe the same failure."""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import product
+
+from pveforensics.findings.incidents.links import CLASSES, LOOKED_BACK, end_us, reach, start_us
+from pveforensics.model import Criticality, Finding
+from pveforensics.timebase import SECOND
+
+OUTAGE_S = 120.0  # one outage of a storage is seen by kernel and pvestatd, and by several nodes, with so much between
+SAME_TIME_S = 5.0  # Findings whose lines adjoin are one failure if they begin at most this far apart.
+ADJOINING_LINES = 3  # Lines of one file adjoin if their numbers differ by at most this much.
+
+STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
+"""The classes whose undated findings are one incident if they name the same storage or device on the same node."""
+
+NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
+"""The classes that join an incident only through a link."""
+
+
+def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]) -> list[list[Finding]]:
+    """Return the findings that `pairs` connect or that describe one failure as groups, each in order of time."""
+    failures = [
+        each for each in findings if each.class_ not in NO_FAILURES and each.criticality is not Criticality.INFO
+    ]
+    related: dict[str, set[str]] = defaultdict(set)
+    for one, other in (
+        *pairs,
+        *_on_several_nodes(findings),
+        *_same_storage(findings),
+        *_undated_on_same_storage(findings),
+        *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
+        *_statuses_of_guests(failures),
+    ):
+        related[one].add(other)
+        related[other].add(one)
+    group_of: dict[str, list[Finding]] = {}
+    groups: list[list[Finding]] = []
+    for finding in findings:
+        if finding.id not in group_of:
+            groups.append([])
+            group_of.update(dict.fromkeys(reach(finding.id, related), groups[-1]))
+        group_of[finding.id].append(finding)
+    return groups
+
+
+def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of failures that rest on the same or adjoining lines.
+
+    An undated failure joins only the nearest one, preferably a dated one, so
+    that it cannot bridge two incidents that are days apart.
+    """
+    cited = _cited_lines(failures)
+    for finding in failures:
+        near = (failures[index] for _, index in sorted(_neighbors(finding, cited)))
+        alike = [other for other in near if _can_be_one_failure(finding, other)]
+        if finding.start is None:
+            dated = [other for other in alike if other.start is not None]
+            yield from ((finding.id, other.id) for other in (dated or alike)[:1])
+        else:
+            yield from ((finding.id, other.id) for other in alike if _began_together(finding, other))
+
+
+def _cited_lines(failures: Sequence[Finding]) -> dict[str, list[tuple[int, int]]]:
+    """Return for each file the sorted numbers of its cited lines, each with the index of the finding that cites it."""
+    cited: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    for index, finding in enumerate(failures):
+        for line in finding.evidence:
+            cited[line.path].append((line.line, index))
+    for rows in cited.values():
+        rows.sort()
+    return cited
+
+
+def _is_status(finding: Finding) -> bool:
+    """Return whether a finding comes from command output, in which adjoining lines have nothing to do with each other."""
+    return finding.start is None and finding.end is None and bool(CLASSES.get(finding.class_, {}).get("has_status"))
+
+
+def _neighbors(finding: Finding, cited: dict[str, list[tuple[int, int]]]) -> Iterator[tuple[int, int]]:
+    """Yield the distance in lines and the index of each finding that cites a line next to the proof of this one."""
+    for line in finding.proof:
+        rows = cited.get(line.path, [])
+        first = bisect_left(rows, line.line - ADJOINING_LINES, key=lambda row: row[0])
+        last = bisect_right(rows, line.line + ADJOINING_LINES, key=lambda row: row[0])
+        yield from ((abs(number - line.line), index) for number, index in rows[first : min(last, first + LOOKED_BACK)])
+
+
+def _can_be_one_failure(one: Finding, other: Finding) -> bool:
+    """Return whether two findings are neither repetitions of one rule nor about different guests or storages."""
+    subjects = ((one.guests, other.guests), (one.storages, other.storages))
+    return one.rule != other.rule and not any(
+        ours and theirs and set(ours).isdisjoint(theirs) for ours, theirs in subjects
+    )
+
+
+def _began_together(one: Finding, other: Finding) -> bool:
+    is_close = other.start is not None and abs(start_us(one) - start_us(other)) <= SAME_TIME_S * SECOND
+    return is_close and not set(one.nodes).isdisjoint(other.nodes)
+
+
+def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield each undated status of a guest with the latest dated failure of the same class and guest."""
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in (each for each in failures if CLASSES.get(each.class_, {}).get("has_status")):
+        keys = [(finding.class_, guest) for guest in finding.guests]
+        if finding.start is not None:
+            latest.update(dict.fromkeys(keys, finding))
+        elif known := [latest[key] for key in keys if key in latest]:
+            yield max(known, key=start_us).id, finding.id
+
+
+def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Pairs of one class that began together on different nodes."""
+    recent: dict[str, list[Finding]] = defaultdict(list)
+    for finding in findings:
+        within_s = CLASSES.get(finding.class_, {}).get("together_s")
+        if within_s is not None and finding.start is not None:
+            near = [each for each in recent[finding.class_] if start_us(finding) - start_us(each) <= within_s * SECOND]
+            yield from ((each.id, finding.id) for each in near if set(each.nodes).isdisjoint(finding.nodes))
+            recent[finding.class_] = [*near[-LOOKED_BACK:], finding]
+
+
+def _same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Pairs of failures of one storage that overlap: what the kernel, pvestatd and other nodes say of one outage."""
+    latest: dict[str, Finding] = {}
+    for finding in findings:
+        for storage in finding.storages if finding.class_ == "storage_failure" and finding.start is not None else ():
+            before = latest.get(storage, finding)
+            if start_us(finding) <= end_us(before) + OUTAGE_S * SECOND:
+                yield before.id, finding.id
+            if end_us(finding) >= end_us(before):
+                latest[storage] = finding
+
+
+def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of undated findings about one storage or device. Names such as `sdb` are unique only per node."""
+    first: dict[tuple[str, str], Finding] = {}
+    for finding in findings:
+        is_undated = finding.start is None and finding.end is None
+        if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
+            for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
+                yield first.setdefault(key, finding).id, finding.id

@@ -1,0 +1,94 @@
+"""One failure is one incident, and a link is claimed only where its mechanism fits both findings."""
+
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.findings.incidents import order_incidents
+from pveforensics.model import Cluster, Criticality, Ending, Evidence, Finding, History
+from pveforensics.rulepack import load_pack
+from pveforensics.timebase import SECOND, Instant
+
+PACK = load_pack()
+CLASS_OF = {rule.id: rule.class_ for rule in PACK.rules}
+
+
+def finding(rule, second=None, lines=(), node="alpha", **more):
+    start = None if second is None else Instant((1_773_453_600 + second) * SECOND, 0)
+    cited = tuple(Evidence("syslog", number, "alpha", "text") for number in lines)
+    more.update(start=start, evidence=cited, proof=cited)
+    return Finding(rule, CLASS_OF[rule], Criticality.HIGH, 0.9, rule, "", (node,), **more)
+
+
+def incidents(*findings):
+    return order_incidents(findings, History(Cluster()), PACK.consequences)
+
+
+def links(*findings):
+    rules = {each.id: each.rule for each in findings}
+    return {(rules[link.cause], rules[link.effect]): link.why for each in incidents(*findings) for link in each.links}
+
+
+def test_an_undated_failure_joins_the_failure_with_the_same_line():
+    (incident,) = incidents(finding("backup-task-failed", 0, (9, 12)), finding("guest-backup-failed", None, (12,)))
+    assert not incident.links
+
+
+def test_an_undated_failure_does_not_bridge_two_incidents():
+    first, second = finding("backup-task-failed", 0, (9,)), finding("backup-task-failed", 86_400, (13,))
+    undated = finding("guest-backup-failed", None, (12,))
+    assert [set(each.findings) for each in incidents(first, second, undated)] == [{first.id}, {second.id, undated.id}]
+
+
+@pytest.mark.parametrize(("second", "guest", "count"), [(1, "vm:1", 1), (600, "vm:1", 2), (1, "vm:2", 2)])
+def test_adjoining_lines_join_only_at_one_time_and_for_one_guest(second, guest, count):
+    start = finding("guest-start-failed", 0, (5,), guests=("vm:1",))
+    assert len(incidents(start, finding("guest-locked", second, (4,), guests=(guest,)))) == count
+
+
+def test_a_busy_watchdog_explains_the_missing_master_unless_it_recovered():
+    busy, queued = finding("watchdog-not-available", 0), finding("stuck-in-queue")
+    assert [each.root for each in incidents(busy, queued)] == [busy.id]
+    assert not links(replace(busy, ending=Ending.RECOVERY), queued)
+
+
+def test_a_stopped_monitor_explains_only_a_ceph_failure_that_cites_it():
+    monitor = finding("ceph-monitor-without-space", 0, (1,))
+    assert links(monitor, finding("ceph-unhealthy", 5000, (1, 80), node="beta"))
+    assert not links(monitor, finding("ceph-unhealthy", 5000, (80,), node="beta"))
+
+
+@pytest.mark.parametrize(
+    ("cause", "effect"),
+    [
+        ("orderly-shutdown", "rescue-mode"),
+        ("orderly-shutdown", "card-hung"),
+        ("orderly-shutdown", "start-without-quorum"),
+        ("guest-out-of-memory", "boot-without-shutdown"),
+        ("disk-errors", "nas-not-responding"),
+        ("ssh-between-nodes-failed", "lost-quorum"),
+        ("job-failing-by-state", "came-back-with-old-data"),
+        ("tasks-hang", "guest-start-failed"),
+    ],
+)
+def test_order_alone_is_no_link(cause, effect):
+    assert not links(finding(cause, 0, guests=("vm:1",)), finding(effect, 20, guests=("vm:1",)))
+
+
+def test_a_replication_failure_explains_old_data_only_if_it_came_first():
+    recovered = finding("came-back-with-old-data", 600, guests=("vm:1",))
+    assert links(finding("job-failed", 0, guests=("vm:1",)), recovered)
+    assert not links(finding("job-failed", 620, guests=("vm:1",)), recovered)
+
+
+def test_the_mechanism_fits_the_pair():
+    (hung,) = links(finding("tasks-hang", 0), finding("guest-not-answering", 20)).values()
+    (twice,) = links(finding("lost-quorum", 0), finding("recovered-without-fence", 120, node="beta")).values()
+    assert "storage" not in hung
+    assert "watchdog" in twice
+
+
+def test_every_rule_prefix_of_the_consequences_names_a_rule():
+    prefixes = {
+        name for each in PACK.consequences for name in (*each.cause_rules, *each.effect_rules, *each.except_rules)
+    }
+    assert not [name for name in prefixes if not any(rule.startswith(name) for rule in CLASS_OF)]
