@@ -158,6 +158,6 @@ def _deciding_evidence(finding: Finding) -> str:
     if not finding.causes or finding.headline.because:
         return ""
     best = finding.causes[0]
-    if best.cause != "unknown" and best.confidence >= LIKELY:
+    if best in claimed_causes(finding) or (best.cause != "unknown" and best.confidence >= LIKELY):
         return best.decided_by if best.confidence < CONFIRMED else ""
     return next((each.decided_by for each in finding.causes if each.decided_by), "")
