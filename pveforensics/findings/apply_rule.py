@@ -26,6 +26,8 @@ class FindingDraft(Struct, frozen=True):
     remarks: tuple[str, ...] = ()
     known_fault: FoundFault | None = None
     times: int = 1
+    members: tuple["FindingDraft", ...] = ()
+    """The drafts that were merged into this one."""
 
 
 def try_steps(

@@ -1,7 +1,7 @@
 """Drafts become findings: those that belong together are merged, and the sentences are written."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from itertools import pairwise
 
 from msgspec import Struct
@@ -14,7 +14,8 @@ from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.remedies import write_remedies
-from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
+from pveforensics.grouping import group_by_key
 from pveforensics.model import Ending, Finding, join_names
 from pveforensics.rulepack.clauses import MergeRule, Rule, StateClause
 from pveforensics.timebase import SECOND, Instant
@@ -22,6 +23,7 @@ from pveforensics.wording import sort_names
 
 EVIDENCE_LINES = 40  # lines that one finding cites at most
 GUESTS_TOLD = 7  # names of guests in a sentence; the finding holds them all
+_SUMMARIES_TOLD = 2  # A merged finding gives the times of so many groups of nodes.
 _GUEST = re.compile(r"(?P<kind>vm|ct):(?P<vmid>\d+)")
 
 _GROUPS_OPEN = (
@@ -90,8 +92,8 @@ def _agree(one: Instant | None, other: Instant | None, within_s: float) -> bool:
 def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> FindingDraft:
     findings = [draft.finding for draft in group]
     best = max(findings, key=lambda finding: finding.confidence)
-    primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
     worst = max(findings, key=lambda finding: finding.criticality.rank)
+    primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
     last = next(finding for finding in reversed(findings) if finding.end == end)
     primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
     return FindingDraft(
@@ -114,6 +116,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
         remarks=tuple(dict.fromkeys(remark for draft in group for remark in draft.remarks)),
         known_fault=next((draft.known_fault for draft in group if draft.known_fault), None),
         times=sum(draft.times for draft in group),
+        members=tuple(group),
     )
 
 
@@ -138,8 +141,9 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     """Return the finding with its sentences."""
     finding, primary = draft.finding, draft.bound[rule.find[0].name]
     values = _placeholder_values(draft)
-    wording = SentenceWords(draft.bound, values, dated=dated, phrases=rule.phrases)
-    with_names = SentenceWords(draft.bound, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
+    shared = _matches_true_of_all_nodes(rule, draft)
+    wording = SentenceWords(shared, values, dated=dated, phrases=rule.phrases)
+    with_names = SentenceWords(shared, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
     headline = {name: wording.fill(text) for name, text in asdict(rule.headline).items() if isinstance(text, str)}
     headline["reason_elsewhere"] = with_names.fill(rule.headline.reason)
     # The problem was a state, and the logs show its end.
@@ -148,7 +152,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     written = replace(
         finding,
         title=wording.fill(rule.title),
-        summary=wording.fill(rule.summary),
+        summary=_summary_by_node(rule, draft, dated=dated) or wording.fill(rule.summary),
         evidence=finding.evidence[:EVIDENCE_LINES],
         remedies=write_remedies(
             rule.remedies, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over
@@ -163,6 +167,50 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     )
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)
     return tell_known_fault(written, draft.known_fault) if draft.known_fault else written
+
+
+def _matches_true_of_all_nodes(rule: Rule, draft: FindingDraft) -> Mapping[str, FactMatch]:
+    """Return the matches without the optional details in which the nodes of a merged finding differ."""
+    first = rule.find[0].name
+    matches = [member.bound[first] for member in draft.members]
+    if len({match.node for match in matches}) < 2:
+        return draft.bound
+    primary = draft.bound[first]
+    differing = {name for name in primary.fields if len({match.fields.get(name) for match in matches}) > 1}
+    dropped = {name for name in differing if _is_optional_detail(rule, f"{first}.fields.{name}")}
+    fields = {name: value for name, value in primary.fields.items() if name not in dropped}
+    return {**draft.bound, first: replace(primary, fields=fields)}
+
+
+def _is_optional_detail(rule: Rule, placeholder: str) -> bool:
+    """Return whether every sentence of a rule can do without the value of a placeholder."""
+    headline = (text for text in asdict(rule.headline).values() if isinstance(text, str))
+    phrases = (text for by_value in rule.phrases.values() for text in by_value.values())
+    texts = (rule.title, rule.summary, rule.why, rule.severity_reason, rule.impact.text, *headline, *phrases)
+    is_required = any(f"{{{placeholder}}}" in OPTIONAL.sub("", text) for text in texts)
+    return not is_required and "" not in rule.phrases.get(placeholder, {})
+
+
+def _summary_by_node(rule: Rule, draft: FindingDraft, *, dated: bool) -> str:
+    """Return a summary that gives each node its own times and numbers, or nothing if one text is true of all.
+
+    Nodes that went through the same outage log its start and its end a few seconds apart.
+    """
+    if rule.merge is None or rule.merge.edges != "both" or "{nodes}" not in rule.summary:
+        return ""
+
+    def summarize(member: FindingDraft, nodes: tuple[str, ...]) -> str:
+        values = _placeholder_values(replace(member, finding=replace(member.finding, nodes=nodes)))
+        return SentenceWords(member.bound, values, dated=dated, phrases=rule.phrases).fill(rule.summary)
+
+    alike = list(group_by_key((summarize(member, draft.finding.nodes), member) for member in draft.members).values())
+    if len(alike) < 2:
+        return ""
+    nodes = [_union(member.finding.nodes for member in members) for members in alike]
+    sentences = [summarize(members[0], own) for members, own in zip(alike[:_SUMMARIES_TOLD], nodes, strict=False)]
+    if others := sort_names(_union(nodes[_SUMMARIES_TOLD:])):
+        sentences.append(f"This also affected {join_names(others, most=None)}.")
+    return " ".join(sentences)
 
 
 def _placeholder_values(draft: FindingDraft) -> dict[str, str]:

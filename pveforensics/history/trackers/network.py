@@ -159,6 +159,7 @@ def _interval(
         **_count_signs(signs),
         "flaps": str(flaps),
         "redundancy": _redundancy(signs),
+        "several_links": "yes" if _has_several_links(view, signs) else "no",
         "quorum": "lost" if is_quorum_lost else "kept",
         "shape": "token" if is_stall else _describe_trouble(episode, flaps),
         "explained_by": episode.explained,
@@ -191,6 +192,8 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
     is_one_silent_peer = len(peers) == 1 and peers[0] not in reporters and peers[0] not in view.nodes
     return {
         "reporters": _sorted_names(reporters),
+        "reporter_names": join_names(sort_names(reporters - {"unknown"}), most=None),
+        "one_sided": "yes" if is_one_silent_peer and not nic else "no",
         "peers": _sorted_names(peers),
         "peer_names": join_names(peers, most=None),
         "nic": nic,
@@ -213,6 +216,12 @@ def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
         "numbers": join_names(sorted(numbers)),
         "link_state": "unstable" if has_returned else "down",
     }
+
+
+def _has_several_links(view: TimelineIndex, signs: list[NetworkSign]) -> bool:
+    """Return whether the configuration or the number of a link shows that corosync has a redundant link."""
+    numbers = {sign.link.rpartition("/")[2] for sign in signs if sign.link}
+    return view.cluster.links > 1 or bool(numbers - {"0", ALL_LINKS})
 
 
 def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
@@ -389,12 +398,25 @@ def _several_nodes(signs: list[NetworkSign], pairs: set[Pair], pausers: set[str]
         return _blame(degree, "outage")
     if losers and losers != set(degree) and all(set(two) & losers for two in pairs):
         return _blame(losers, "partition")
+    if not losers and (silent := _lost_without_log(pairs, known_losses)):
+        # The nodes with a log kept each other and their quorum. The others may just as well have lost power.
+        return _blame(silent, "isolated")
     if len(set(degree.values())) == 1:
         return _blame(degree, "partition", decided=False)
+    return _blame(_fewest_to_blame(pairs, pausers), "partition", decided=False)
+
+
+def _lost_without_log(pairs: set[Pair], known_losses: KnownLosses) -> set[str]:
+    """Return the nodes without a log, if every lost connection led to one of them."""
+    silent = [set(two) - known_losses.logged for two in pairs]
+    return set().union(*silent) if all(silent) else set()
+
+
+def _fewest_to_blame(pairs: set[Pair], pausers: set[str]) -> set[str]:
     chosen: set[str] = set()
     while pairs:
         # the one that has a part in most losses, found greedily; one that was paused first
         degree = Counter(name for two in pairs for name in two)
         chosen.add(most := max(degree, key=lambda name: (name in pausers, degree[name], name)))
         pairs = {two for two in pairs if most not in two}
-    return _blame(chosen, "partition", decided=False)
+    return chosen

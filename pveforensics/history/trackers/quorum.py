@@ -181,6 +181,7 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
             yield _QuorumChange(run.start, start, run.evidence[:1], seq=run.start_seq)
         if run.end is not None and run.ended in ("clean", "crash"):
             yield _QuorumChange(run.end, run.ended, run.evidence[-1:], seq=run.end_seq)
+    yield from _earlier_failures(view, node)
     for boot in view.boots_of(node):
         end = boot.end or boot.next_start
         if boot.manner != "open" and end is not None:
@@ -213,6 +214,18 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
                 ring.members,
                 _LAST,
             )
+
+
+def _earlier_failures(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
+    """Yield the failures of a restart loop that only systemd shows, before the first exit that it logged in full."""
+    runs = corosync_runs(view, node)
+    if not runs or corosync_of(view, node) or runs[0].start is not None or runs[0].ended != "crash":
+        return
+    exited = runs[0].end
+    for at, event in view.dated_events(node, "service.failed"):
+        is_failed_start = (event.fields.get("unit"), event.fields.get("result")) == ("corosync.service", "exit-code")
+        if is_failed_start and exited is not None and at < exited:
+            yield _QuorumChange(at, "crash", event.evidence, seq=event.seq)
 
 
 def _reset_after(view: TimelineIndex, node: str, end: Instant, next_start: Instant | None) -> Instant | None:
@@ -403,9 +416,18 @@ def _qdevice(view: TimelineIndex, node: str) -> Iterator[Interval]:
         return at - last <= 80 * SECOND and not stops.any_between(last + 1, at)
 
     for group in group_neighbours(view.dated_events(node, *kinds), belongs):
-        lines, end = first_lines((event for _, event in group[:3]), 3), group[-1][1].last or group[-1][0]
-        # Only the retries repeat while the device is unreachable, so only their end shows that it is back.
-        is_quiet = group[-1][1].kind == "qdevice_connect_failed" and view.covered(node, end, end.plus(120))
-        is_stopped = stops.any_between(end.us, end.us + 120 * SECOND)
-        fields = {"lines": str(len(group)), "closed_by": "quiet" if is_quiet and not is_stopped else "last_message"}
-        yield Interval(f"qdevice:{node}", "lost", group[0][0], end, fields, lines)
+        yield _qdevice_outage(view, node, group, stops)
+
+
+def _qdevice_outage(view: TimelineIndex, node: str, group: list[tuple[Instant, Event]], stops: SortedTimes) -> Interval:
+    """Return the interval of QDevice errors that belong together."""
+    lines = first_lines((event for _, event in group[:3]), 3)
+    end = max(event.last or at for at, event in group)
+    # Only a connected client can miss an echo reply, so each such line is an outage of its own.
+    outages = sum(event.count for _, event in group if event.kind == "qdevice_server_timeout")
+    # Only the retries repeat while the device is unreachable, so only their end shows that it is back.
+    is_quiet = group[-1][1].kind == "qdevice_connect_failed" and view.covered(node, end, end.plus(120))
+    is_stopped = stops.any_between(end.us, end.us + 120 * SECOND)
+    fields = {"lines": str(len(group)), "closed_by": "quiet" if is_quiet and not is_stopped else "last_message"}
+    fields["repeated"] = str(outages) if outages > 1 else ""
+    return Interval(f"qdevice:{node}", "lost", group[0][0], end, fields, lines)

@@ -1,7 +1,7 @@
 id: clock-stepped
 class: clock_jump
 title: "The clock of {node} jumped by {step.fields.seconds} s"
-summary: "The system clock of {node} jumped by {step.fields.seconds} s[[ at {step.end}]]. {step.fields.shown_by}. Timestamps before and after the jump are not comparable."
+summary: "The system clock of {node} jumped by {step.fields.seconds} s[[ at {first.end}]]. {step.fields.shown_by}. Timestamps before and after the jump are not comparable."
 headline:
   subject: "The clock[[ of {node}]]"
   says: "jumped by {step.fields.seconds} s"
@@ -30,6 +30,8 @@ per: node
 merge: 10m
 find:
   - {as: step, state: clock.stepped, where: {size: {above: 10}}, on: same}
+  # A merged finding ends with its last jump, but gives the size of the first.
+  - {as: first, state: clock.stepped, where: {seconds: "{step.fields.seconds}"}, on: same, between: [step.end, step.end], optional: true}
 start: step.end
 end: step.end
 causes:

@@ -1,10 +1,10 @@
 id: fenced-by-peers-word
 class: fencing
 title: "{node} became unreachable and was fenced by the HA manager"
-summary: "The HA manager fenced {node}.[[ The other nodes had lost contact with it at {gone.start}.]][[ The fence was confirmed at {claim.end}.]] The node's own log of that time is not in the bundle, so a watchdog reset is not confirmed. A crash or power loss looks the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ No restart on another node was detected for {left.fields.guests}.]]"
+summary: "The HA manager fenced {node}.[[ Corosync reported it missing at {gone.start}.]][[ HA set its state to unknown at {missed.at}.]][[ HA marked it for fencing at {marked.at}.]][[ HA considered it fenced by {claim.end}.]] The node's own log of that time is not in the bundle, so a watchdog reset is not confirmed. A crash or power loss looks the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ No restart on another node was detected for {left.fields.guests}.]]"
 headline:
-  says: "was fenced after becoming unreachable"
-  many: "were fenced after becoming unreachable"
+  says: "was fenced after being reported as lost"
+  many: "were fenced after being reported as lost"
   reason: "the node[[ {elsewhere}]] became unreachable"
 course: event
 criticality: catastrophic
@@ -20,6 +20,8 @@ find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished]}, on: same, between: [claim.start - 1h, claim.start + 1m], pick: last, optional: true}
   - {as: word, state: node.last_word, on: same, between: [claim.start - 3m, claim.start + 1m], pick: last, optional: true}
   - {as: left, state: node.bearing, on: same, between: [claim.start - 1h, claim.end], optional: true}
+  - {as: missed, event: crm_node_state_changed, where: {node: "{node}", from: online, to: unknown}, on: any, between: [claim.start, claim.start], optional: true}
+  - {as: marked, event: crm_node_state_changed, where: {node: "{node}", to: fence}, on: any, between: [claim.start, claim.end], pick: last, optional: true}
 proof: [claim]
 start: gone.start
 end: claim.end

@@ -4,7 +4,7 @@ title: "The HA agent (LRM)[[ on {node}]] is dead[[ (pve-ha-lrm is {dead.fields.s
 summary: "The status of the local resource manager (LRM)[[ on {node}]] is outdated.[[ The pve-ha-lrm service is {dead.fields.startup}.]] Without the LRM, HA does not start, stop or monitor guests on that node. If its watchdog is armed, the node resets."
 headline:
   subject: "The HA agent (LRM)[[ on {node}]]"
-  says: "went down"
+  says: "was reported as dead"
   since: "has been down"
   now: "is down"
   because: "[[pve-ha-lrm is {dead.fields.startup}]]"

@@ -1,7 +1,7 @@
 id: migration-fails
 class: ha_failure
 title: "HA could not migrate {guests}"
-summary: "HA reported a failed migration of {guests}[[ at {fail.at}]].[[ A migration to {place.fields.nodes} may fail because {place.fields.why}.]]"
+summary: "HA reported a failed migration of {guests}.[[ The first failure was logged at {fail.at}.]][[ A migration to {place.fields.nodes} may fail because {place.fields.why}.]]"
 headline:
   subject: "{guests}"
   says: "could not be migrated by HA"

@@ -1,7 +1,7 @@
 id: recovered-without-fence
 class: ha_failure
 title: "HA started {guests} on {node} although {twice.fields.other} had not been reset"
-summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The log of {twice.fields.other} continues in the same boot, and no earlier stop of the guest was detected there.[[ Both instances ran for up to {twice.duration}.]] Disks on shared storage may be corrupted."
+summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The log of {twice.fields.other} continues in the same boot, and no earlier stop of the guest was detected there.[[ The watchdog of {expiry.node} had expired at {expiry.at}.]][[ Both instances ran for up to {twice.duration}.]] Disks on shared storage may be corrupted."
 headline:
   subject: "{guests}"
   says: "ran on {twice.fields.other} and {node} at once"
@@ -23,6 +23,7 @@ per: node
 merge: {within: 10m, on: same}
 find:
   - {as: twice, state: guest.doubled, where: {by: recovery}, on: same}
+  - {as: expiry, event: [watchdog_expired, watchdog_client_died], on: other, between: [twice.start - 5m, twice.start], pick: last, optional: true}
 guests: "{twice.fields.guest}"
 look:
   - text: "Check whether {guests} is still running on both {node} and {twice.fields.other}"
@@ -35,6 +36,9 @@ look:
 hold:
   - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
 press:
+  - text: "Stop one instance of {guests} now if it is still running on both {node} and {twice.fields.other}. Keep the one that is in use"
+    haste: overwritten
+    while: lasting
   - text: "Check the file systems and databases of {guests}, and restore the last backup from before {twice.start} if they are damaged"
     haste: doubtful
 later:

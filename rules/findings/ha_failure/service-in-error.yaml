@@ -1,7 +1,7 @@
 id: service-in-error
 class: ha_failure
 title: "HA put {guests} into the error state"
-summary: "HA reported the error state for {guests}[[ at {error.at}]]. HA does not start, stop, migrate or recover a guest in that state until the error is cleared."
+summary: "HA reported the error state for {guests}.[[ The first report is from {error.at}.]] HA does not start, stop, migrate or recover a guest in that state until the error is cleared."
 headline:
   subject: "{guests}"
   says: "was in the HA error state"

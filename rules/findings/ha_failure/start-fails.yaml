@@ -1,7 +1,7 @@
 id: start-fails
 class: ha_failure
 title: "HA could not start {guests}"
-summary: "HA reported a failed start of {guests}[[ at {fail.at}]]. When its retries on one node are used up, HA tries another node if its settings allow that."
+summary: "HA reported a failed start of {guests}.[[ The first failure was logged at {fail.at}.]] When its retries on one node are used up, HA tries another node if its settings allow that."
 headline:
   subject: "{guests}"
   says: "could not be started by HA"

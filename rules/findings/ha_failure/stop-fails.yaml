@@ -1,7 +1,7 @@
 id: stop-fails
 class: ha_failure
 title: "HA could not stop {guests}"
-summary: "HA[[ on {node}]] reported[[ at {stop.at}]] that it could not stop {guests}."
+summary: "HA[[ on {node}]] reported that it could not stop {guests}.[[ This was first logged at {stop.at}.]]"
 headline:
   subject: "{guests}"
   says: "could not be stopped by HA"
@@ -11,7 +11,7 @@ component: ha
 course: event
 impact: {effect: unknown, text: "HA could not stop it"}
 criticality: medium
-severity_reason: "the guest kept running, and HA may put it into the error state"
+severity_reason: "the guest may keep running, and HA may put it into the error state"
 confidence: 0.95
 per: node
 merge: 15m

@@ -9,7 +9,7 @@ phrases:
     shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}.[[ This was first logged at {taken.start}.]][[ The new MAC address was {taken.fields.other}.]] The node had corosync errors or no quorum at about that time."
     refused: "{taken.node} detected[[ at {taken.start}]] that another device[[ ({taken.fields.other})]] was using its IP address {taken.fields.address}. The node had corosync errors or no quorum at that time."
 headline:
-  says: "lost cluster network connectivity"
+  says: "had cluster network errors"
   since: "has had cluster network errors"
   now: "has cluster network errors"
   recovered: "regained cluster network connectivity"

@@ -5,7 +5,7 @@ component: bond
 title: "Bond {lacp.fields.bond}[[ on {node}]] received no LACP response from the switch"
 summary: "The kernel[[ on {node}]] reported[[ at {lacp.at}]] that bond {lacp.fields.bond} received no LACP (802.3ad) response from the switch. Corosync or storage errors were logged at about the same time."
 headline:
-  says: "lost network connectivity"
+  says: "had network errors"
   because: "the switch did not respond to LACP on {lacp.fields.bond}"
   reason: "the switch did not respond to LACP on {lacp.fields.bond}[[ of {elsewhere}]]"
 criticality: high

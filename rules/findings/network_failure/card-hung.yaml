@@ -2,7 +2,7 @@ id: card-hung
 class: network_failure
 check: "NIC hangs and resets"
 title: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]] hung"
-summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The kernel first reported the fault at {hung.start}.]]"
+summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The kernel first reported the fault at {hung.start}: “{hung.quote}”.]]"
 headline:
   subject: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]]"
   says: "was reported as hung"

@@ -5,6 +5,10 @@ component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
 summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] {trouble.fields.closed_by}"
 phrases:
+  trouble.fields.one_sided:
+    "yes": "the cluster network connection[[ of {elsewhere}]] was lost"
+    "no": "the cluster network failed[[ on {elsewhere}]]"
+    "": "the cluster network connection[[ of {elsewhere}]] was lost"
   trouble.fields.closed_by:
     up: "Connectivity was restored by {trouble.end}."
     boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
@@ -19,7 +23,7 @@ headline:
   now: "is cut off from other cluster nodes"
   now_many: "are cut off from other cluster nodes"
   recovered: "regained corosync connectivity"
-  reason: "the cluster network failed[[ on {elsewhere}]]"
+  reason: "{trouble.fields.one_sided}"
 criticality: high
 severity_reason: "nodes that cannot reach a majority lose quorum, and are fenced if HA is active"
 criticality_when:
@@ -76,6 +80,7 @@ press:
     while: lasting
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    where: {several_links: {not: "yes"}}
 why: |
   Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
   nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.

@@ -2,8 +2,8 @@ id: flapping-link
 class: network_failure
 check: "Corosync link stability"
 component: cluster
-title: "A corosync link of {nodes} {trouble.fields.shape}"
-summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ {trouble.fields.redundancy}]]"
+title: "A corosync link of {nodes} {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
+summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The first error was logged at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
   trouble.fields.link_state: {"": "unreliable"}
@@ -29,6 +29,7 @@ per: node
 merge: {within: 10m, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [flapping, link], explained_by: ""}, on: same}
+  - {as: again, threshold: {event: knet_link_down, on: same, between: [trouble.start, trouble.start + 10m]}, count: 3, within: 10m, optional: true}
 causes:
   - name: network
     cause: network

@@ -2,24 +2,25 @@ id: lost-on-the-network
 class: network_failure
 check: "Nodes that stopped responding to corosync"
 component: cluster
-title: "{trouble.node} stopped responding to corosync"
-summary: "{trouble.node} stopped responding[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
+title: "Corosync lost contact with {trouble.node}"
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] lost contact with {trouble.node}[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
 phrases:
   trouble.fields.closed_by:
-    up: "The node was responding again by {trouble.end}."
+    up: "The node was reachable again by {trouble.end}."
     boot_end: "No recovery was detected."
     stopped: "No recovery was detected."
     quiet: "The errors continued until at least {trouble.end}."
     last_message: "No recovery was detected."
 headline:
-  says: "stopped responding"
+  says: "was reported as unreachable"
+  many: "were reported as unreachable"
   since: "has been unreachable"
   since_many: "have been unreachable"
   now: "is unreachable"
   now_many: "are unreachable"
   recovered: "responded again"
   consequence: "The node's own log is needed to determine why."
-  reason: "the node[[ {elsewhere}]] stopped responding"
+  reason: "the node[[ {elsewhere}]] became unreachable"
 criticality: high
 severity_reason: "the cluster could not reach the node"
 criticality_when:

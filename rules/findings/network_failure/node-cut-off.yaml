@@ -5,6 +5,10 @@ component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
 summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
 phrases:
+  trouble.fields.one_sided:
+    "yes": "the cluster network connection[[ of {elsewhere}]] was lost"
+    "no": "the cluster network failed[[ on {elsewhere}]]"
+    "": "the cluster network connection[[ of {elsewhere}]] was lost"
   trouble.fields.closed_by:
     up: "Connectivity was restored by {trouble.end}."
     boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
@@ -19,7 +23,7 @@ headline:
   now: "has no corosync connectivity"
   now_many: "have no corosync connectivity"
   recovered: "regained corosync connectivity"
-  reason: "the cluster network failed[[ on {elsewhere}]][[ (NIC {trouble.fields.nic})]]"
+  reason: "{trouble.fields.one_sided}[[ (NIC {trouble.fields.nic})]]"
 criticality: high
 severity_reason: "an isolated node can lose quorum, and is then fenced if HA is active"
 criticality_when:
@@ -89,6 +93,7 @@ press:
     while: lasting
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    where: {several_links: {not: "yes"}}
 why: |
   Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
   nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.

@@ -5,6 +5,7 @@ component: cluster
 title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
 summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
+  trouble.fields.own_log: {"yes": "lost contact with", "no": "was reported as unreachable by", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}
   trouble.fields.closed_by:
     up: "Connectivity was restored[[ by {trouble.end}]]."
@@ -14,13 +15,13 @@ phrases:
     last_message: "No recovery was detected."
     "": "No recovery was detected."
 headline:
-  says: "lost contact with {trouble.fields.peer_names}"
-  many: "lost contact with their peers"
+  says: "{trouble.fields.own_log} {trouble.fields.peer_names}"
+  many: "were out of contact with their peers"
   since: "has been out of contact with {trouble.fields.peer_names}"
   since_many: "have been out of contact with their peers"
   now: "is out of contact with {trouble.fields.peer_names}"
   now_many: "are out of contact with their peers"
-  recovered: "regained contact"
+  recovered: "had a corosync connection again"
   consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
   reason: "the corosync connection between {node} and {trouble.fields.peer_names} failed"
 criticality: high
@@ -92,6 +93,7 @@ press:
     while: lasting
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    where: {several_links: {not: "yes"}}
 why: |
   Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other
   nodes form a new membership without it. A node outside the majority loses quorum, and is fenced if HA is active on it.

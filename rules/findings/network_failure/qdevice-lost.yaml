@@ -3,7 +3,7 @@ class: network_failure
 check: "QDevice connectivity"
 component: qdevice
 title: "{node} lost contact with the QDevice"
-summary: "{node} lost contact with the QDevice.[[ The first error was logged at {lost.start}.]][[ The errors continued for at least {lost.duration}.]]"
+summary: "{node} lost contact with the QDevice[[ at least {lost.fields.repeated} times]].[[ The first error was logged at {lost.start}.]][[ Errors were still being logged at {lost.end}.]]"
 headline:
   says: "lost contact with the QDevice"
   since: "has had no contact with the QDevice"
@@ -15,6 +15,7 @@ criticality: medium
 severity_reason: "without the QDevice vote, the loss of one node can cost the cluster its quorum"
 confidence: 0.95
 course: outage
+intermittent: {repeated: {above: 1}}
 per: node
 merge: 30s
 find:

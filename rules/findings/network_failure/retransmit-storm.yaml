@@ -2,10 +2,10 @@ id: retransmit-storm
 class: network_failure
 check: "Corosync retransmits"
 component: cluster
-title: "Corosync logged repeated retransmits"
-summary: "Corosync repeatedly logged retransmit lists.[[ The errors were logged between {trouble.start} and {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
+title: "Corosync[[ on {trouble.fields.reporter_names}]] logged repeated retransmits"
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] repeatedly logged retransmit lists.[[ The errors were logged from {trouble.start} to {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
 headline:
-  subject: "Corosync"
+  subject: "Corosync[[ on {trouble.fields.reporter_names}]]"
   says: "logged repeated retransmits"
   since: "has been logging repeated retransmits"
   now: "is logging repeated retransmits"

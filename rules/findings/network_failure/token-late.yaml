@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync token delays"
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
-summary: "Corosync reported a delayed token[[ at {token.at}]]. Packet loss or a node that is short of CPU time can cause such a delay."
+summary: "Corosync reported a delayed token.[[ The first warning was logged at {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay."
 headline:
   subject: "The corosync token"
   says: "was delayed"
@@ -21,6 +21,7 @@ merge: {within: 5s, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: token, explained_by: ""}, on: same}
   - {as: token, event: [totem_token_warning, totem_token_lost], on: any, between: [trouble.start, trouble.end], pick: first, optional: true}
+start: token.at
 proof: [token, trouble]
 causes:
   - name: network

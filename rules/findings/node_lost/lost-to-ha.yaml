@@ -5,11 +5,12 @@ component: ha
 title: "HA lost contact with {node} and fenced it"
 summary: "The HA manager reported {node} as lost[[ at {claim.start}]] and acquired its lock[[ at {claim.end}]]. The log of {node} ends[[ at {end.start}]], and no lost lock, watchdog message or shutdown was detected before that. A power loss or a freeze is possible, but neither is confirmed."
 headline:
-  says: "stopped responding"
+  says: "was reported as lost by the HA manager"
+  many: "were reported as lost by the HA manager"
   consequence: "No shutdown or watchdog message was detected in the node's log."
   reason: "the node[[ {elsewhere}]] stopped responding"
 criticality: high
-severity_reason: "a node stopped responding without a shutdown"
+severity_reason: "HA declared a node dead, which interrupts every guest on it"
 confidence: 0.7
 course: event
 per: node

@@ -28,6 +28,7 @@ headline:
   now: "has no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
   now_many: "have no quorum"
   recovered: "regained quorum"
+  because: "[[{failed.fields.unit} failed]]"
   node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: catastrophic
@@ -47,7 +48,7 @@ criticality_when:
         - {state: node.inquorate, where: {opened_by: [lost, corosync_down, corosync_failed, ha]}, on: same, between: [loss.start, loss.start]}
         - {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [loss.start, loss.start + 10s]}
   - to: high
-    because: "quorum returned within a minute, and no node reset was detected"
+    because: "guests cannot be started or changed without quorum, even in an outage of a minute or less"
     when:
       all:
         - {state: node.inquorate, where: {closed_by: gained, opened_by: [lost, corosync_down, corosync_failed, ha]}, max: 60s, on: same, between: [loss.start, loss.start]}
@@ -62,6 +63,11 @@ find:
       - {absence: {state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}, coverage: best_effort}
       - {absence: {any: [{state: node.inquorate, where: {closed_by: stopped}, on: same, between: [loss.start, loss.start]}, {state: node.stopping, on: same, between: [loss.start, loss.start]}]}, coverage: best_effort}
   - {as: removed, event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s], pick: last, optional: true}
+  - as: failed  # An early round of a restart loop has no finding of its own that could be the reason.
+    all:
+      - {event: service.failed, where: {unit: corosync.service, result: exit-code}, on: same, between: [loss.start, loss.start]}
+      - {absence: {state: service.down, where: {unit: corosync}, on: same, between: [loss.start - 5s, loss.start + 5s]}, coverage: best_effort}
+    optional: true
   - {as: disarmed, state: ha.disarmed, on: any, between: [loss.start, loss.start], optional: true}
   - {as: device, state: qdevice.lost, on: any, between: [loss.start - 60s, loss.start - 60s], optional: true}
 causes:
