@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.account.cluster_size import find_cluster_size
+from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -73,6 +74,13 @@ class CaseIndex:
         if finding.start is not None:
             return finding.start if self.lines_at(finding.start, finding.evidence) else None
         return max(filter(None, map(self.time_of, finding.proof)), default=None)
+
+    def time_of_node_end(self, finding: Finding) -> Instant | None:
+        """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""
+        incidents = (each for each in self.case.incidents if finding.id in each.findings)
+        members = (self.findings[key] for each in incidents for key in each.findings if key in self.findings)
+        ends = (each for each in members if each.class_ in NODE_ENDING_CLASSES and each.nodes == finding.nodes)
+        return min(filter(None, (each.start for each in ends)), default=None)
 
     def last_line(self, name: str) -> tuple[Evidence, ...]:
         """Return the node's last log line, or its last known message where a JSON report lacks that line."""

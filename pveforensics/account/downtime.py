@@ -10,6 +10,9 @@ from pveforensics.model import GuestImpact, GuestState, ImpactRow, Interval
 from pveforensics.timebase import SECOND, Instant
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
+_DETECTION_S = 15.0
+"""Peers form a new membership within this time after a node has gone down."""
+
 _SAME_START_S = 900.0
 """An LRM starts a guest within this time after the CRM's order."""
 
@@ -43,7 +46,7 @@ def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestIm
     row = _with_end(index, row, downs[-1])
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
-    row = _with_bound(_with_start(view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    row = _with_bound(_with_start(index, view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
     return replace(row, text=_describe(row, hits, first))
 
 
@@ -62,7 +65,7 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
     return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
 
 
-def _with_start(view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
+def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
     """Add the start of the downtime, which is a bound unless a line shows the end of the guest itself."""
     if down.start is None:
         return row
@@ -77,7 +80,17 @@ def _with_start(view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps:
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
     if row.ongoing or (not has_gaps and _went_down_near_last_sign(view, down)):
         return replace(row, start=down.start, start_bound="about", bound="at_most" if lag_s else "exact")
+    if _is_dated_by_peers(index, down):
+        return replace(row, start=down.start, start_bound="about", bound="at_most")
     return replace(row, start=down.start, start_bound="earliest")
+
+
+def _is_dated_by_peers(index: CaseIndex, down: Interval) -> bool:
+    """Return whether the peers missed the guest's node at the start of the downtime, seconds after it went down."""
+    losses = index.intervals(f"node:{down.fields.get('node_before', '')}", "unreachable")
+    return any(
+        each.start and down.start and abs(each.start.seconds_since(down.start)) <= _DETECTION_S for each in losses
+    )
 
 
 def _went_down_near_last_sign(view: IncidentView, down: Interval) -> bool:

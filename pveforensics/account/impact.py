@@ -127,7 +127,15 @@ def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
 
 def duration_of(row: ImpactRow) -> str:
     """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
-    return "" if row.duration_s is None else _BOUNDS.get(row.bound, "") + duration_words(row.duration_s)
+    if row.duration_s is None:
+        return ""
+    return _bound_words(row.bound, [row]) + duration_words(row.duration_s)
+
+
+def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
+    """Return the words before a duration. An upper bound that rests on an approximate start is approximate too."""
+    is_approximate = bound == "at_most" and any(row.start_bound == "about" for row in rows)
+    return "up to about " if is_approximate else _BOUNDS.get(bound, "")
 
 
 def describe_impact(rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
@@ -184,7 +192,7 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
     seconds = [row.duration_s or 0 for row in rows]
     bounds = {row.bound for row in rows}
     if "at_least" not in bounds:
-        return f" for up to {duration_words(max(seconds))}"
+        return f" for {_bound_words('at_most', rows)}{duration_words(max(seconds))}"
     return "" if "at_most" in bounds else f" for at least {duration_words(min(seconds))}"
 
 

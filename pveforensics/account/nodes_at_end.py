@@ -172,7 +172,8 @@ class _Node:
         if failure.class_ not in NODE_ENDING_CLASSES - {"node_lost"}:
             return False
         if failure.start is None:
-            return failure.end is None  # It may have happened at any time.
+            # Unless its incident dates it, it may be the last thing that happened.
+            return failure.end is None and self.index.time_of_node_end(failure) is None
         is_last_boot = self.boot is None or self.boot.start is None or self.boot.start.us <= failure.start.us
         return is_last_boot and (failure.class_ == "fencing" or self._is_at_log_end(failure.end or failure.start))
 

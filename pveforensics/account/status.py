@@ -37,7 +37,7 @@ def _does_log_continue(index: CaseIndex, node: str, since: Instant) -> bool:
 
 def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:
     """Return whether each node booted or rejoined after the failure, and has not failed by the end of the logs."""
-    moment = finding.start or finding.end
+    moment = finding.start or finding.end or index.time_of_node_end(finding)
     states = {node.name: node.state for node in index.case.at_end.nodes}
     if moment is None or not finding.nodes:
         return False

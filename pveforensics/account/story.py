@@ -115,7 +115,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
         lines = lines or _peer_lines_at(index, first, at)
         why = _why_node_end_is_inferred(first, lines)
     elif not lines:
-        why = "The time is derived from the cited lines."
+        why = "The time is approximate, and the cited lines may have a different one."
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
     text += _spread_words(filter(None, map(failure_time, group)))
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
@@ -137,12 +137,12 @@ def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evi
 def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> str:
     """Return what the time of a node's end rests on, given the lines that were written at that time."""
     if not lines:
-        return "No log line shows the exact time."
+        return "The time is approximate."
     if not any(line.node in finding.nodes for line in lines):
-        return "The time is that of another node's message. No log line shows the exact time."
+        return "The time is approximate. It is taken from another node's message."
     if finding.class_ == "fencing":
         return "A reset leaves no log line. It happened at this time or shortly afterward."
-    return "No log line shows the exact time. The node went down at this time or later."
+    return "The time is approximate. The node went down at this time or later."
 
 
 def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:

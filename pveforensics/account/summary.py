@@ -132,7 +132,8 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     """Return the time of what the headline describes. Its cause may lie days earlier, and the logs end days later."""
     findings = opening.view.group if opening.view else opening.findings
     moments = [failure_time(each) or each.end for each in findings] + [row.at for row in opening.story]
-    return min(filter(None, moments), default=index.end)
+    start_of_incident = opening.view.start if opening.view else None
+    return min(filter(None, moments), default=start_of_incident or index.end)
 
 
 def _key_facts(index: CaseIndex, lead: _IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:

@@ -14,6 +14,7 @@ from msgspec.structs import asdict, replace
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.errors import UsageError
 from pveforensics.masking import mask_fields, mask_lines, mask_secrets, mask_texts
 from pveforensics.model import content_id
@@ -100,7 +101,7 @@ def make_document(case: model.Case) -> schema.Document:
         events_total=len(case.events),
         notes=_for_document(case.notes, cited),
     )
-    return replace(document, evidence={key: cited.lines[key] for key in sorted(cited.lines)})
+    return describe_in_headline(replace(document, evidence={key: cited.lines[key] for key in sorted(cited.lines)}))
 
 
 def replace_account(document: schema.Document, case: model.Case) -> schema.Document:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.account.certainty import is_claimed
-from pveforensics.account.failures import confidence_word
+from pveforensics.account.failures import CONFIRMED, confidence_word
 from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -60,10 +60,12 @@ class Card:
 
 
 def _weigh(cause: schema.Cause) -> WeighedCause:
+    # Circumstances that speak against a cause no longer matter once a line states it.
+    against = [each for each in cause.reasons if each.weight < 0 and cause.confidence < CONFIRMED]
     return WeighedCause(
         name=cause_name(cause.cause),
         confidence=confidence_word(cause.confidence).capitalize(),
         reasons_for=[each for each in cause.reasons if each.weight > 0],
-        reasons_against=[each for each in cause.reasons if each.weight < 0],
+        reasons_against=against,
         decided_by=cause.decided_by,
     )

@@ -6,13 +6,13 @@ from typing import Any, NamedTuple
 from pveforensics.account.migration import complete_document
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
+from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
-from pveforensics.report.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.wording import count_words, name_guests, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document

@@ -51,11 +51,11 @@ CLASSES = {
 }
 
 BOOT_ENDS = {
-    "clean_shutdown": "Ended with a clean shutdown",
-    "fencing": "Ended with a watchdog reset",
-    "kernel_crash": "Ended with a kernel crash",
-    "power_loss": "Ended unexpectedly, possibly by a power loss",
-    "unclean_unknown": "No clean shutdown is logged",
+    "clean_shutdown": "Ended with a requested shutdown",
+    "fencing": "Ended unexpectedly (best explanation is a watchdog reset)",
+    "kernel_crash": "Ended unexpectedly (best explanation is a kernel crash)",
+    "power_loss": "Ended unexpectedly (best explanation is a power loss)",
+    "unclean_unknown": "No clean shutdown was detected",
     "end_of_log": "Last detected boot",
     "": "The end is unknown",
 }

@@ -44,7 +44,7 @@ hypotheses:
       - {weight: 3.0, because: "the BMC recorded that the operating system stopped", event: bmc_event, where: {event: {contains: ["os stop", "os critical stop"]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 3.0, because: "the BMC's event log shows that the operating system stopped", state: node.bmc_record, where: {what: os_stop}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
-      - {weight: 1.0, because: "no panic, oops or lockup was detected in the node's last minutes, although these messages often do not reach the disk", absence: {event: [kernel_panic, kernel_oops, hard_lockup, soft_lockup], on: same, between: [end.start - 5m, end.end]}, coverage: best_effort}
+      - {weight: 1.0, because: "no panic, oops or lockup message is dated within the node's last minutes, although these messages often do not reach the disk", absence: {event: [kernel_panic, kernel_oops, hard_lockup, soft_lockup], on: same, between: [end.start - 5m, end.end]}, coverage: best_effort}
       - {weight: 2.5, because: "the BMC recorded a power loss, a power cycle or a reset", state: node.bmc_record, where: {what: [power_lost, power_cycled, reset, power_button]}, on: same, between: [end.start - 2m, end.end]}
     decided_by: "/sys/fs/pstore, /var/lib/systemd/pstore, /var/crash and any serial or netconsole log"
   - name: hardware

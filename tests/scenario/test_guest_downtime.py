@@ -75,7 +75,7 @@ GUEST = "name: {}\nmemory: 2048\ncores: 2\nostype: l26\nonboot: {}\nscsi0: san:v
 def test_a_guest_that_ha_took_over_was_down_since_its_node_fell_silent(told):
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]})
     assert "has not rejoined" in text
-    assert "for 2 min 15 s" in text
+    assert "for up to about 2 min 15 s" in text
 
 
 def test_a_guest_without_ha_stays_down_with_its_node(told):
@@ -85,7 +85,7 @@ def test_a_guest_without_ha_stays_down_with_its_node(told):
     }
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]}, files)
     assert "VM 311 is still down" in text
-    assert "VM 311 (till): Down." in text
+    assert "VM 311 (till): Down (its state before the outage is unknown)." in text
     assert "VM 312" not in text.partition("IMMEDIATE ACTIONS")[0] + text.partition("IMPACT")[2]
 
 

@@ -53,7 +53,8 @@ def blocked(time, uptime):
 def test_a_bare_id_is_no_host_name_and_the_size_is_a_minimum(report):
     document = report({"birch": departure("02:10:05", 10)})
     text = text_of(document)
-    assert "corosync node 2 has been unreachable" in text
+    assert text.startswith("corosync node 2 dropped out of the cluster at 02:10.")
+    assert document.summary.headline.startswith("corosync node 2 dropped out")
     assert "At least 3 nodes" in text
     assert "no logs from" not in text
     assert {node.name: node.name_basis for node in document.nodes}["node2"] == "id"
@@ -65,7 +66,7 @@ def test_a_host_that_is_called_like_an_id_keeps_its_name(report):
 
 def test_a_node_that_left_twice_is_unreachable_since_the_second_time(report):
     text = text_of(report({"birch": [*departure("02:10:05", 10), *departure("05:20:05", 18)]}))
-    assert "unreachable since 05:20" in text
+    assert "dropped out of the cluster at 05:20" in text
     assert "regained" not in text
 
 

@@ -188,8 +188,8 @@ def test_a_guest_that_an_ongoing_failure_describes_gets_no_second_sentence():
 @pytest.mark.parametrize(
     ("witness", "note"),
     [
-        ("alpha", "No log line shows the exact time. The node went down at this time or later."),
-        ("beta", "The time is that of another node's message. No log line shows the exact time."),
+        ("alpha", "The time is approximate. The node went down at this time or later."),
+        ("beta", "The time is approximate. It is taken from another node's message."),
     ],
 )
 def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, note):
@@ -197,3 +197,12 @@ def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, note):
     crash = finding(end=720, class_="unclean_boot", course=Course.EVENT, evidence=lines, proof=lines[:1])
     row = account(crash, nodes=[rebooted("alpha")]).story[0]
     assert (row.why, row.evidence[0]) == (note, lines[1])
+
+
+def test_an_undated_panic_takes_its_day_and_its_recovery_from_the_reset_on_the_same_line():
+    console = (line("alpha", None, "console"),)
+    keys = {"course": Course.EVENT, "evidence": console, "proof": console}
+    panic = finding(start=None, end=None, rule="panic", class_="kernel_crash", **keys)
+    crash = finding(end=720, class_="unclean_boot", **(keys | {"evidence": (*console, line("alpha", 600))}))
+    case = account(panic, crash, nodes=[rebooted("alpha")])
+    assert (case.summary.at, case.summary.status, case.at_end.nodes[0].state) == (at(600), "recovered", "online")

@@ -21,6 +21,13 @@ def describe_unnamed_nodes(document: schema.Document) -> schema.Document:
     return described
 
 
+def describe_in_headline(document: schema.Document) -> schema.Document:
+    """Return the JSON report with the same headline as the page. All of its other keys keep the names."""
+    summary, unnamed = document.summary, _find_unnamed(document)
+    headline, parts = (_describe(each, unnamed) for each in (summary.headline, summary.headline_parts))
+    return replace(document, summary=replace(summary, headline=headline, headline_parts=parts))
+
+
 def _find_unnamed(document: schema.Document) -> set[str]:
     """Return the names like `node2` that no file uses. A host may really have such a name."""
     texts = [node.name for node in document.nodes]
