@@ -22,6 +22,8 @@ harmless:
     match: '\b(?:0|no|without|zero)(?: \w+)? (?:error|failure|problem|conflict|crash|timeout)s?\b|\b(?:errors?|failed|failures?|aborted|missing|lost|dropped)(?:[=:]| is) ?(?:0\b|no\b|none\b)|no known data errors'
   - because: it is the name of a feature, a counter or a setting
     match: '\berror[ -](?:correction|recovery|rate|log|report\w*|detection|injection|source|handl\w*|record)\b|errors=[\w-]+|lossless|fail-?(?:over|back|2ban|safe)\w*|deadline|dead peer detection|lost\+found|hangcheck|crash ?kernel|kdump|kexec-crash|\w*timeout(?:s| is| of|_\w+)?\s*[=:(]?\s*\d+\s*\w*|[\w.]+\+0x[0-9a-f]+/0x[0-9a-f]+|panic(?:_on_\w+|=\S+| notifier)|softlockup|error_\w+|\w+_(?:errors?|failed|timeout)\b|hung_task_timeout_secs|broken_parity|correctable errors collector|low memory corruption|max timeout of|collision detected'
+  - because: it is a statistic of a live migration
+    match: 'xbzrle.*\boverflow:? \d+'
   - because: a guest that is off answers nobody
     match: '(?:VM|vm) \d+ qmp command failed - (?:VM|vm) \d+ not running'
   - because: the program says itself that it does not matter

@@ -120,7 +120,7 @@ states:
   guest:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to, seen_by: any}
     running: {fields: node basis, seen_by: any}
-    listed: {fields: node, seen_by: any}
+    listed: {fields: node status, seen_by: any}
     error: {fields: node source, seen_by: any}
     unplaced: {fields: node source, seen_by: any}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}

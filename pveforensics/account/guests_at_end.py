@@ -60,13 +60,18 @@ def _state_of_guest(
 def _state_by_listing(index: CaseIndex, guest: str, nodes: Mapping[str, NodeAtEnd]) -> GuestAtEnd:
     """Return the state that command output from the end of the logs shows, if it agrees on one node."""
     listings = index.intervals(f"guest:{guest}", "listed")
+    listings = [each for each in listings if each.start] or listings
     if len(listings) != 1:
         return GuestAtEnd(guest)
     at, node = listings[0].start, listings[0].fields["node"]
-    is_current = at is not None and (index.end is None or index.end.seconds_since(at) <= _LISTING_HOLDS_S)
+    if at is None:  # Undated output may be older than any log.
+        is_current = not any(source.format for source in index.case.sources)
+    else:
+        is_current = index.end is None or index.end.seconds_since(at) <= _LISTING_HOLDS_S
     if not is_current or node not in nodes or nodes[node].is_unavailable:
         return GuestAtEnd(guest)
-    return GuestAtEnd(guest, GuestState.RUNNING, node, None, listings[0].evidence)
+    state = GuestState.STOPPED if listings[0].fields.get("status") == "stopped" else GuestState.RUNNING
+    return GuestAtEnd(guest, state, node, None, listings[0].evidence)
 
 
 def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:

@@ -133,7 +133,13 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     findings = opening.view.group if opening.view else opening.findings
     moments = [failure_time(each) or each.end for each in findings] + [row.at for row in opening.story]
     start_of_incident = opening.view.start if opening.view else None
-    return min(filter(None, moments), default=start_of_incident or index.end)
+    return min(filter(None, moments), default=start_of_incident or index.end or _time_of_collection(index))
+
+
+def _time_of_collection(index: CaseIndex) -> Instant | None:
+    """Return the latest time at which command output lists a node or guest."""
+    listed = (each.start for each in index.case.history.intervals if each.state == "listed" and each.start)
+    return max(listed, key=lambda moment: moment.us, default=None)
 
 
 def _key_facts(index: CaseIndex, lead: _IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:

@@ -171,16 +171,25 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     if not any(source.format for source in case.sources):
         limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
         return Opening((_NO_FAILURE, limit), Status.NO_FAILURE)
-    # A file that is both a log and command output has two entries.
-    by_path = group_by_key((source.path, source.lines) for source in case.sources)
+    # Only logs have a format. A file that holds several logs has an entry for each.
+    logs = [source for source in case.sources if source.format]
+    by_path = group_by_key((source.path, source.lines) for source in logs)
     lines = sum(map(max, by_path.values()))
-    nodes = [node.name for node in case.nodes if node.in_bundle and node.name != UNKNOWN_NODE]
-    scope = f" in {count_words(lines, 'line')}"
+    nodes = _nodes_with_logs(case)
+    scope = f" in {count_words(lines, 'log line')}"
     if nodes:
         scope += f" from {list_nodes(nodes, index.count_nodes())}"
     if {each.path for each in case.not_read if each.damage} & {source.path for source in case.sources}:
         scope += ", as far as they could be read"
     return _with_rollback(index, times, (_NO_FAILURE, Phrase(f"{scope}.")))
+
+
+def _nodes_with_logs(case: Case) -> list[str]:
+    """Return the nodes that have a log of their own, or lines in a log of several nodes."""
+    owners = {source.path: source.node for source in case.sources if source.format}
+    writers = {event.node for event in case.events if any(line.path in owners for line in event.evidence)}
+    logged = writers.union(owners.values()) - {UNKNOWN_NODE}
+    return [node.name for node in case.nodes if node.in_bundle and node.name in logged]
 
 
 def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:

@@ -24,6 +24,7 @@ _CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as
 _GENERAL_COMPONENTS = ("", "cluster")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
 _ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
+_ONLY_COMMAND_OUTPUT = "Only command output was checked, which shows the state at the time of collection"
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
 
@@ -75,7 +76,16 @@ def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matc
         return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
     if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(_TABLES["task_checks"].get(rule.id, ()), run.index):
         return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
-    return tuple(checks)
+    return tuple(_credit_command_output(check, run.index) for check in checks)
+
+
+def _credit_command_output(check: Check, index: FactIndex) -> Check:
+    """A check did run for a node whose command output is its subject, although it cannot pass without the log."""
+    kinds = _TABLES["output_checks"].get(check.rule, ())
+    has_output = any(check.node in index.snapshots.by_node(kind) for kind in kinds)
+    if check.outcome is Outcome.COULD_NOT_CHECK and has_output:
+        return Check(check.rule, Outcome.NOT_APPLICABLE, _ONLY_COMMAND_OUTPUT, check.node)
+    return check
 
 
 def _is_in_logs(clause: Clause, index: FactIndex) -> bool:

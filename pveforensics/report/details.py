@@ -99,17 +99,24 @@ def checks_passed(report: ReportContent) -> Fold:
     clear = (check for check in report.doc.checks if check.outcome == "clear")
     # A check whose exception has no name appears only under "Checks not run".
     checks = [check for check in clear if {"", UNKNOWN_NODE}.isdisjoint(not_run.get(check.rule, ()))]
-    by_exception = group_by_key((join_names(sort_names(not_run.get(each.rule, ())), None), each) for each in checks)
-    rows = [Row(f"{name}:", names) for name, names in _checks_by_class(by_exception.pop("", []))]
-    rows += (
-        Row(f"Not run for {nodes}, and passed for the other nodes:", items=_list_by_class(members))
-        for nodes, members in sorted(by_exception.items())
-    )
-    result = f"{_count_checks(checks)} found nothing in the files provided"
-    if partial := sum(map(len, by_exception.values())):
+    by_scope = group_by_key((_scope_of_pass(each, not_run.get(each.rule, ())), each) for each in checks)
+    rows = [
+        Row(scope, items=_list_by_class(members))
+        for scope, members in sorted(by_scope.items(), key=lambda pair: (-len(pair[1]), pair[0]))
+    ]
+    result = f"{_count_checks(checks)} found nothing in the files named below"
+    if partial := sum(each.rule in not_run for each in checks):
         result += f"; {partial} of them could not be run for every node"
     limit = Row(text="A passed check means only that the messages or settings that it looks for were not found.")
     return Fold("checks-passed", "Checks passed", result, [limit, *rows] if rows else [])
+
+
+def _scope_of_pass(check: schema.Check, not_run: Iterable[str]) -> str:
+    """Return where a check searched, because another file may show the problem."""
+    searched = check.reason.rstrip(".").replace("Not found in", "These checks found nothing in", 1)
+    if nodes := join_names(sort_names(not_run), None):
+        return f"Not run for {nodes}. {searched}:"
+    return f"{searched}:"
 
 
 def checks_not_run(report: ReportContent) -> Fold:
@@ -121,9 +128,8 @@ def checks_not_run(report: ReportContent) -> Fold:
         Row(f"{reason.rstrip('.')}.", items=_list_by_class(members))
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
-    return Fold(
-        "checks-not-run", "Checks not run", f"{_count_checks(checks)} could not be run, or not for every node", rows
-    )
+    result = f"{_count_checks(checks)} could not be run, or not for every node"
+    return Fold("checks-not-run", "Checks not run", result, rows)
 
 
 def _count_checks(checks: Iterable[schema.Check]) -> str:

@@ -101,6 +101,7 @@
     any:
       - {state: node.network_trouble, where: {explained_by: ""}, on: any, between: [line.at - 30s, line.at + 30s]}
       - {absence: {any: [{state: node.ended, where: {manner: clean}, on: other, between: [line.at - 60s, line.at + 60s]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 5s]}]}, coverage: best_effort}
+      - {state: node.unreachable, where: {manner: vanished}, on: any, between: [line.at, line.at + 30s]}
   text: "corosync reported a link as down"
   why: "A node had left the cluster cleanly or was shutting down at about that time. The links to such a node are expected to go down."
   examples:
@@ -128,6 +129,7 @@
     any:
       - {state: node.network_trouble, where: {explained_by: ""}, on: any, between: [line.at - 30s, line.at + 30s]}
       - {absence: {any: [{state: node.ended, where: {manner: clean}, on: other, between: [line.at - 60s, line.at + 60s]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [line.at - 60s, line.at + 5s]}]}, coverage: best_effort}
+      - {state: node.unreachable, where: {manner: vanished}, on: any, between: [line.at, line.at + 30s]}
       - {event: [corosync_started, knet_link_configured], on: same, between: [line.at - 60s, line.at]}
   text: "corosync reported a host without active links"
   why: "A node had left the cluster cleanly or was shutting down at about that time. The links to such a node are expected to go down."

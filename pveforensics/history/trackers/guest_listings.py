@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
@@ -44,6 +45,17 @@ def dated_listings(view: TimelineIndex) -> Iterator[GuestWord]:
     for (guest, node), (dump, row) in _listed_as_running(view).items():
         if dump.at is not None:
             yield GuestWord(dump.at, guest, "seen", node, evidence=lines_of_rows(dump, row))
+
+
+def undated_listings(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield `guest:<sid>` listed, without a time, for each guest on which all undated guest lists agree."""
+    listings = group_by_key((guest, (dump, row)) for guest, dump, row in _listed_guests(view))
+    for guest, rows in listings.items():
+        dump, row = rows[0]
+        is_unanimous = len({(each.node, line.get("status")) for each, line in rows}) == 1
+        if is_unanimous and dump.at is None and row.get("status") in ("running", "stopped"):
+            fields = {"node": dump.node, "status": row["status"]}
+            yield Interval(f"guest:{guest}", "listed", None, None, fields, lines_of_rows(dump, row))
 
 
 @remembered

@@ -7,6 +7,7 @@ from msgspec import Struct
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import GuestWord
+from pveforensics.history.trackers.guest_listings import undated_listings
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Interval
 from pveforensics.timebase import SECOND, Instant
@@ -109,6 +110,7 @@ def listed_at_end(
         if is_latest and not _has_node_ended(view, listing.node, listing.at):
             fields = {"node": listing.node}
             yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
+    yield from undated_listings(view)
 
 
 def _changes_after(start: GuestWord, changes: Sequence[GuestWord]) -> Sequence[GuestWord]:

@@ -15,7 +15,7 @@ severity_reason: "Ceph, logins and scheduled jobs depend on synchronized clocks"
 criticality_when:
   - {to: info, because: "the clock was corrected within minutes of a boot", when: {state: clock.stepped, where: {at_boot: "yes"}, on: same, between: [off.end - 1s, off.end + 1s]}}
 confidence: 0.9
-check: "Clock offset between nodes"
+check: "Clock offsets of more than 30 s between nodes"
 component: cluster
 per: node
 find:

@@ -19,7 +19,7 @@ look:
 hold: []
 press: []
 why: |
-  Only a node's own log shows why it left the cluster. The other nodes can only report that it was unreachable.
+  Most problems of a node are recorded only in its own system log.
 not_to_confuse: []
 references: []
 examples:

@@ -6,7 +6,7 @@ headline:
   subject: "HA"
   says: "could not fence {failed.fields.node} with any fence device"
   reason: "all fence devices for {failed.fields.node} failed"
-check: "Hardware fence devices"
+check: "Failures of hardware fence devices"
 component: ha
 course: event
 criticality: high

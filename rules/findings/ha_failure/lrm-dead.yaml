@@ -10,7 +10,7 @@ headline:
   because: "[[pve-ha-lrm is {dead.fields.startup}]]"
   consequence: "HA does not manage the guests on that node."
   reason: "the HA agent[[ on {elsewhere}]] stopped working"
-check: "HA agent (LRM) status"
+check: "Dead HA agents (LRM)"
 component: ha
 course: fault
 criticality: high

@@ -6,7 +6,7 @@ headline:
   subject: "{guests}"
   says: "could not be migrated by HA"
   detail: "[[{place.fields.why}]]"
-check: "HA migrations"
+check: "Failed HA migrations"
 component: ha
 course: event
 impact: {effect: unknown, text: "HA migration failed"}

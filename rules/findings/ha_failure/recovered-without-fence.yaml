@@ -12,7 +12,7 @@ headline:
   because: "the watchdog did not reset {twice.fields.other}"
   consequence: "Disks on shared storage may be corrupted."
   weight: 40
-check: "Fencing before HA recovery"
+check: "HA recovery without fencing"
 component: ha
 course: outage
 impact: {effect: unknown, text: "Ran on two nodes at once"}

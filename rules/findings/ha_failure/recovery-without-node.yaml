@@ -7,7 +7,7 @@ headline:
   says: "could not be recovered by HA"
   because: "no eligible node was available"
   reason: "HA found no recovery node"
-check: "HA recovery nodes"
+check: "HA recoveries without a target node"
 component: ha
 course: event
 impact: {effect: down, text: "No recovery node"}

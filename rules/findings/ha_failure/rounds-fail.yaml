@@ -9,7 +9,7 @@ headline:
   now: "are failing"
   detail: "{fails.quote}"
   reason: "the HA services[[ on {elsewhere}]] failed repeatedly"
-check: "HA service errors"
+check: "Repeated internal errors of the HA services"
 component: ha
 course: fault
 intermittent: true

@@ -6,7 +6,7 @@ headline:
   subject: "{guests}"
   says: "could not be started by HA"
   reason: "HA could not start {guests}"
-check: "HA guest starts"
+check: "Failed HA guest starts"
 component: ha
 course: event
 impact: {effect: down, text: "HA could not start it"}

@@ -6,7 +6,7 @@ headline:
   subject: "{guests}"
   says: "could not be stopped by HA"
   reason: "HA could not stop {guests}"
-check: "HA guest stops"
+check: "Failed HA guest stops"
 component: ha
 course: event
 impact: {effect: unknown, text: "HA could not stop it"}

@@ -11,7 +11,7 @@ headline:
   now_many: "are stuck in the HA state queued"
   because: "HA has no master"
   weight: 30
-check: "HA master"
+check: "HA services stuck in the queued state"
 component: ha
 course: fault
 impact: {effect: unknown, text: "Queued in HA"}

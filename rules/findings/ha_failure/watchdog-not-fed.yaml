@@ -7,7 +7,7 @@ headline:
   many: "stopped updating their watchdogs"
   consequence: "It is unknown whether a reset followed."
   reason: "watchdog updates[[ on {elsewhere}]] stopped"
-check: "Watchdog updates"
+check: "Failed watchdog updates"
 course: event
 criticality: high
 severity_reason: "an armed watchdog that is not updated resets the node"

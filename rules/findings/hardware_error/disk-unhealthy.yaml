@@ -23,7 +23,7 @@ criticality_when:
   - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, worn, hot, silent]}, on: same}}
   - {to: low, because: "only error counters have risen", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
 confidence: 0.95
-check: "Disk health (SMART)"
+check: "Failing disk health (SMART)"
 per: node
 merge: 1d
 find:

@@ -13,7 +13,7 @@ intermittent: true
 criticality: high
 severity_reason: "uncorrected PCIe errors can take a device offline or crash the node"
 confidence: 0.9
-check: "PCIe bus errors"
+check: "Serious or repeated PCIe bus errors"
 per: node
 merge: 1h
 criticality_when:

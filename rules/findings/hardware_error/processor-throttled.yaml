@@ -13,7 +13,7 @@ intermittent: true
 criticality: low
 severity_reason: "throttling protects the CPU, but slows the node down"
 confidence: 0.9
-check: "CPU thermal throttling"
+check: "Sustained CPU thermal throttling"
 per: node
 merge: 1d
 find:

@@ -2,7 +2,7 @@ id: ha-hears-nothing
 class: misconfiguration
 title: "The HA status of {node} is stale"
 summary: "The last status that the LRM of {node} wrote is outdated: `{silent.quote}`. Either the node is unreachable or its LRM is not running."
-check: "Stale LRM status without a node failure"
+check: "Messages about stale LRM status without a node failure"
 component: ha
 course: fault
 headline:

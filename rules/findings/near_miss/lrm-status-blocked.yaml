@@ -1,6 +1,6 @@
 id: lrm-status-blocked
 class: near_miss
-check: "LRM status updates"
+check: "Failed LRM status updates"
 component: ha
 title: "The LRM[[ on {node}]] could not write its status"
 summary: "The LRM[[ on {node}]] reported[[ at {block.at}]] that it could not write its status to /etc/pve. The same fault can block the renewal of the HA lock."

@@ -1,6 +1,6 @@
 id: round-near-the-limit
 class: near_miss
-check: "Duration of HA loops"
+check: "HA loops of 45 s or more"
 component: ha
 title: "An HA loop[[ on {node}]] took {slow.fields.seconds} s"
 summary: "HA[[ on {node}]] reported[[ at {slow.at}]] that one loop took {slow.fields.seconds} s. The watchdog is updated once per loop and expires after 60 s."

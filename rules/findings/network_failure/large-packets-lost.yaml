@@ -1,6 +1,6 @@
 id: large-packets-lost
 class: network_failure
-check: "Path MTU changes on corosync links"
+check: "Path MTU drops below 1000 bytes on corosync links"
 component: cluster
 title: "The path MTU between {node} and another node dropped"
 summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]]."

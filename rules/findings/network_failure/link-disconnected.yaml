@@ -1,6 +1,6 @@
 id: link-disconnected
 class: network_failure
-check: "Corosync link status"
+check: "Disconnected corosync links"
 component: cluster
 title: "{node} had disconnected corosync links"
 summary: "The output of `corosync-cfgtool`[[ on {node}]] shows at least one link to another node as disconnected. That output does not show when the link was lost, or whether the link or the other node failed."

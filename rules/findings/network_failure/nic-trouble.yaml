@@ -1,6 +1,6 @@
 id: nic-trouble
 class: network_failure
-check: "NIC link state"
+check: "NIC link losses that affected corosync"
 title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
 summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The first error was logged at {trouble.start}.]][[ {trouble.fields.closed_by}]]"
 phrases:

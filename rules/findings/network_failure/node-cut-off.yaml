@@ -1,6 +1,6 @@
 id: node-cut-off
 class: network_failure
-check: "Corosync connectivity of each node"
+check: "Nodes cut off from corosync"
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
 summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"

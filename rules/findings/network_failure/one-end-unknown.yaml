@@ -1,6 +1,6 @@
 id: one-end-unknown
 class: network_failure
-check: "Corosync connectivity between pairs of nodes"
+check: "Lost corosync connections between pairs of nodes"
 component: cluster
 title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
 summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"

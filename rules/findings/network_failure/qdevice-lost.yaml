@@ -1,6 +1,6 @@
 id: qdevice-lost
 class: network_failure
-check: "QDevice connectivity"
+check: "Lost QDevice connections"
 component: qdevice
 title: "{node} lost contact with the QDevice"
 summary: "{node} lost contact with the QDevice[[ at least {lost.fields.repeated} times]].[[ The first error was logged at {lost.start}.]][[ Errors were still being logged at {lost.end}.]]"

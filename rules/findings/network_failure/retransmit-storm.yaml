@@ -1,6 +1,6 @@
 id: retransmit-storm
 class: network_failure
-check: "Corosync retransmits"
+check: "Corosync retransmit storms"
 component: cluster
 title: "Corosync[[ on {trouble.fields.reporter_names}]] logged repeated retransmits"
 summary: "Corosync[[ on {trouble.fields.reporter_names}]] repeatedly logged retransmit lists.[[ The errors were logged from {trouble.start} to {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault."

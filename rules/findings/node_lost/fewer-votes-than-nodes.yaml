@@ -1,6 +1,6 @@
 id: fewer-votes-than-nodes
 class: node_lost
-check: "Votes present in the cluster"
+check: "Missing votes in the cluster status"
 component: cluster
 title: "{seen.fields.count} missing from the cluster"
 summary: "{seen.fields.count} missing from the cluster[[ at {seen.start}]]. `pvecm status`[[ on {node}]] counts {seen.fields.votes} of {seen.fields.expected} votes[[, and {seen.fields.needed} are needed]]. That output does not show when or why the votes were lost."

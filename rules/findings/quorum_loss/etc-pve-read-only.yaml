@@ -1,6 +1,6 @@
 id: etc-pve-read-only
 class: quorum_loss
-check: "Write access to /etc/pve"
+check: "Refused writes to /etc/pve"
 title: "/etc/pve[[ on {node}]] was not writable"
 summary: "/etc/pve[[ on {node}]] was not writable[[ at {refused.start}]]: “{refused.quote}”. This usually means that the node had no quorum."
 headline:

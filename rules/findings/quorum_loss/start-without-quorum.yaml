@@ -1,6 +1,6 @@
 id: start-without-quorum
 class: quorum_loss
-check: "Quorum after startup"
+check: "No quorum for 60 s or more after startup"
 component: cluster
 title: "{nodes} started without quorum"
 summary: "Corosync started on {nodes}[[ at {loss.start}]] without quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The network configuration of {port.fields.iface} could not be applied: {port.fields.detail}.]][[ At {address.at}, a link address in corosync.conf had changed from {address.fields.before} to {address.fields.after}.]]"

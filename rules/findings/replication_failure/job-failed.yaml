@@ -7,7 +7,7 @@ headline:
   says: "failed"
   since: "has been failing"
   now: "is failing"
-check: "Replication jobs"
+check: "Failed replication runs"
 component: replication
 course: fault
 intermittent: {count: {above: 1}}

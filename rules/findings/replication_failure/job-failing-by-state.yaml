@@ -8,7 +8,7 @@ headline:
   since: "has not succeeded"
   now: "is failing"
   detail: "[[{job.fields.error}]]"
-check: "Replication job status"
+check: "Failures in the replication job status"
 component: replication
 course: fault
 impact: {effect: unknown, text: "Replication is failing"}

@@ -8,7 +8,7 @@ headline:
   since: "has not been updated"
   now: "is {job.fields.age} behind"
   consequence: "Replication is {job.fields.age} behind."
-check: "Replica age"
+check: "Overdue replication jobs"
 component: replication
 course: fault
 impact: {effect: unknown, text: "Replica is outdated"}

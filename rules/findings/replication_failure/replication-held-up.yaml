@@ -8,7 +8,7 @@ headline:
   since: "has been blocked"
   now: "is blocked"
   because: "an earlier run held the replication lock"
-check: "Replication scheduler lock"
+check: "Persistent waits for the replication scheduler lock"
 component: replication
 course: fault
 intermittent: true

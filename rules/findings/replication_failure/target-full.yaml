@@ -8,7 +8,7 @@ headline:
   since: "has been failing"
   now: "is failing"
   because: "the storage on the target ran out of space"
-check: "Free space on replication targets"
+check: "Replication runs that failed for lack of space"
 component: replication
 course: fault
 intermittent: {count: {above: 1}}

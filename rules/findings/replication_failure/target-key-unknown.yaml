@@ -8,7 +8,7 @@ headline:
   since: "has been failing"
   now: "is failing"
   because: "SSH key verification failed"
-check: "SSH keys of replication targets"
+check: "Replication runs that failed on an SSH key"
 component: replication
 course: fault
 intermittent: {count: {above: 1}}

@@ -6,7 +6,7 @@ headline:
   subject: "A disk transfer[[ from {node}]]"
   says: "failed"
   detail: "{broken.quote}"
-check: "Disk transfers between nodes"
+check: "Failed disk transfers between nodes"
 course: event
 criticality: low
 severity_reason: "a failed transfer leaves the source disk unchanged"

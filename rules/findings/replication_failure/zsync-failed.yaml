@@ -5,7 +5,7 @@ summary: "pve-zsync[[ on {node}]] could not replicate {job.fields.source}[[ at {
 headline:
   subject: "The pve-zsync job {job.fields.name} for {job.fields.source}"
   says: "failed"
-check: "pve-zsync jobs"
+check: "Failed pve-zsync jobs"
 component: zfs
 course: event
 criticality: low

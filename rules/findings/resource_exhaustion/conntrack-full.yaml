@@ -8,7 +8,7 @@ headline:
   says: "dropped new network connections"
   because: "the connection tracking table was full"
   reason: "the connection tracking table[[ on {elsewhere}]] was full"
-check: "Connection tracking table usage"
+check: "Full connection tracking table"
 criticality: high
 severity_reason: "new connections of guests, storage and the cluster can fail"
 confidence: 0.97

@@ -11,7 +11,7 @@ headline:
 phrases:
   kill.fields.guest: {"": "A {kill.fields.place}"}
 impact: {effect: unknown, text: "Process terminated by the OOM killer"}
-check: "Memory limits of guests and services"
+check: "OOM kills at the memory limit of a guest or service"
 criticality: low
 severity_reason: "the OOM killer acted only inside one guest or service"
 confidence: 0.95

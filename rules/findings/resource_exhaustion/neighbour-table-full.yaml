@@ -8,7 +8,7 @@ headline:
   says: "had a neighbor table (ARP cache) overflow"
   many: "had neighbor table (ARP cache) overflows"
   reason: "the neighbor table[[ on {elsewhere}]] overflowed"
-check: "Neighbor table usage"
+check: "Neighbor table overflows"
 criticality: medium
 severity_reason: "connections to addresses that do not fit into the table fail"
 confidence: 0.95

@@ -9,7 +9,7 @@ headline:
   since: "has been full"
   now: "is full"
   reason: "the root file system[[ on {elsewhere}]] was full"
-check: "Root file system usage"
+check: "Root file system usage of 100% in df"
 criticality: high
 severity_reason: "pmxcfs, logs and locks need free space on the root file system"
 confidence: 0.95

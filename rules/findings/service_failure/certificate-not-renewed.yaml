@@ -2,7 +2,7 @@ id: certificate-not-renewed
 class: service_failure
 title: "The certificate[[ of {node}]] could not be renewed"
 summary: "The daily update[[ on {node}]] failed to check or renew the certificate[[ at {error.start}]]: “{error.quote}”."
-check: "Certificate renewal"
+check: "Failed certificate renewals"
 course: fault
 headline:
   subject: "Certificate renewal[[ on {node}]]"

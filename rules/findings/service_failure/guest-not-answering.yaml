@@ -16,7 +16,7 @@ headline:
 phrases:
   guests: {"": "A virtual machine"}
 impact: {effect: hung, text: "Unresponsive (QMP commands timed out)"}
-check: "VM responses to QMP commands"
+check: "VMs that did not respond to QMP commands"
 criticality: low
 severity_reason: "a QMP timeout on its own shows a problem with a VM, not with the node"
 confidence: 0.8

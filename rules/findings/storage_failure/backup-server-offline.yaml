@@ -12,7 +12,7 @@ headline:
   nodes_after: on
   reason: "the backup server[[ {store.fields.ids}]] became unavailable"
 impact: {effect: unknown, text: "Disk on the unavailable storage"}
-check: "Backup server availability"
+check: "Offline backup servers"
 component: pbs
 criticality: low
 severity_reason: "backups to this storage fail while it is unavailable"

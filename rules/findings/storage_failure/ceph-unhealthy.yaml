@@ -39,7 +39,7 @@ phrases:
     no_quorum: "its monitors had no quorum"
 impact: {effect: unknown, text: "Disk on the blocked Ceph storage"}
 proof: [blocked, health]
-check: "Ceph health"
+check: "Ceph health problems outside planned work"
 component: ceph
 criticality: high
 severity_reason: "slow operations, damaged data and CephFS failures can stall guest I/O"

@@ -18,7 +18,7 @@ phrases:
     last_message: "The last error was logged at {store.end}."
     boot_end: "No recovery was detected in the log of that boot."
 impact: {effect: unknown, text: "Disk on the unreachable Ceph storage"}
-check: "Ceph client connections"
+check: "Repeated Ceph client connection failures"
 component: ceph
 criticality: high
 severity_reason: "guests with disks on Ceph can hang while their node cannot reach it"

@@ -18,7 +18,7 @@ phrases:
     boot_end: "The logs do not show a repair before the node went down."
   store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", "": "degraded"}
 impact: {effect: unknown, text: "Disk on the affected pool"}
-check: "ZFS pool redundancy"
+check: "Degraded ZFS pools"
 component: zfs
 criticality: medium
 severity_reason: "a further disk failure can cause data loss"

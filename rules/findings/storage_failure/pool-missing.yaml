@@ -13,7 +13,7 @@ headline:
   consequence: "Guests with disks on it cannot start while it is not imported."
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was missing"
 impact: {effect: unknown, text: "Disk on the missing pool"}
-check: "ZFS pool imports"
+check: "Failed ZFS pool imports"
 component: zfs
 criticality: high
 severity_reason: "guests with disks on a missing pool cannot start"

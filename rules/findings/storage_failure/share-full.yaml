@@ -11,7 +11,7 @@ headline:
   nodes_after: on
   reason: "storage {store.fields.storage} ran out of space"
 impact: {effect: unknown, text: "Disk on the full storage"}
-check: "Free space on storages"
+check: "Full storages"
 criticality: low
 severity_reason: "writes to this storage fail, but no guest disk is known to be on it"
 criticality_when:

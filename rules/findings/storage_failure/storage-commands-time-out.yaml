@@ -12,7 +12,7 @@ headline:
   nodes_after: on
   reason: "storage commands[[ on {elsewhere}]] timed out"
 impact: {effect: unknown, text: "Disk on the slow storage"}
-check: "Storage command timeouts"
+check: "Repeated storage command timeouts"
 criticality: low
 severity_reason: "the timeouts affect status queries and tasks, and do not show that guest I/O failed"
 confidence: 0.8

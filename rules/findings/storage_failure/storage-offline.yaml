@@ -16,7 +16,7 @@ phrases:
   store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
 impact: {effect: unknown, text: "Disk on the offline storage"}
-check: "Storage availability"
+check: "Offline storages of other types"
 criticality: medium
 severity_reason: "guests, backups and other tasks cannot use an offline storage"
 criticality_when:

@@ -15,7 +15,7 @@ phrases:
   store.fields.storage: {LVM: "(unnamed)"}
   store.fields.how: {damaged: "damaged metadata", readonly: "read-only metadata"}
 impact: {effect: unknown, text: "Disk on the failed thin pool"}
-check: "Thin pool metadata integrity"
+check: "Damaged or read-only thin pools"
 component: lvm
 criticality: catastrophic
 severity_reason: "every disk in a thin pool depends on its metadata"

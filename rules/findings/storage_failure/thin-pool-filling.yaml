@@ -9,7 +9,7 @@ headline:
   since: "has been nearly full ({fill.fields.what} {fill.fields.percent}%)"
   now: "is nearly full ({fill.fields.what} {fill.fields.percent}%)"
   reason: "thin pool {fill.fields.pool}[[ on {elsewhere}]] was nearly full"
-check: "Thin pool usage warnings"
+check: "Thin pool usage warnings of 90% or more"
 component: lvm
 criticality: medium
 severity_reason: "writes that need new blocks hang or fail once the pool is full"

@@ -14,7 +14,7 @@ headline:
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
 impact: {effect: unknown, text: "Affected by the full thin pool"}
-check: "Thin pool data space"
+check: "Thin pools out of data space"
 component: lvm
 criticality: catastrophic
 severity_reason: "writes that need new blocks hang or fail for all guests on the pool"

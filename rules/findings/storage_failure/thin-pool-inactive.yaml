@@ -1,19 +1,19 @@
 id: thin-pool-inactive
 class: storage_failure
-title: "Thin pool {store.fields.storage}[[ on {node}]] was not active"
-summary: "LVM thin pool {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+title: "LVM-thin storage {store.fields.storage}[[ on {node}]] was not active"
+summary: "LVM-thin storage {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
-  subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
+  subject: "LVM-thin storage {store.fields.storage}[[ on {node}]]"
   says: "was not active"
   since: "has been inactive"
   now: "is not active"
-  reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] was not active"
-impact: {effect: unknown, text: "Disk on the inactive thin pool"}
-check: "Thin pool activation"
+  reason: "LVM-thin storage {store.fields.storage}[[ on {elsewhere}]] was not active"
+impact: {effect: unknown, text: "Disk on the inactive LVM-thin storage"}
+check: "Inactive LVM-thin storages"
 component: lvm
 criticality: high
-severity_reason: "guests with disks in an inactive pool cannot start"
+severity_reason: "guests with disks on an inactive storage cannot start"
 confidence: 0.9
 per: node
 merge: 1h
@@ -22,15 +22,15 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "Check why the pool was not activated"
+  - text: "Check whether the thin pool is active"
     on: "{node}"
     command: "lvs -a; journalctl -b -t lvm --no-pager | tail -n 50"
     expect: "no activation errors. `Manual repair required` indicates damaged metadata. If a subvolume is reported as active, deactivate it first."
 hold: []
 press:
-  - text: "Activate the pool with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
+  - text: "If the thin pool is inactive, activate it with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
 why: |
-  Guests with disks in a thin pool cannot start until the pool is active.
+  Guests with disks on an LVM-thin storage cannot start until both the storage and its thin pool are active.
 not_to_confuse:
   - "A pool in a volume group that is not meant to be active on this node."
 references:

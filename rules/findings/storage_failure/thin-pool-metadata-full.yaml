@@ -14,7 +14,7 @@ headline:
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
 impact: {effect: unknown, text: "Affected by the full thin pool"}
-check: "Thin pool metadata space"
+check: "Thin pools out of metadata space"
 component: lvm
 criticality: catastrophic
 severity_reason: "a pool without metadata space cannot allocate blocks for any guest"

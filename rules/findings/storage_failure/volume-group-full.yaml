@@ -10,7 +10,7 @@ headline:
   reason: "volume group {store.fields.storage}[[ on {elsewhere}]] had too little free space"
 impact: {effect: unknown, text: "Task failed"}
 proof: [store, task]
-check: "Free space in volume groups"
+check: "Full volume groups"
 component: lvm
 criticality: low
 severity_reason: "existing volumes keep working, and only new or larger ones are refused"

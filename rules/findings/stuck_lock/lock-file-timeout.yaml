@@ -8,7 +8,7 @@ headline:
   subject: "Several actions[[ on {node}]]"
   says: "timed out waiting for a lock file"
   detail: "[[{lock.fields.file}]]"
-check: "Lock file timeouts"
+check: "Repeated lock file timeouts"
 criticality: low
 severity_reason: "a lock timeout affects only the actions that need the lock"
 confidence: 0.8

@@ -6,7 +6,7 @@ headline:
   subject: "A backup[[ of {begun.fields.gtype}/{begun.fields.vmid}]][[ to {begun.fields.store}]]"
   says: "failed on the backup server"
   detail: "[[{refused.fields.reason}]]"
-check: "Backups on Proxmox Backup Server"
+check: "Failed backups on Proxmox Backup Server"
 component: pbs
 course: event
 proof: [broken, refused]

@@ -7,7 +7,7 @@ headline:
   says: "was interrupted"
   because: "{node} shut down"
 course: event
-check: "Backups interrupted by a shutdown"
+check: "Backups interrupted by a clean shutdown"
 criticality: info
 severity_reason: "an interrupted backup creates no new restore point"
 confidence: 0.85

@@ -6,7 +6,7 @@ headline:
   subject: "A backup[[ of {guests}]][[ on {node}]]"
   says: "failed"
   detail: "[[{task.fields.reason}]]"
-check: "Backup tasks"
+check: "Failed backup tasks"
 course: event
 impact: {effect: unknown, text: "Backup failed"}
 criticality: low

@@ -7,7 +7,7 @@ headline:
   says: "could not be started[[ on {node}]]"
   because: "[[the file system on {damage.fields.dev} could not be mounted]]"
   detail: "[[{said.fields.reason}]]"
-check: "Container starts"
+check: "Failed container starts"
 course: event
 impact: {effect: down, text: "Start failed"}
 proof: [failed, said, damage]

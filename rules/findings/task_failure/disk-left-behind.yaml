@@ -6,7 +6,7 @@ headline:
   subject: "Disk {left.fields.volume}"
   says: "could not be removed"
   detail: "{left.fields.reason}"
-check: "Disk removal"
+check: "Failed disk removals"
 course: event
 criticality: low
 severity_reason: "a leftover disk only takes up storage space"

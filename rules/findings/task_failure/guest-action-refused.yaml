@@ -6,7 +6,7 @@ headline:
   subject: "A guest operation[[ on {node}]]"
   says: "failed"
   detail: "{refused.quote}"
-check: "Guest operations"
+check: "Refused guest operations"
 course: event
 criticality: low
 severity_reason: "a failed operation affects only that guest"

@@ -6,7 +6,7 @@ headline:
   subject: "The backup of guest {error.fields.vmid}[[ on {node}]]"
   says: "failed"
   detail: "[[{error.fields.reason}]]"
-check: "Backups of individual guests"
+check: "Failed backups of individual guests"
 course: event
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"

@@ -6,7 +6,7 @@ headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
-check: "Guest start tasks"
+check: "Failed guest start tasks"
 course: event
 impact: {effect: unknown, text: "Start failed"}
 phrases:

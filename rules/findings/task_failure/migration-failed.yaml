@@ -6,7 +6,7 @@ headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"
   detail: "[[{task.fields.reason}]]"
-check: "Migration tasks"
+check: "Failed migration tasks"
 course: event
 impact: {effect: unknown, text: "Migration failed"}
 phrases:

@@ -5,7 +5,7 @@ summary: "A notification[[ from {node}]] could not be delivered[[ to {lost.field
 headline:
   subject: "A notification[[ from {node}]]"
   says: "could not be delivered"
-check: "Notification delivery"
+check: "Undelivered notifications"
 course: event
 criticality: low
 severity_reason: "failures can go unnoticed when notifications are not delivered"

@@ -6,7 +6,7 @@ headline:
   subject: "{task.fields.type}[[ of {guests}]]"
   says: "failed[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
-check: "Other tasks"
+check: "Other failed tasks"
 course: event
 impact: {effect: unknown, text: "Task failed"}
 phrases:
