@@ -162,3 +162,10 @@ def test_a_check_is_not_listed_as_not_run_next_to_a_finding_on_its_subject():
 def test_a_task_check_is_not_listed_as_not_run_next_to_such_a_task():
     tasks = facts(event("migration.finished", second=5), coverage=[], nodes=("alpha",))
     assert outcomes(replace(NAMED, id="migration-failed"), tasks) == [Outcome.NOT_APPLICABLE]
+
+
+def test_a_check_has_run_for_a_node_whose_command_output_is_its_subject():
+    rule = replace(NAMED, id="disk-unhealthy")
+    given = facts(coverage=(), snapshots=(Snapshot("disk_health", "alpha", None),))
+    not_run = {check.node for check in checks(rule, given) if check.outcome is Outcome.COULD_NOT_CHECK}
+    assert not_run == {"beta", "gamma"}
