@@ -80,6 +80,11 @@ def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Inte
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
     if row.ongoing or (not has_gaps and _went_down_near_last_sign(view, down)):
         return replace(row, start=down.start, start_bound="about", bound="at_most" if lag_s else "exact")
+    return _with_earliest_start(index, row, down)
+
+
+def _with_earliest_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+    """Start the downtime at the node's last sign of life, which is only approximate if its peers gave it."""
     if _is_dated_by_peers(index, down):
         return replace(row, start=down.start, start_bound="about", bound="at_most")
     return replace(row, start=down.start, start_bound="earliest")
