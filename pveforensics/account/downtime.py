@@ -78,8 +78,11 @@ def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Inte
     if basis == "ha_state" or (lag_s and needs_lower_bound):
         # An isolated node keeps running its guests until its watchdog fires.
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
-    if row.ongoing or (not has_gaps and _went_down_near_last_sign(view, down)):
-        return replace(row, start=down.start, start_bound="about", bound="at_most" if lag_s else "exact")
+    if row.ongoing:
+        return replace(row, start=down.start, start_bound="about")
+    if not has_gaps and _went_down_near_last_sign(view, down):
+        # The watchdog may have fired up to a minute after the last line of the log.
+        return replace(row, start=down.start, start_bound="about", bound="at_most")
     return _with_earliest_start(index, row, down)
 
 

@@ -175,3 +175,11 @@ def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:
     """Return how many incidents at different times are of the same kind as this one, and about the same thing."""
     subject = lead.head.headline.subject
     return len({view.start for view in views if view.kind == lead.kind and view.head.headline.subject == subject})
+
+
+def is_mirror(one: Finding, other: Finding) -> bool:
+    """Return whether two findings tell one lost connection, each from one of its ends."""
+    if one.class_ != "network_failure" or (one.rule, one.start, one.end) != (other.rule, other.start, other.end):
+        return False
+    is_same_line = bool(set(one.proof) & set(other.proof))
+    return is_same_line and not is_same_failure(one, other)

@@ -9,7 +9,7 @@ from pveforensics.account.downtime import downtime_interval
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import Course, Evidence, Finding
+from pveforensics.model import Course, Event, Evidence, Finding
 from pveforensics.timebase import MINUTE, Instant
 
 _FENCE_US = 5 * MINUTE
@@ -22,6 +22,7 @@ _WATCHDOG_EVENTS: dict[str, _Sentences] = {
     "watchdog_expired": ("The watchdog on {} expired", "The watchdogs on {} expired"),
 }
 _LOST_LOCK = ("The LRM on {} reported the loss of its lock", "The LRMs on {} reported the loss of their locks")
+_FENCE_ORDERED = ("The HA manager marked {} for fencing",) * 2
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
 _BOOTED = ("{} was booting", "{} were booting")
@@ -56,6 +57,14 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
     yield from _space_warnings(index, view)
 
 
+def is_fence_known_from_peers(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether only the HA manager reports a fence. Such a finding starts at the loss, not at the fence."""
+    if finding.class_ != "fencing" or any(line.node in finding.nodes for line in finding.proof):
+        return False
+    claims = (claim for node in finding.nodes for claim in index.intervals(f"node:{node}", "fence_claimed"))
+    return any(claim.fields.get("own_log") == "no" and claim.end == finding.end for claim in claims)
+
+
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the first nearfull warning of a Ceph cluster that later filled up."""
     for finding in view.findings:
@@ -81,10 +90,23 @@ class _NodeSteps:
         for kind, sentences in _WATCHDOG_EVENTS.items():
             for event in self.index.events(self.node, kind):
                 yield from self._near_reset(event.at, sentences, event.evidence)
+        for event in self._manager_events("node_fence_acknowledged"):
+            yield from self._at(event.at, _FENCE_CONFIRMED, event.evidence)
+        if not is_fence_known_from_peers(self.index, self.finding):
+            return
+        for event in self._manager_events("crm_node_state_changed"):
+            if event.fields.get("to") == "fence":
+                yield from self._at(event.at, _FENCE_ORDERED, event.evidence)
+
+    def _manager_events(self, kind: str) -> Iterator[Event]:
+        """Yield what the HA manager logged about this end of the node. Without quorum, it may act much later."""
+        last_us = self.ended.us + _FENCE_US
+        if self.finding.end and is_fence_known_from_peers(self.index, self.finding):
+            last_us = self.finding.end.us
         for name in self.index.nodes:
-            for event in self.index.events(name, "node_fence_acknowledged"):
-                if event.fields.get("node") == self.node and event.at and event.at.us >= self.ended.us:
-                    yield from self._near_reset(event.at, _FENCE_CONFIRMED, event.evidence)
+            for event in self.index.events(name, kind):
+                if event.fields.get("node") == self.node and event.at and self.ended.us <= event.at.us <= last_us:
+                    yield event
 
     def comeback(self) -> Iterator[Milestone]:
         """Yield the next boot and the return to the cluster, or what the peers saw of it."""

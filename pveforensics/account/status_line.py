@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, title_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES
-from pveforensics.account.incident_view import is_same_failure, weigh_finding
+from pveforensics.account.incident_view import is_mirror, is_same_failure, weigh_finding
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import AtEnd, Course, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, Status
@@ -85,7 +85,9 @@ def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> lis
 
 
 def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) -> Iterator[str]:
-    for group in groups[:_MOST_FAILURES]:
+    for position, group in enumerate(groups[:_MOST_FAILURES]):
+        if any(is_mirror(group[0], earlier[0]) for earlier in groups[:position]):
+            continue
         clause = write_clause(group, "present", cluster_size)
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):

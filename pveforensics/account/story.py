@@ -7,8 +7,8 @@ from msgspec import Struct
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import describe, nodes_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_risk
-from pveforensics.account.incident_view import IncidentView, is_same_failure
-from pveforensics.account.milestones import Milestone, find_milestones
+from pveforensics.account.incident_view import IncidentView, is_mirror, is_same_failure
+from pveforensics.account.milestones import Milestone, find_milestones, is_fence_known_from_peers
 from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
 from pveforensics.timebase import MINUTE, SECOND, Instant
 from pveforensics.wording import list_guests, list_nodes, start_with_nodes
@@ -60,6 +60,7 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[Sto
 
 def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Iterator[_Entry]:
     findings = [each for each in view.findings if _has_own_time(index, each)]
+    findings = _without_mirrors(findings, (root.id, view.head.id))
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
     starts = [(at, each) for each in findings if (at := failure_time(each) or index.time_of_output(each))]
     for at, group in _simultaneous(starts):
@@ -70,6 +71,16 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         rules_seen.add(kind)
         yield _start_entry(index, at, group, priority)
     yield from _end_entries(index, view, findings)
+
+
+def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> list[Finding]:
+    """Keep one side of each lost connection, preferably the side that the first screen names."""
+    distinct: list[Finding] = []
+    for finding in sorted(findings, key=lambda each: each.id not in leading):
+        if finding.class_ != "network_failure" or not any(is_mirror(finding, each) for each in distinct):
+            distinct.append(finding)
+    ids = {each.id for each in distinct}
+    return [each for each in findings if each.id in ids]
 
 
 def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Finding]) -> Iterator[_Entry]:
@@ -104,6 +115,8 @@ def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
 
 def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     first = group[0]
+    if is_fence_known_from_peers(index, first):
+        return _loss_entry(index, at, group, priority)
     text = describe(group, index.count_nodes())
     lines = index.lines_at(at, _lines_of(group))
     why = ""
@@ -117,8 +130,28 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     elif not lines:
         why = "The time is approximate, and the cited lines may have a different one."
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
-    text += _spread_words(filter(None, map(failure_time, group)))
+    if is_node_end and first.class_ == "fencing":
+        text += _reset_time_words(group, lines)
+    else:
+        text += _spread_words(filter(None, map(failure_time, group)))
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+
+
+def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    """Return the first stage of a fence that only the HA manager reports. The later stages are milestones."""
+    nodes = tuple(nodes_of(group))
+    names = list_nodes(nodes, index.count_nodes()) or "The node"
+    text = start_with_nodes(f"{names} {'were' if len(nodes) > 1 else 'was'} reported as lost")
+    text += _spread_words(filter(None, map(failure_time, group)))
+    lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
+    why = "" if lines else "The time is derived from the cited lines."
+    return _Entry(at, text, group[0], lines or tuple(_lines_of(group)), priority, nodes, why=why)
+
+
+def _reset_time_words(group: Sequence[Finding], lines: Sequence[Evidence]) -> str:
+    """Return how a reset relates to the time of its row. A log can end a minute before the watchdog fires."""
+    is_dated_by_peers = bool(lines) and not any(line.node in nodes_of(group) for line in lines)
+    return " at about this time" if is_dated_by_peers else " at this time or later"
 
 
 def _spread_words(moments: Iterable[Instant]) -> str:
@@ -152,11 +185,21 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         return None
     text = ""
     if first.ending is Ending.RECOVERY:
-        text = write_clause(group, "recovered", index.count_nodes())
+        text = _describe_recovery(index, group)
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
         text = f"Last related message: {describe(group, index.count_nodes())}"
     lines = index.lines_at(at, reversed(_lines_of(group)))
     return _Entry(at, text, first, lines, priority, tuple(nodes_of(group))) if text else None
+
+
+def _describe_recovery(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return the recovery of a group. A finding about several nodes ends when the last of them recovers."""
+    text = write_clause(group, "recovered", index.count_nodes())
+    if not text:
+        return ""
+    if len(group) == 1 and len(group[0].nodes) > 1:
+        return f"{text} by this time"
+    return text + _spread_words(each.end for each in group if each.end)
 
 
 def _milestone_entries(index: CaseIndex, view: IncidentView) -> Iterator[_Entry]:

@@ -23,6 +23,7 @@ ENDS_A_NODE = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost",
 _LOSES_A_NODE = ENDS_A_NODE | {"network_failure", "planned_shutdown"}
 _NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
 _DATA_FIRST = "Complete the steps that prevent data loss first."
+_COROSYNC_QUERIES = ("corosync-cfgtool", "corosync-quorumtool", "pvecm status")
 _MOST_GUESTS_NAMED = 8
 
 
@@ -47,7 +48,21 @@ def write_recovery_steps(
         blocks_guests = is_quorum_missing or any(guest.node == node.name for guest in down)
         remedy = Remedy(_node_text(node), caution=caution, restores="node")
         yield from _node_step(remedy, node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests)
+    yield from _corosync_steps(steps, at_end)
     yield from _guest_steps(down, findings, steps, losses)
+
+
+def _corosync_steps(steps: Sequence[AdvisedStep], at_end: AtEnd) -> Iterator[AdvisedStep]:
+    """Yield a step that starts a stopped corosync, if other steps query it and none of them starts it."""
+    stopped = sort_names(node.name for node in at_end.nodes if node.state is NodeState.CLUSTER_STOPPED)
+    queries = [step for step in steps if step.remedy.command.startswith(_COROSYNC_QUERIES)]
+    is_started = any("start corosync" in step.remedy.command for step in steps)
+    if not stopped or not queries or is_started:
+        return
+    names = join_names(stopped)
+    text = f"Start corosync on {names}, unless it was stopped on purpose. The cluster checks need it to be running"
+    remedy = Remedy(text, command="systemctl start corosync", node=names, restores="node")
+    yield AdvisedStep(remedy, "off", queries[0].findings)
 
 
 def _ids(findings: Sequence[Finding]) -> tuple[str, ...]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from msgspec import Struct, field
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.by_node import group_neighbours, sort_times_by_name
+from pveforensics.history.by_node import group_neighbours, remembered, sort_times_by_name
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -51,7 +51,7 @@ class _NetworkEpisode(Struct):
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """`node:<n>` network_trouble and `node:<n>` paused."""
+    """`node:<n>` network_trouble, `node:<n>` contact_lost and `node:<n>` paused."""
     windows = quorum_windows(view)
     known_losses = _known_losses(view, windows)
     signs = find_network_signs(view)
@@ -59,7 +59,21 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     episodes = [part for episode in _episodes(view, known_losses, signs) for part in _split_off_links(episode)]
     troubles = [_interval(view, known_losses, episode, pauses) for episode in episodes]
     certain = [each for each in troubles if not _may_be_told_twice(view, each, troubles)]
-    return (*(_paused(sign) for sign in signs if sign.kind == "pause"), *certain, *_devices(windows, troubles))
+    paused = (_paused(sign) for sign in signs if sign.kind == "pause")
+    losses = (loss for episode in episodes for loss in _first_loss(view, episode))
+    return (*paused, *certain, *losses, *_devices(windows, troubles))
+
+
+def _first_loss(view: TimelineIndex, episode: _NetworkEpisode) -> Iterator[Interval]:
+    """Yield the first sign that shows a peer as lost. A late token names no node, and one link of two is no loss."""
+    losses = [sign for sign in episode.signs if sign.last_link and any(episode.node in two for two in sign.pairs)]
+    if episode.explained or not losses:
+        return
+    first = min(losses, key=lambda sign: sign.at.us)
+    # A list of the remaining members does not name the lost node, so it is cited last.
+    lists = {line for _, event in view.dated_events(first.reporter, "corosync_sync_members") for line in event.evidence}
+    lines = tuple(sorted(first.evidence, key=lambda line: line in lists))
+    yield Interval(f"node:{episode.node}", "contact_lost", first.at, first.at, {}, lines)
 
 
 def _may_be_told_twice(view: TimelineIndex, trouble: Interval, troubles: Iterable[Interval]) -> bool:
@@ -221,7 +235,13 @@ def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
 def _has_several_links(view: TimelineIndex, signs: list[NetworkSign]) -> bool:
     """Return whether the configuration or the number of a link shows that corosync has a redundant link."""
     numbers = {sign.link.rpartition("/")[2] for sign in signs if sign.link}
-    return view.cluster.links > 1 or bool(numbers - {"0", ALL_LINKS})
+    return view.cluster.links > 1 or _logs_second_link(view) or bool(numbers - {"0", ALL_LINKS})
+
+
+@remembered
+def _logs_second_link(view: TimelineIndex) -> bool:
+    """Return whether any node logged that a link other than link 0 came up."""
+    return any(event.fields.get("link", "0") != "0" for _, event in view.events_of_all("knet_link_up"))
 
 
 def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:

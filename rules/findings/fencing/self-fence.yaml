@@ -44,7 +44,7 @@ press:
   - text: "Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {node}"
     follows_check: true
 later:
-  - text: "Add a redundant corosync link on a separate NIC and switch"
+  - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"
 why: |
   A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60
   seconds, its watchdog resets it, so that the other nodes can safely start its guests. The reset is a protective

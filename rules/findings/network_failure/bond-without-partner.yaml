@@ -31,7 +31,7 @@ press:
   - text: "Check on the switch that the ports of {node} are up and belong to one LACP port channel, and add any that are missing"
     while: lasting
 later:
-  - text: "Add a redundant corosync link on a separate NIC and switch"
+  - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"
     caution: "Do not use a port of the bond. A bond to a single switch fails with that switch."
 why: |
   An 802.3ad bond relies on LACP responses from the switch. Without them, the links stay up but the switch may drop all

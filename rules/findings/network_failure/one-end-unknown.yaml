@@ -35,6 +35,9 @@ intermittent: {repeated: {above: 1}}
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", explained_by: ""}, on: same}
+  - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
+start: lost.start
+proof: [lost, trouble]
 causes:
   - name: network
     cause: network

@@ -3,7 +3,7 @@ class: quorum_loss
 check: "Loss of quorum"
 component: cluster
 title: "{nodes} {loss.fields.opened_by}"
-summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, and does not fence nodes in that state.]][[ QDevice errors had been logged since {device.start}, so its vote was likely missing too.]]"
+summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The members at that time ({forced.fields.members}) had no majority of the configured votes, so the expected votes were likely lowered (`pvecm expected`).]][[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, and does not fence nodes in that state.]][[ QDevice errors had been logged since {device.start}, so its vote was likely missing too.]]"
 phrases:
   loss.fields.opened_by:
     lost: "lost quorum"
@@ -27,7 +27,7 @@ headline:
   since_many: "have had no quorum"
   now: "has no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
   now_many: "have no quorum"
-  recovered: "regained quorum"
+  recovered: "regained quorum[[ without a majority of the configured votes (members: {forced.fields.members})]]"
   because: "[[{failed.fields.unit} failed]]"
   node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
@@ -68,6 +68,7 @@ find:
       - {event: service.failed, where: {unit: corosync.service, result: exit-code}, on: same, between: [loss.start, loss.start]}
       - {absence: {state: service.down, where: {unit: corosync}, on: same, between: [loss.start - 5s, loss.start + 5s]}, coverage: best_effort}
     optional: true
+  - {as: forced, state: node.quorum_forced, on: same, between: [loss.end, loss.end], optional: true}
   - {as: disarmed, state: ha.disarmed, on: any, between: [loss.start, loss.start], optional: true}
   - {as: device, state: qdevice.lost, on: any, between: [loss.start - 60s, loss.start - 60s], optional: true}
 causes:

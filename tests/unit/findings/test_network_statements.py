@@ -84,3 +84,14 @@ def test_restart_loop_of_corosync_costs_quorum_from_its_first_failure(tmp_path):
     ]
     (finding,) = findings_of(tmp_path, "lost-quorum", alpha=lines)
     assert "at 02:03:00" in finding.summary
+
+
+def test_loss_of_a_peer_is_dated_by_the_line_that_names_it_and_told_once(tmp_path):
+    document = document_of(
+        tmp_path,
+        ("02:13:00", "[TOTEM ] A processor failed, forming new configuration."),
+        ("02:13:08", "[TOTEM ] A new membership (1.9d) was formed. Members left: 2"),
+        ("02:13:08", "[TOTEM ] Failed to receive the leave message. failed: 2"),
+    )
+    (row,) = [each for each in document.story if "lost contact" in each.text or "unreachable" in each.text]
+    assert "T02:13:08" in row.at
