@@ -62,7 +62,7 @@ def _corosync_steps(steps: Sequence[AdvisedStep], at_end: AtEnd) -> Iterator[Adv
     names = join_names(stopped)
     text = f"Start corosync on {names}, unless it was stopped on purpose. The cluster checks need it to be running"
     remedy = Remedy(text, command="systemctl start corosync", node=names, restores="node")
-    yield AdvisedStep(remedy, "off", queries[0].findings)
+    yield AdvisedStep(remedy, "off", tuple(dict.fromkeys(key for step in queries for key in step.findings)))
 
 
 def _ids(findings: Sequence[Finding]) -> tuple[str, ...]:
