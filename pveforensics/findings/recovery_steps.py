@@ -48,15 +48,16 @@ def write_recovery_steps(
         blocks_guests = is_quorum_missing or any(guest.node == node.name for guest in down)
         remedy = Remedy(_node_text(node), caution=caution, restores="node")
         yield from _node_step(remedy, node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests)
-    yield from _corosync_steps(steps, at_end)
+    yield from _corosync_steps(findings, steps, at_end)
     yield from _guest_steps(down, findings, steps, losses)
 
 
-def _corosync_steps(steps: Sequence[AdvisedStep], at_end: AtEnd) -> Iterator[AdvisedStep]:
-    """Yield a step that starts a stopped corosync, if other steps query it and none of them starts it."""
+def _corosync_steps(findings: Sequence[Finding], steps: Sequence[AdvisedStep], at_end: AtEnd) -> Iterator[AdvisedStep]:
+    """Yield a step that starts a stopped corosync, if other steps query it and no failure has a step that starts it."""
     stopped = sort_names(node.name for node in at_end.nodes if node.state is NodeState.CLUSTER_STOPPED)
     queries = [step for step in steps if step.remedy.command.startswith(_COROSYNC_QUERIES)]
-    is_started = any("start corosync" in step.remedy.command for step in steps)
+    starting = {key for step in steps if "start corosync" in step.remedy.command for key in step.findings}
+    is_started = any(_is_failure(each) for each in findings if each.id in starting)
     if not stopped or not queries or is_started:
         return
     names = join_names(stopped)
