@@ -191,6 +191,7 @@ class Coverage(Struct, frozen=True):
     is_cut: bool = False
     last_line: Evidence | None = None
     lines: int | None = None
+    is_kernel_only: bool = False
 
 
 class Snapshot(Struct, frozen=True):
@@ -349,6 +350,8 @@ class NodeInfo(Struct, frozen=True):
     last_line: Evidence | None = None
     name_basis: str = ""
     year_sources: tuple[str, ...] = ()
+    logs: tuple["Coverage", ...] = ()
+    """The spans of its log files. A case that was restored from a report has none."""
 
 
 class Group(Struct, frozen=True):

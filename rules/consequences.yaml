@@ -699,6 +699,25 @@
   within: 30d
   because: a guest lock blocks other tasks for that guest
 
+- causes: stuck_lock
+  effects: task_failure
+  cause_rules: [lock-without, guest-locked]
+  effect_rules: [guest-start, container-start, guest-action, migration-failed]
+  shared: guest
+  within: 5s
+  logged_late: 5s
+  because: a guest lock blocks other tasks for that guest
+
+- causes: service_failure
+  effects: service_failure
+  cause_rules: perl-modules
+  effect_rules: reload-
+  shared: same
+  within: 10s
+  logged_late: 2s
+  only_related: true
+  because: a daemon cannot reload while its Perl modules fail to compile
+
 - causes: task_failure
   effects: stuck_lock
   cause_rules: [backup-, guest-backup, migration-]

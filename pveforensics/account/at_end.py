@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.case_index import CURRENT_US, CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, POSSIBLE, is_failure
 from pveforensics.account.guests_at_end import find_guests_at_end
 from pveforensics.account.nodes_at_end import find_nodes_at_end
@@ -38,12 +38,26 @@ def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]
     if finding.start is None:
         return False
     observers = {line.node for line in finding.evidence} & nodes.keys()
-    return any(_is_still_observing(index, nodes[name]) for name in observers)
+    return any(_is_still_observing(index, nodes[name]) and _would_log_end(index, finding, name) for name in observers)
 
 
 def _is_still_observing(index: CaseIndex, node: NodeAtEnd) -> bool:
     is_running = node.state in (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
     return is_running and index.has_current_log(node.name)
+
+
+def _would_log_end(index: CaseIndex, finding: Finding, node: str) -> bool:
+    """Return whether a complete system log, or a log of the programs that report the failure, is current."""
+    logs = index.nodes[node].logs
+    if not logs or index.end is None:
+        return True
+    current = [log for log in logs if index.end.us - log.end.us < CURRENT_US]
+    cited = {line.path for line in finding.evidence}
+    reporters = {program for log in logs if log.path in cited for program in log.programs}
+    if finding.class_ == "service_failure":
+        reporters.discard("kernel")  # The kernel logs the crash of a service, but not its next start.
+        current = [log for log in current if not log.is_kernel_only]
+    return any(log.whole or log.path in cited or log.programs & reporters for log in current)
 
 
 def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> Iterator[Finding]:

@@ -34,6 +34,12 @@ def failure_time(finding: Finding) -> Instant | None:
     return finding.start
 
 
+def has_only_task_start(finding: Finding) -> bool:
+    """Return whether the time of a failed task is only that of its start."""
+    is_task = finding.class_ == "task_failure" and finding.course is Course.EVENT
+    return is_task and finding.start is not None and finding.end is None
+
+
 def confidence_word(confidence: float) -> str:
     """Return `confirmed`, `likely` or `possible`."""
     if confidence >= CONFIRMED:

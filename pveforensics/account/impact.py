@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.downtime import has_kept_running, row_of_downtime
-from pveforensics.account.failures import failure_time, is_failure
+from pveforensics.account.failures import failure_time, has_only_task_start, is_failure
 from pveforensics.account.guests_at_end import paused_guests
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.grouping import group_by_key
@@ -89,6 +89,8 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
     if is_shared or not index.is_from_logs(finding):
         return row
+    if has_only_task_start(finding):
+        return replace(row, start=finding.start, start_bound="earliest")
     return _with_span_of(finding, replace(row, start=failure_time(finding)))
 
 
@@ -197,5 +199,4 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
 
 
 def _joint_age(rows: Sequence[ImpactRow]) -> str:
-    ages = {row.data_age_s or 0 for row in rows}
-    return f"{'up to ' if len(ages) > 1 else ''}{duration_words(max(ages))}"
+    return f"up to {duration_words(max(row.data_age_s or 0 for row in rows))}"

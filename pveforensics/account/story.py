@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import describe, nodes_of, write_clause
-from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_risk
+from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, has_only_task_start, is_risk
 from pveforensics.account.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.account.milestones import Milestone, find_milestones, is_fence_known_from_peers
 from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
@@ -127,6 +127,9 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     elif is_node_end and (first.class_ == "fencing" or index.is_end_unseen(first)):
         lines = lines or _peer_lines_at(index, first, at)
         why = _why_node_end_is_inferred(first, lines)
+    elif has_only_task_start(first):
+        text += " in a task that began at this time"
+        why = "The task failed at this time or later."
     elif not lines:
         why = "The time is approximate, and the cited lines may have a different one."
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines

@@ -129,6 +129,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         boots=tuple(boot for boot in history.boots if boot.node == name),
         coverage=merge_spans((span.start, span.end) for span in spans),
         last_line=_latest_line(spans),
+        logs=tuple(spans),
     )
 
 

@@ -4,13 +4,15 @@ import functools
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.clocks.align import Shifts, align_clocks, put_on_common_clock
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.dating.event_drafts import date_line
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.model import Event, Options, Timeline
 from pveforensics.sources.read import Sources
-from pveforensics.sources.readings import NodeNames, ScannedLog
+from pveforensics.sources.readings import MatchedLine, NodeNames, ScannedLog
 from pveforensics.timebase import merge_spans
 
 
@@ -45,12 +47,20 @@ def _add_everyday_lines(
     return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)
 
 
+def _date_alarming_line(log: ScannedLog, line: MatchedLine, clock: FileClock, names: NodeNames) -> Event:
+    """Date a line. One of another host is marked, so that the report does not attribute it to the node of its file."""
+    event = date_line(log, line, clock, names)
+    if not names.is_stray_host(line.host):
+        return event
+    return replace(event, fields={**event.fields, "stray_host": line.host})
+
+
 def date_alarming_lines(
     logs: Sequence[ScannedLog], names: NodeNames, dated: DatedEvents, options: Options
 ) -> tuple[Event, ...]:
     """The lines that sound like trouble, on the common clock; of a window that was asked for those that reach into it."""
     events = [
-        put_on_common_clock(date_line(log, one, dated.clocks[log.path], names), dated.shifts)
+        put_on_common_clock(_date_alarming_line(log, one, dated.clocks[log.path], names), dated.shifts)
         for log in logs
         for one in log.alarming
     ]

@@ -9,7 +9,7 @@ from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import RuleContext, moment_of
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import LAPSED_AT, Course, Ending, Evidence
-from pveforensics.rulepack.clauses import Rule, SnapshotClause
+from pveforensics.rulepack.clauses import Rule, SnapshotClause, ThresholdClause
 from pveforensics.timebase import MINUTE, Instant
 
 PROOF_LINES = 3
@@ -28,7 +28,7 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     if rule.end and rule.end.name in context.bound:
         match = context.bound[rule.end.name]
         end = moment_of(rule.end, context.bound)
-        is_ended_by_later_step = rule.end.name != first_step.name
+        is_ended_by_later_step = _is_recovery_step(rule, rule.end.name)
     elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
     if end is None and rule.course is Course.OUTAGE and LAPSED_AT in match.fields and match.start is not None:
@@ -40,6 +40,11 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     if match.subject:
         return end, ending_of_state(match.fields.get("closed_by", ""), has_length=match.start != match.end)
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
+
+
+def _is_recovery_step(rule: Rule, name: str) -> bool:
+    """Return whether the step that ends a finding is a recovery. A threshold ends with its last repetition."""
+    return any(step.name == name and not isinstance(step.clause, ThresholdClause) for step in rule.find[1:])
 
 
 def ending_of_state(closed_by: str, *, has_length: bool) -> Ending:

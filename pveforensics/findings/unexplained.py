@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import Benign, Boot, Event, Finding, Reason, Verdicts
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
@@ -216,7 +217,8 @@ def _row(group: Sequence[_Alarm]) -> Event:
     )
     counts: Counter[tuple[str, str]] = Counter()
     for alarm in ordered:
-        counts[alarm.event.node, alarm.event.evidence[0].path] += alarm.event.count
+        node = UNKNOWN_NODE if "stray_host" in alarm.event.fields else alarm.event.node
+        counts[node, alarm.event.evidence[0].path] += alarm.event.count
     of_node: dict[str, int] = {}
     for (node, _), count in counts.items():
         of_node[node] = max(of_node.get(node, 0), count)

@@ -57,7 +57,7 @@ def _time_cell(time: str | None, bound: str) -> str:
 
 def _data_loss(row: schema.ImpactRow) -> str:
     if row.data_age_s:
-        return f"Last {duration_words(row.data_age_s)}"
+        return f"Up to {duration_words(row.data_age_s)}"
     return "Yes" if row.effect == "data_lost" else UNKNOWN
 
 

@@ -136,6 +136,8 @@ class ScannedLog(Struct, frozen=True):
     is_cut: bool = False
     alarming: tuple[MatchedLine, ...] = ()
     runs_of_hosts: Mapping[str, tuple[CoveredStretch, ...]] = field(default_factory=dict)
+    is_kernel_only: bool = False
+    """True if this file holds only kernel lines. After dating, `programs` are those of all files of its log."""
 
     def line_in_file(self, line: int) -> int:
         """The number that a line has in the file as it was saved."""
@@ -232,6 +234,10 @@ class NodeNames(Struct, frozen=True):
     notes: tuple[str, ...] = ()
     name_bases: Mapping[str, str] = field(default_factory=dict)
     """`assumed` or `placeholder` for each node whose name comes only from a path; see NodeInfo."""
+
+    def is_stray_host(self, host: str) -> bool:
+        """Return whether a host column names no known node, as in a line pasted from a guest."""
+        return bool(host) and self.aliases.keys().isdisjoint((host, host.lower(), host.partition(".")[0].lower()))
 
     def node_of_line(self, host: str, path: str) -> str:
         """The node of a line: its host column through the aliases (exact, lower-case, short), else the node of its file."""

@@ -131,7 +131,19 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, at: Rotated
             whole = scan.whole and len(several) < 2
             last_line = quote_last_line(scan, run, node, clock)
             lines = run.last_line - run.first_line + 1
-            yield Coverage(node, first, last, scan.path, scan.programs, whole, at.log, scan.is_cut, last_line, lines)
+            yield Coverage(
+                node,
+                first,
+                last,
+                scan.path,
+                scan.programs,
+                whole,
+                at.log,
+                scan.is_cut,
+                last_line,
+                lines,
+                scan.is_kernel_only,
+            )
 
 
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:

@@ -35,7 +35,7 @@ def judge_rotation_sets(scans: Sequence[ScannedLog], node_of_path: Mapping[str, 
     for scan in scans:
         written = programs[_log_identity(scan, node_of_path)]
         whole = scan.whole or (written != scan.programs and is_full_system_log(scan.path, written))
-        judged.append(replace(scan, programs=written, whole=whole))
+        judged.append(replace(scan, programs=written, whole=whole, is_kernel_only=scan.programs == {"kernel"}))
     return judged
 
 

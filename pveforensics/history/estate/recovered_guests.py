@@ -75,9 +75,10 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
             "age": age_text,
             "age_s": f"{age:.0f}" if age is not None else "",
             "last": found.last.utc_words() if found.last is not None else "",
-            "data": f"data {age_text} old" if age_text else "data of unknown age",
+            # A later sync may be missing from the bundle, and the loss is often dated by its detection.
+            "data": f"data up to {age_text} old" if age_text else "data of unknown age",
             "allowed": duration_words(allowed) if allowed is not None and is_late else "",
-            "disks": ", ".join(f"{key} {duration_words(old)}" for key, old in differing.items()),
+            "disks": ", ".join(f"{key} up to {duration_words(old)}" for key, old in differing.items()),
             "returned": "yes" if returned else "no",
             "overwritten": "yes" if down.end is not None and any(run.us > down.end.us for run in runs) else "no",
         }

@@ -20,6 +20,7 @@ from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import is_vague, shorten_command, unwrap_reason
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS
 from pveforensics.timebase import DAY, SECOND, Instant, TimeBasis
 
@@ -252,6 +253,8 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
             sorted({vmid for line in task.evidence for vmid in undated_errors.get(line.path, ())})
         ),
         "user": task.user,
+        # A log that lies in the directory of the migration's target does not show where the guest came from.
+        "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
         "target": task.target,
         "reason": reason,
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",

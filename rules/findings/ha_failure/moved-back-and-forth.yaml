@@ -23,6 +23,9 @@ find:
   - as: arrived
     absence: {event: ha_migration_failed, where: {sid: "{first.fields.sid}"}, on: any, between: [first.at, first.at + 10m]}
     coverage: best_effort
+  # The last migration ends when the service is started on its target.
+  - {as: span, threshold: {event: crm_service_state_changed, where: {sid: "{first.fields.sid}", to: [migrate, relocate, started]}, on: any, between: [first.at, move.end + 5m]}, count: 4, within: 10m}
+end: span.end
 guests: "{first.fields.sid}"
 look:
   - text: "Check where the HA guests are running and whether a migration is in progress"

@@ -1,7 +1,7 @@
 id: runs-from-left-over-disk
 class: ha_replication_mismatch
 title: "{old.fields.guest}[[ ({old.fields.name})]] was started on {old.fields.node_after} from an old leftover disk"
-summary: "HA recovered {old.fields.guest} from {old.fields.node_before} to {old.fields.node_after}. Its disk is on local storage, and no replication job copies it to that node. The guest started from an old disk that was left on {old.fields.node_after}[[, with data {old.fields.age} old]]. Its current disk is on {old.fields.node_before}."
+summary: "HA recovered {old.fields.guest} from {old.fields.node_before} to {old.fields.node_after}. Its disk is on local storage, and no replication job copies it to that node. The guest started from an old disk that was left on {old.fields.node_after}[[, with data up to {old.fields.age} old]]. Its current disk is on {old.fields.node_before}."
 headline:
   subject: "{old.fields.guest}"
   says: "started on {old.fields.node_after} from an old leftover disk"

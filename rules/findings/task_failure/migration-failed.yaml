@@ -1,7 +1,7 @@
 id: migration-failed
 class: task_failure
-title: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed"
-summary: "The migration of {guests}[[ from {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
+title: "The migration of {guests}[[ from {task.fields.from_node}]][[ to {task.fields.target}]] failed"
+summary: "The migration of {guests}[[ from {task.fields.from_node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
 headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"

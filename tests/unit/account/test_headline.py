@@ -99,7 +99,7 @@ def test_a_quotation_is_shortened_to_fit_thirty_words():
         (downtime("vm:105", 600, 681, start_basis="ha_state"), "VM 105 was down for at least 81 s."),
         (downtime("vm:105", 600, None), "The logs show no restart of VM 105."),
         (downtime("vm:105", 600, None, state="error"), "VM 105 is still down."),
-        (downtime("vm:105", 600, 681, data_age_s="900"), "VM 105 was restarted with data that was 15 min old."),
+        (downtime("vm:105", 600, 681, data_age_s="900"), "VM 105 was restarted with data that was up to 15 min old."),
     ],
 )
 def test_the_second_sentence_states_the_impact(intervals, expected):

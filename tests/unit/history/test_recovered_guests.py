@@ -105,7 +105,7 @@ def the(found, rule):
 def test_a_guest_that_came_back_says_how_old_its_data_is_and_what_must_not_run():
     found = back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260)})
     came = the(found, "came-back-with-old-data")
-    assert came.title == "VM 100 (web) was recovered on beta with data 14 min 20 s old"
+    assert came.title == "VM 100 (web) was recovered on beta with data up to 14 min 20 s old"
     assert "Keep alpha powered off, or the replication job 100-0 disabled" in came.summary
     assert ("fenced-by-peers-word", "came-back-with-old-data") in led_to(found)
     ticket = markdown_summary(case_document(found))
@@ -120,8 +120,8 @@ def test_each_disk_has_its_own_age():
     came = the(
         back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "beta__zfs.txt": snaps}), "came-back-with-old-data"
     )
-    assert "data 29 min 20 s old" in came.title
-    assert "by disk: scsi0 14 min 20 s, scsi1 29 min 20 s" in came.summary
+    assert "data up to 29 min 20 s old" in came.title
+    assert "by disk: scsi0 up to 14 min 20 s, scsi1 up to 29 min 20 s" in came.summary
 
 
 def test_the_log_of_the_last_run_tells_its_age_where_the_state_is_gone():
@@ -129,7 +129,7 @@ def test_the_log_of_the_last_run_tells_its_age_where_the_state_is_gone():
     run = f"{stamp}0 100-0: start replication job\n{stamp}1 100-0: create snapshot '__replicate_100-0_{EPOCH - 260}__' on local-zfs:vm-100-disk-0\n"
     path = "alpha__var__log__pve__replicate__100-0"
     assert (
-        "data 14 min 20 s old"
+        "data up to 14 min 20 s old"
         in the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "came-back-with-old-data").title
     )
     assert "data of unknown age" in the(back(**{path: run}), "came-back-with-old-data").title
@@ -144,13 +144,13 @@ Mar 14 01:13:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@p
 Mar 14 01:13:09 alpha systemd[1]: Started x.service.
 """
     found = back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "alpha__var__log__syslog": log})
-    assert "data 15 min" in the(found, "came-back-with-old-data").title
+    assert "data up to 15 min" in the(found, "came-back-with-old-data").title
 
 
 def test_a_failed_transfer_names_the_last_copy_that_both_sides_have():
     sent = f"pvesm export local-zfs:vm-100-disk-0 zfs - -with-snapshots 1 -snapshot __replicate_100-0_{EPOCH}__ -base __replicate_100-0_{EPOCH - 260}__"
     log = f"Mar 14 01:00:10 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command '{sent}' failed: exit code 255\n"
-    assert "data 14 min 20 s old" in the(back(alpha__var__log__syslog=log), "came-back-with-old-data").title
+    assert "data up to 14 min 20 s old" in the(back(alpha__var__log__syslog=log), "came-back-with-old-data").title
 
 
 def test_the_first_run_back_names_the_copy_that_the_guest_started_from():
@@ -158,12 +158,12 @@ def test_the_first_run_back_names_the_copy_that_the_guest_started_from():
     run = f"{stamp}0 100-0: start replication job\n{stamp}1 100-0: incremental sync 'local-zfs:vm-100-disk-0' ({names[0]} => {names[1]})\n"
     path = "beta__var__log__pve__replicate__100-0"
     found = the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "newer-data-was-overwritten")
-    assert "data 14 min 20 s old" in found.summary
+    assert "data up to 14 min 20 s old" in found.summary
 
 
 def test_a_replica_that_had_not_kept_up_is_told_by_its_schedule():
     late, kept = (back(**{STATE: state(last=EPOCH - age, seen=EPOCH - 260)}) for age in (86_400 * 3, 260))
-    assert "data 3 d" in the(late, "came-back-with-old-data").title
+    assert "data up to 3 d" in the(late, "came-back-with-old-data").title
     assert "its schedule, which allows 15 min" in the(late, "came-back-with-old-data").summary
     assert "schedule" not in the(kept, "came-back-with-old-data").summary
 
