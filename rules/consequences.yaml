@@ -603,6 +603,7 @@
   because: a guest cannot start on a node that does not have its disk
 
 # Only a logged failure shows that replication failed before the recovery. A failing status can be its result.
+# A job that keeps failing is retried, and so logs its error, at least every 30 minutes.
 - causes: replication_failure
   effects: ha_replication_mismatch
   effect_rules: [came-back, newer-data]

@@ -6,6 +6,9 @@ STARTING_TASKS = frozenset({"qmstart", "vzstart"})
 STOPPING_TASKS = frozenset({"qmstop", "qmshutdown", "vzstop", "vzshutdown"})
 """Tasks after whose end a guest is down."""
 
+REBOOTING_TASKS = frozenset({"qmreboot", "vzreboot"})
+"""Tasks that stop a guest in order to start it again."""
+
 MOVING_TASKS = frozenset({"qmigrate", "vzmigrate"})
 """Tasks after whose end a guest is on another node."""
 

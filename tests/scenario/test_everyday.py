@@ -6,7 +6,7 @@ from collections import Counter
 from unittest import mock
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from pveforensics.model import Options
@@ -213,6 +213,7 @@ DEEDS = st.tuples(
 
 
 @given(st.lists(DEEDS, min_size=2, max_size=14))
+@example([("qmstart", "beta", 200, 102, 3), ("qmstop", "alpha", 200, 102, 3), ("qmreboot", "beta", 276, 102, 3)])
 @settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 def test_any_story_is_told_the_same(tmp_path, pack, deeds):
     story = Story(2 * DAY)

@@ -68,7 +68,7 @@ def test_a_true_example_holds(pack, rule):
     ("change", "message"),
     [
         ({"nodes": ("beta",)}, "expected nodes beta; got alpha"),
-        ({"cause": "network"}, "expected cause network; got unknown 0.99"),
+        ({"cause": "network"}, "expected cause network; got unknown 0.7"),
         ({"criticality": "low"}, "expected criticality low; got high"),
         ({"at_least": 0.9}, "expected a confidence of at least 0.9; got 0.7"),
         ({"count": 2}, "expected 2 findings; got 1"),

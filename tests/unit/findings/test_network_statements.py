@@ -37,7 +37,8 @@ def test_token_delay_has_its_own_time_and_an_earlier_pause_does_not_confirm_its_
 
 def test_link_that_went_down_once_is_not_unstable(tmp_path):
     text = " ".join(terminal_summary(document_of(tmp_path, ("02:13:00", DOWN))).split())
-    assert "has been down since" in text
+    assert "(link 0) went down at 02:13" in text
+    assert "(link 0) is down" in text
 
 
 def findings_of(folder, rule, **logs):

@@ -69,7 +69,7 @@ def test_what_kept_a_guest_from_starting_is_linked_to_its_failure(why, home):
     """Whether its configuration was moved back to where its disks are, or still lies where HA put it."""
     guest, more, rule = BLOCKED[why]
     found = after(guest, IN_VAIN, home=home, **more)
-    assert {(rule, "start-fails"), (rule, "service-in-error")} <= led_to(found)
+    assert {(rule, "start-fails"), ("start-fails", "service-in-error")} <= led_to(found)
     (incident,) = [each for each in found.incidents if each.guests]
     assert "vm:100" in {each.guest for each in incident.guests}
 
@@ -169,7 +169,7 @@ def test_a_replica_that_had_not_kept_up_is_told_by_its_schedule():
 
 
 def test_the_job_that_had_failed_before_is_among_the_causes():
-    failed = "Mar 14 00:30:00 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command 'ssh' failed: exit code 255\n"
+    failed = "Mar 14 00:50:00 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command 'ssh' failed: exit code 255\n"
     found = back(**{STATE: state(last=EPOCH - 86_400, seen=EPOCH - 260), "alpha__var__log__syslog": failed})
     assert ("job-failed", "came-back-with-old-data") in led_to(found)
 

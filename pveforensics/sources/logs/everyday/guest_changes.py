@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from pveforensics.sources.logs.everyday.file_lines import EverydayLog
 from pveforensics.sources.logs.everyday.line_times import TimeSpan
-from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, Instant, merge_spans
 
-_CHANGES = (STARTING_TASKS, STOPPING_TASKS, MOVING_TASKS)
+_CHANGES = (STARTING_TASKS, STOPPING_TASKS, MOVING_TASKS, REBOOTING_TASKS)
 _STARTED = 0
 _WHAT = {kind.encode(): what for what, kinds in enumerate(_CHANGES) for kind in kinds}
 
@@ -23,8 +23,18 @@ AROUND_US = 2 * HOUR
 """How far the clocks of two nodes may be apart: so long before and behind a cut it is not certain what came first."""
 
 UPID = rb"UPID:[^:]*:[^:]*:[^:]*:[^:]*:"
-_LIFE = re.compile(rb" end task " + UPID + rb"(?P<kind>" + b"|".join(sorted(_WHAT)) + rb"):(?P<guest>[1-9]\d{2,8}):")
-"""The end of a task after which a guest runs, is down, or runs elsewhere (the words that history/trackers/guest_changes.py hears)."""
+
+
+def _task_pattern(edge: bytes, kinds: Iterable[str]) -> re.Pattern[bytes]:
+    names = "|".join(sorted(kinds)).encode()
+    return re.compile(b" " + edge + b" task " + UPID + b"(?P<kind>" + names + rb"):(?P<guest>[1-9]\d{2,8}):")
+
+
+_LIFE = _task_pattern(b"end", STARTING_TASKS | STOPPING_TASKS | MOVING_TASKS)
+"""The end of a task after which a guest is running, is down, or is on another node."""
+
+_REBOOT = _task_pattern(b"starting", REBOOTING_TASKS)
+"""The start of a reboot, after which it is unknown whether the guest is running until its start is logged."""
 
 
 class GuestChange(NamedTuple):
@@ -44,7 +54,7 @@ class GuestChanges:
 
     def add(self, log: int, shelf: EverydayLog) -> None:
         """Take the changes that one log tells."""
-        for index, found in shelf.find_all(_LIFE):
+        for index, found in chain(shelf.find_all(_LIFE), shelf.find_all(_REBOOT)):
             self._of_guests[found["guest"]].append(GuestChange(shelf.at.item(index), log, index, _WHAT[found["kind"]]))
 
     def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[GuestChange]:
