@@ -17,7 +17,7 @@ files:  # by the kind of dump, or the section of settings, that is read from the
   guest_config: configuration of any guest
   replication_state: pve-replication-state.json
   pvesr_status: 'output of `pvesr status`'
-  zfs_list: 'output of `zfs list -t snapshot`'
+  zfs_list: 'output of `zfs list` or `zfs list -t snapshot`'
   lvs: 'output of `lvs`'
   replication_cfg: /etc/pve/replication.cfg
   pveversion: 'output of `pveversion -v`'

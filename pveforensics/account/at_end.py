@@ -33,10 +33,12 @@ def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]
     is_open = finding.end is None and finding.course is not Course.EVENT
     if not is_open or not is_failure(finding) or finding.confidence < POSSIBLE:
         return False
-    if finding.course is Course.FAULT or not index.is_from_logs(finding):
+    if not index.is_from_logs(finding):
         return True
     if finding.start is None:
-        return False
+        return False  # Undated lines may be of any age.
+    if finding.course is Course.FAULT:
+        return True
     observers = {line.node for line in finding.evidence} & nodes.keys()
     return any(_is_still_observing(index, nodes[name]) and _would_log_end(index, finding, name) for name in observers)
 

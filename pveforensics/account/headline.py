@@ -18,6 +18,9 @@ _FEWEST_QUOTED_WORDS = 3
 _SAME_SPAN_US = 15 * SECOND
 """Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
 
+_DETECTED_LATE = frozenset({"storage_failure", "hardware_error", "replication_divergence", "stuck_lock"})
+"""These failures are logged only after a timeout or a later check, so they can be older than their first line."""
+
 
 def plain_text(sentence: Iterable[Phrase]) -> str:
     """Return the text of a sentence without its emphasis."""
@@ -46,8 +49,7 @@ def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases
 def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return a statement in the present or present perfect, or nothing if only the past tense is safe."""
     start = min(filter(None, (each.start for each in group)), default=None)
-    is_undated_fault = start is None and group[0].course is Course.FAULT
-    if is_undated_fault or not any(map(index.is_from_logs, group)):
+    if not any(map(index.is_from_logs, group)):
         clause = write_clause(group, "present", index.count_nodes())
         return (Phrase(clause, strong=True), *_as_of(index, group, times)) if clause else ()
     is_ongoing = all(each.id in index.case.at_end.ongoing for each in group)
@@ -56,7 +58,7 @@ def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimeP
         return ()
     if index.end is not None and abs(index.end.seconds_since(start)) < 1:
         return ()  # The logs end with the failure, so they show nothing of the time since.
-    return (Phrase(clause, strong=True), *times.since(start))
+    return (Phrase(clause, strong=True), *times.since(start, is_latest=group[0].class_ in _DETECTED_LATE))
 
 
 def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:

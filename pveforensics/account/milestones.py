@@ -9,7 +9,7 @@ from pveforensics.account.downtime import downtime_interval
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import Course, Event, Evidence, Finding
+from pveforensics.model import Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, Instant
 
 _FENCE_US = 5 * MINUTE
@@ -21,7 +21,7 @@ _WATCHDOG_EVENTS: dict[str, _Sentences] = {
     "watchdog_about_to_expire": ("The watchdog on {} was about to expire", "The watchdogs on {} were about to expire"),
     "watchdog_expired": ("The watchdog on {} expired", "The watchdogs on {} expired"),
 }
-_LOST_LOCK = ("The LRM on {} reported the loss of its lock", "The LRMs on {} reported the loss of their locks")
+_LOST_LOCK = ("The LRM on {} entered the state `lost_agent_lock`", "The LRMs on {} entered the state `lost_agent_lock`")
 _FENCE_ORDERED = ("The HA manager marked {} for fencing",) * 2
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
@@ -57,12 +57,13 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
     yield from _space_warnings(index, view)
 
 
-def is_fence_known_from_peers(index: CaseIndex, finding: Finding) -> bool:
-    """Return whether only the HA manager reports a fence. Such a finding starts at the loss, not at the fence."""
+def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
+    """Return the HA manager's record if it alone reports a fence. Such a finding starts at the loss of the node."""
     if finding.class_ != "fencing" or any(line.node in finding.nodes for line in finding.proof):
-        return False
+        return None
     claims = (claim for node in finding.nodes for claim in index.intervals(f"node:{node}", "fence_claimed"))
-    return any(claim.fields.get("own_log") == "no" and claim.end == finding.end for claim in claims)
+    cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
+    return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
 
 
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
@@ -92,7 +93,7 @@ class _NodeSteps:
                 yield from self._near_reset(event.at, sentences, event.evidence)
         for event in self._manager_events("node_fence_acknowledged"):
             yield from self._at(event.at, _FENCE_CONFIRMED, event.evidence)
-        if not is_fence_known_from_peers(self.index, self.finding):
+        if find_fence_by_peers(self.index, self.finding) is None:
             return
         for event in self._manager_events("crm_node_state_changed"):
             if event.fields.get("to") == "fence":
@@ -100,9 +101,8 @@ class _NodeSteps:
 
     def _manager_events(self, kind: str) -> Iterator[Event]:
         """Yield what the HA manager logged about this end of the node. Without quorum, it may act much later."""
-        last_us = self.ended.us + _FENCE_US
-        if self.finding.end and is_fence_known_from_peers(self.index, self.finding):
-            last_us = self.finding.end.us
+        claim = find_fence_by_peers(self.index, self.finding)
+        last_us = claim.end.us if claim and claim.end else self.ended.us + _FENCE_US
         for name in self.index.nodes:
             for event in self.index.events(name, kind):
                 if event.fields.get("node") == self.node and event.at and self.ended.us <= event.at.us <= last_us:
@@ -133,7 +133,9 @@ class _NodeSteps:
         for loss in self.index.intervals(f"node:{self.node}", "unreachable"):
             is_this_loss = loss.start is not None and abs(loss.start.us - self.ended.us) <= _FENCE_US
             has_rejoined = loss.end in self.index.returns_of(self.node)
-            if is_this_loss and has_rejoined and loss.end:
+            # An isolated node sees all others leave and return, although they did neither.
+            is_seen_by_majority = loss.fields.get("side") != "inquorate"
+            if is_this_loss and has_rejoined and is_seen_by_majority and loss.end and loss.end.us > self.ended.us:
                 yield from self._at(loss.end, _REJOINED, reversed(loss.evidence), is_recovery=True)
                 return
 

@@ -164,6 +164,9 @@ class _Node:
     def _may_have_ended(self) -> bool:
         if self.boot is not None and self.boot.manner == "unknown" and self.boot.next_start is None:
             return True
+        booted_us = self.boot.start.us if self.boot and self.boot.start else 0
+        if any(event.at and event.at.us > booted_us for event in self.index.events(self.name, "ups_shutdown_started")):
+            return True
         moments = [event.at for event in self.index.events(self.name, *FINAL_EVENTS, *_STALLED_BOOTS)]
         moments += [each.end for each in self.index.intervals(f"node:{self.name}", "stopping")]
         return any(map(self._is_at_log_end, filter(None, moments))) or any(map(self._ends_the_log, self.failures))

@@ -8,7 +8,7 @@ from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import describe, nodes_of, write_clause
 from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, has_only_task_start, is_risk
 from pveforensics.account.incident_view import IncidentView, is_mirror, is_same_failure
-from pveforensics.account.milestones import Milestone, find_milestones, is_fence_known_from_peers
+from pveforensics.account.milestones import Milestone, find_fence_by_peers, find_milestones
 from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
 from pveforensics.timebase import MINUTE, SECOND, Instant
 from pveforensics.wording import list_guests, list_nodes, start_with_nodes
@@ -16,6 +16,7 @@ from pveforensics.wording import list_guests, list_nodes, start_with_nodes
 KEY_ROWS = 10
 _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
+_APPROXIMATE = "The time is approximate."
 
 _ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED = range(4)
 
@@ -115,7 +116,7 @@ def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
 
 def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     first = group[0]
-    if is_fence_known_from_peers(index, first):
+    if find_fence_by_peers(index, first):
         return _loss_entry(index, at, group, priority)
     text = describe(group, index.count_nodes())
     lines = index.lines_at(at, _lines_of(group))
@@ -131,7 +132,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
         text += " in a task that began at this time"
         why = "The task failed at this time or later."
     elif not lines:
-        why = "The time is approximate, and the cited lines may have a different one."
+        why = _APPROXIMATE
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
     if is_node_end and first.class_ == "fencing":
         text += _reset_time_words(group, lines)
@@ -147,7 +148,7 @@ def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priorit
     text = start_with_nodes(f"{names} {'were' if len(nodes) > 1 else 'was'} reported as lost")
     text += _spread_words(filter(None, map(failure_time, group)))
     lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
-    why = "" if lines else "The time is derived from the cited lines."
+    why = "" if lines else _APPROXIMATE
     return _Entry(at, text, group[0], lines or tuple(_lines_of(group)), priority, nodes, why=why)
 
 
@@ -173,7 +174,7 @@ def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evi
 def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> str:
     """Return what the time of a node's end rests on, given the lines that were written at that time."""
     if not lines:
-        return "The time is approximate."
+        return _APPROXIMATE
     if not any(line.node in finding.nodes for line in lines):
         return "The time is approximate. It is taken from another node's message."
     if finding.class_ == "fencing":

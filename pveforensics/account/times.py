@@ -35,9 +35,10 @@ class TimePhrases:
         date = f" on {date}" if (date := self._date(moment)) else ""
         return (Phrase(f"{date} {word} {time_words(moment, self.clock)}", strong=True), *self._in_utc(moment))
 
-    def since(self, moment: Instant) -> Sentence:
-        """Return ` since 02:16` or ` since 14 Mar 02:16`."""
-        return (Phrase(f" since {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
+    def since(self, moment: Instant, *, is_latest: bool = False) -> Sentence:
+        """Return ` since 02:16` or ` since 14 Mar 02:16`, and ` since at least 02:16` for the latest possible start."""
+        word = "since at least" if is_latest else "since"
+        return (Phrase(f" {word} {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
     def as_of(self, moment: Instant) -> Sentence:
         """Return ` as of 02:16` or ` as of 14 Mar 02:16`."""

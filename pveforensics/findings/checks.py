@@ -51,7 +51,8 @@ def write_checks(
 
 def _nodes_with_result(findings: Sequence[Finding]) -> set[str]:
     """Return the nodes for which a rule with these findings has run. A row without a node would deny any finding."""
-    return {"", UNKNOWN_NODE}.union(*(finding.nodes for finding in findings)) if findings else set()
+    witnesses = {line.node for finding in findings for line in finding.evidence}
+    return {"", UNKNOWN_NODE}.union(witnesses, *(finding.nodes for finding in findings)) if findings else set()
 
 
 def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:

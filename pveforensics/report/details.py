@@ -278,7 +278,8 @@ def sources(report: ReportContent) -> Fold:
         *map(_source_row, files),
         *(_not_read_row(each, by_path) for each in doc.not_read if not each.damage),
     ]
-    result = f"{count_words(len(files), 'file')}, {count_words(sum(map(_count_lines, files)), 'line')}"
+    # A system report counts as several sources, because each of its sections is read separately.
+    result = count_words(len(files), "source")
     if damaged:
         result += f"; {count_words(len({each.path for each in damaged}), 'file')} with a reading problem"
     return Fold("sources", "Sources", result, rows)

@@ -7,7 +7,7 @@ hypotheses:
     prior: 0.0
     # A loss of quorum follows from the same corosync errors, so together they make the cause likely, not confirmed.
     for:
-      - {weight: 2.5, because: "corosync reported communication problems for the node at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
+      - {weight: 2.5, because: "the node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
       - {weight: 0.5, because: "the node also had no quorum", all: [{state: node.inquorate, on: same, between: [close.start - 2m, close.end]}, {state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}]}
     decided_by: "the switch logs and the corosync log for that time"
   - name: storage-stall

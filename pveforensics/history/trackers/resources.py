@@ -11,7 +11,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.tasks import PURPOSES, tasks_of_node
 from pveforensics.model import Event, Interval
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import SECOND, Instant
 
 PRESSURE_US = 900 * SECOND
 """The journal gives its caches up every few minutes while memory is short, and once or twice on a healthy node as well."""
@@ -171,9 +171,16 @@ def _ran_out(node: str, shortage: _Shortage) -> Interval:
         "asked": asked.fields.get("process", "") if asked else "",
     }
     lines = tuple(line for event in (kill, detail, asked, ended) if event is not None for line in event.evidence[:1])
-    first = kill or next(iter(shortage.values()))
-    end = (kill.last if kill else None) or first.at
-    return Interval(f"memory:{comm or 'unknown'}@{node}", "exhausted", first.at, end, named, lines)
+    return Interval(f"memory:{comm or 'unknown'}@{node}", "exhausted", *_span_of(shortage), named, lines)
+
+
+def _span_of(shortage: _Shortage) -> tuple[Instant | None, Instant | None]:
+    """Return the first and last time of a shortage. The kill can be logged seconds after the OOM killer was invoked."""
+    times = [event.at for event in shortage.values() if event.at]
+    kill = shortage.get("oom_kill")
+    if kill is not None and kill.last is not None:
+        times.append(kill.last)
+    return min(times, default=None), max(times, default=None)
 
 
 def _full(view: TimelineIndex, node: str) -> list[Interval]:

@@ -19,7 +19,7 @@ phrases:
     poweroff_requested: "asked to shut down"
     unknown_requested: "asked to shut down"
   end.fields.carried_out: {"yes": "cleanly"}
-  end.fields.who: {"power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
+  end.fields.who: {logind: "a user or program through logind", "power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
     "": "as planned"
     button: "with the power button"

@@ -11,7 +11,7 @@ phrases:
   end.fields.carried_out: {"yes": "shut down", "": "asked to shut down"}
 course: event
 criticality: low
-severity_reason: "a UPS monitor requested a shutdown that no administrator planned"
+severity_reason: "a UPS monitor requests a shutdown without notice, which stops every guest"
 confidence: 0.97
 check: "Shutdown by a UPS monitor"
 component: ups

@@ -9,7 +9,7 @@ headline:
   reason: "the UPS monitor[[ on {elsewhere}]] requested a shutdown"
 course: event
 criticality: low
-severity_reason: "a UPS monitor requested a shutdown that no administrator planned"
+severity_reason: "a UPS monitor requests a shutdown without notice, which stops every guest"
 confidence: 0.9
 check: "Shutdown request by a UPS monitor"
 component: ups
@@ -18,7 +18,7 @@ merge: 10m
 find:
   - {as: asked, event: ups_shutdown_started, on: same}
   - {as: told, absence: {state: node.ended, where: {manner: [clean, unclean], trigger: ups}, on: same, between: [asked.start - 10m, asked.end + 30m]}, coverage: best_effort}
-  - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], optional: true}
+  - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], pick: last, optional: true}
 proof: [asked, battery]
 look:
   - text: "Check whether {node} went down, and when it last booted"

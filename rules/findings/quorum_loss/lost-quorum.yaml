@@ -82,8 +82,8 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, because: "corosync reported communication problems for the node just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
-      - {weight: 0.5, because: "corosync reported communication problems for at least one other node at that time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 3.5, because: "the node had corosync or NIC errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
+      - {weight: 0.5, because: "at least one other node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
       - {weight: 1.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], on: same, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the switch logs and the port counters of the cluster links"
   - name: daemon-crash

@@ -18,7 +18,7 @@ phrases:
     all_writes: "writes"
     writes: "writes"
     pool_writes: "writes to pool {health.fields.quota_pool}"
-    some_io: "I/O to part of its data"
+    some_io: "I/O to its inactive placement groups"
   health.fields.condition:
     silent: "unresponsive"
     damaged: "reporting damaged data"

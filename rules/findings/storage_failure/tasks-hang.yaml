@@ -27,7 +27,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.0, because: "memory ran out around that time", state: memory.exhausted, on: same, between: [stuck.start - 30m, stuck.end + 10m]}
-    decided_by: "the memory pressure at that time"
+    decided_by: "the I/O and memory pressure of the node during the hang"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the call traces in the kernel log"}
 look:
   - text: "Review the call traces of the hung processes"

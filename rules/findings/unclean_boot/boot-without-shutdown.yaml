@@ -28,7 +28,7 @@ start: member.end
 proof: [end, bmc]
 causes: boot-end
 look:
-  - text: "[[Check which processes use the memory of {node}, where usage began to rise at {burden.start}]]"
+  - text: "[[Check which processes use the memory of {node}, where usage began to rise at about {burden.start}]]"
     on: "{node}"
     command: "grep -e Mem -e Swap /proc/meminfo; ps -eo rss,pid,comm --sort=-rss | head -n 15"
     expect: "`MemAvailable` is several GiB while all guests are running."
@@ -43,7 +43,7 @@ look:
 hold:
   - text: "Do not clear or reset the BMC until you have saved its event log. Some BMCs also overwrite their oldest events"
 press:
-  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them. Its memory usage began to rise at {burden.start}]]"
+  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them. Its memory usage began to rise at about {burden.start}]]"
     haste: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
     haste: cause

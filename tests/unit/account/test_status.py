@@ -206,3 +206,12 @@ def test_an_undated_panic_takes_its_day_and_its_recovery_from_the_reset_on_the_s
     crash = finding(end=720, class_="unclean_boot", **(keys | {"evidence": (*console, line("alpha", 600))}))
     case = account(panic, crash, nodes=[rebooted("alpha")])
     assert (case.summary.at, case.summary.status, case.at_end.nodes[0].state) == (at(600), "recovered", "online")
+
+
+def test_a_fault_in_undated_log_lines_is_not_ongoing():
+    assert account(finding(start=None, end=None, course=Course.FAULT)).summary.status == "unknown"
+
+
+def test_a_storage_failure_may_be_older_than_its_first_line():
+    assert "since at least 02:10" in account(finding(end=None, class_="storage_failure")).summary.headline
+    assert "since 02:10" in account(finding(end=None)).summary.headline
