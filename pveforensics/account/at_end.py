@@ -1,6 +1,6 @@
 """The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -9,6 +9,7 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES, POSSIBLE, is_fail
 from pveforensics.account.guests_at_end import find_guests_at_end
 from pveforensics.account.nodes_at_end import find_nodes_at_end
 from pveforensics.model import AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
+from pveforensics.timebase import Instant
 
 
 def add_state_at_end(case: Case) -> Case:
@@ -20,12 +21,24 @@ def add_state_at_end(case: Case) -> Case:
     nodes = find_nodes_at_end(index)
     by_name = {node.name: node for node in nodes}
     ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
-    at_end = AtEnd(index.end, tuple(each.id for each in ongoing), nodes, find_guests_at_end(index, nodes, ongoing))
+    at_end = AtEnd(
+        _time_of_states(index, nodes),
+        tuple(each.id for each in ongoing),
+        nodes,
+        find_guests_at_end(index, nodes, ongoing),
+    )
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
     findings = tuple(replace(each, end=None) if each.id in unresolved else each for each in case.findings)
     ongoing_ids = unresolved.union(at_end.ongoing)
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
     return replace(case, findings=findings, at_end=at_end)
+
+
+def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:
+    """Return the end of the logs, or a later boot that only the login records show."""
+    if index.end is None:
+        return None
+    return max((index.end, *filter(None, (node.since for node in nodes))))
 
 
 def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:

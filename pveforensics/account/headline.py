@@ -72,7 +72,7 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
     ends = sorted(filter(None, (each.end for each in group)))
     if not starts:
         is_node_end = group[0].class_ in NODE_ENDING_CLASSES
-        return times.at("before", ends[0]) if ends and is_node_end else ()
+        return times.before(ends[0]) if ends and is_node_end else ()
     if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
         return _when_node_ended(index, group, starts, times)
     if group[0].class_ == "task_failure" and group[0].course is Course.EVENT and not ends:

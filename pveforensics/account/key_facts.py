@@ -128,7 +128,7 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
         gaps.append(f"To determine the cause, check {wanted}.")
     not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
     if not_run and len(gaps) < 2:
-        gaps.append(f"{count_words(len(not_run), 'check')} could not be run on these files.")
+        gaps.append(f"{count_words(len(not_run), 'check')} could not be run, or not for every node.")
     return KeyFact("missing_evidence", gaps[0] if gaps else "None identified.", " ".join(gaps[1:]))
 
 

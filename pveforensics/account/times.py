@@ -31,9 +31,13 @@ class TimePhrases:
         self.end_of_logs = end_of_logs
 
     def at(self, word: str, moment: Instant) -> Sentence:
-        """Return ` at 02:16 (01:16 UTC)` or ` on 14 Mar at 02:16`; `word` may also be `at about` or `before`."""
+        """Return ` at 02:16 (01:16 UTC)` or ` on 14 Mar at 02:16`; `word` may also be `at about`."""
         date = f" on {date}" if (date := self._date(moment)) else ""
         return (Phrase(f"{date} {word} {time_words(moment, self.clock)}", strong=True), *self._in_utc(moment))
+
+    def before(self, moment: Instant) -> Sentence:
+        """Return ` before 02:16` or ` before 14 Mar 02:16`, which leaves the day open."""
+        return (Phrase(f" before {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
     def since(self, moment: Instant, *, is_latest: bool = False) -> Sentence:
         """Return ` since 02:16` or ` since 14 Mar 02:16`, and ` since at least 02:16` for the latest possible start."""

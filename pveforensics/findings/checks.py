@@ -45,7 +45,11 @@ def write_checks(
     rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in unchecked)
     if rows:
         return rows
-    reason = "No data for this check was identified" if index.nodes else "No log of any node was identified"
+    reason = (
+        "This check needs more information than could be read from the bundle"
+        if index.nodes
+        else "No log of any node was identified"
+    )
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
 
 

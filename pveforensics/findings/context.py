@@ -1,12 +1,13 @@
 """What clauses are evaluated on, and the three answers they give: Holds with matches, DoesNotHold, or CannotTell with a reason."""
 
 import math
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
 from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.sentences import SentenceWords
+from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import ClauseWindow, VerdictClause, WindowEdge
 from pveforensics.timebase import SECOND, Instant
 
@@ -29,11 +30,20 @@ class TimeEdge(Struct, frozen=True):
 
 
 class TimeWindow(Struct, frozen=True):
-    """A resolved window. With open edges it holds everything; `undated` means that neither edge has a moment."""
+    """A resolved window. With open edges it holds everything; `undated` means that neither edge has a time.
+
+    An undated window that lies wholly before or after its step has that step's lines in `before` or `after`.
+    """
 
     low: TimeEdge = TimeEdge(-math.inf)
     high: TimeEdge = TimeEdge(math.inf)
     undated: bool = False
+    before: tuple[Evidence, ...] = ()
+    after: tuple[Evidence, ...] = ()
+
+    def is_in_file_order(self, match: FactMatch) -> bool:
+        """Return whether an undated match can be in the window. Within one file, line numbers show the order."""
+        return not _precedes(self.before, match.evidence) and not _precedes(match.evidence, self.after)
 
     @property
     def bounded(self) -> bool:
@@ -57,6 +67,13 @@ class TimeWindow(Struct, frozen=True):
 EVERYTHING = TimeWindow()
 
 
+def _precedes(earlier: Sequence[Evidence], later: Sequence[Evidence]) -> bool:
+    """Return whether all of the first lines come before all of the second ones in a single file."""
+    if not earlier or not later or len({line.path for line in (*earlier, *later)}) > 1:
+        return False
+    return max(line.line for line in earlier) < min(line.line for line in later)
+
+
 def resolve_window(between: ClauseWindow | None, bound: Mapping[str, FactMatch]) -> TimeWindow | str:
     """The window of a clause, given what the steps before it were bound to; the name of one that found nothing, if it rests on that."""
     if between is None:
@@ -65,7 +82,13 @@ def resolve_window(between: ClauseWindow | None, bound: Mapping[str, FactMatch])
         if edge.name not in bound:
             return edge.name
     low, high = _bound(between.start, bound, -math.inf), _bound(between.end, bound, math.inf)
-    return TimeWindow(low, high, undated=low.us == -math.inf and high.us == math.inf)
+    if low.us > -math.inf or high.us < math.inf:
+        return TimeWindow(low, high)
+    looks_back = between.start.offset_s < 0 and between.end.offset_s <= 0
+    looks_ahead = between.start.offset_s >= 0 and between.end.offset_s > 0
+    before = bound[between.end.name].evidence if looks_back else ()
+    after = bound[between.start.name].evidence if looks_ahead else ()
+    return TimeWindow(undated=True, before=before, after=after)
 
 
 def moment_of(edge: WindowEdge, bound: Mapping[str, FactMatch]) -> Instant | None:

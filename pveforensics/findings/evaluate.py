@@ -158,7 +158,7 @@ def _ordered(
 def _in_window(facts: NodeFacts, window: TimeWindow, *, backwards: bool) -> Iterator[FactMatch]:
     """Those that the window holds, the first or the last before the others."""
     if window.undated:
-        return facts.without_time()
+        return filter(window.is_in_file_order, facts.without_time())
     near = facts.overlapping(*window.widest, backwards=backwards)
     # what has no time fits only where no moment is asked for
     return filter(window.holds, near) if window.bounded else chain(near, facts.undated)

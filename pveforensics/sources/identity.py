@@ -86,7 +86,7 @@ def name_nodes(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> No
         ),
     )
     notes = tuple(
-        f"The files under {hint!r} were attributed to {node}"
+        f"Files with {hint!r} in their path were attributed to {node}"
         for hint, node in sorted(folders.items())
         if hint and not _NOT_A_NODE.fullmatch(hint) and hint != node.replace(" ", "-")
     )

@@ -107,6 +107,8 @@ def _undated_task_endings(findings: Sequence[Finding]) -> dict[str, dict[int, Fi
 
 def _task_ended_after(line: Evidence, endings: Mapping[str, Mapping[int, Finding]]) -> Finding | None:
     """Return the failed task to whose log a line belongs. A pasted file can hold several task logs in a row."""
+    if line.text.lstrip().startswith("TASK ERROR") and line.line not in endings.get(line.path, {}):
+        return None  # The line ends a task of its own.
     tasks = endings.get(line.path, {})
     following = [number for number in tasks if 0 <= number - line.line <= TASK_LOG_LINES]
     return tasks[min(following)] if following else None

@@ -16,7 +16,7 @@ from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import FOREVER_US, NodeEpisodes, events_of_kinds, is_starting, is_stopping
 from pveforensics.history.trackers.undated_lines import uptime_us
-from pveforensics.model import Event, Evidence, Interval, join_names
+from pveforensics.model import LAPSED_AT, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
 from pveforensics.timebase import SECOND, Instant
 
@@ -104,6 +104,8 @@ def _hung(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Inte
         if event.kind == BACK:
             if known is not None and known.fields["how"] == "removed":
                 episodes.end(key, at, "up")
+            elif known is not None:
+                known.note_lapse()  # The NIC works again, but it may hang again as part of this episode.
             continue
         # drivers reset their cards while they set them up, and one that lost its carrier with packets still waiting: the cable's doing
         is_first = event.kind == "net.nic_reset" and known is None
@@ -116,6 +118,7 @@ def _hung(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Inte
         interface = "" if card["card"] == event.fields.get("pci") else card["card"]
         episode = episodes.add(at, event, *key, {**card, "interface": interface, "how": HANGS[event.kind]})
         fields = episode.fields
+        fields.pop(LAPSED_AT, None)
         fields["how"] = max(fields["how"], HANGS[event.kind], key=ranks.index)
         fields["driver"] = fields["driver"] or card["driver"]
         if fields["how"] == "removed":

@@ -1,7 +1,7 @@
 id: cpu-lockup
 class: kernel_crash
 title: "The kernel of {node} reported a CPU lockup or stall"
-summary: "The kernel of {node} reported a CPU lockup or RCU stall[[, starting at {stuck.start}]]."
+summary: "The kernel of {node} reported a CPU lockup or RCU stall.[[ The first report is from {stuck.start}, and the stall began before that: “{stuck.quote}”.]]"
 headline:
   says: "reported a CPU lockup or stall"
   reason: "a CPU[[ of {elsewhere}]] stalled"

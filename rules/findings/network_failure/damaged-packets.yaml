@@ -6,13 +6,13 @@ summary: "NIC {bad.fields.card}[[ on {node}]] counted {bad.fields.errors} receiv
 headline:
   subject: "NIC {bad.fields.card}[[ on {node}]]"
   says: "showed {bad.fields.percent}% receive errors"
-  now: "shows {bad.fields.percent}% receive errors"
   consequence: "The usual cause is the cable or the switch port."
   reason: "NIC {bad.fields.card}[[ on {elsewhere}]] received damaged packets"
 criticality: medium
 severity_reason: "lost packets slow down storage and corosync traffic"
 confidence: 0.9
-course: fault
+# The counters are cumulative, so they do not show that the errors continue.
+course: event
 per: node
 find:
   - {as: bad, state: card.damaged, on: same}

@@ -12,8 +12,8 @@ phrases:
     boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
     stopped: "No recovery was detected before corosync stopped on a reporting node[[ at {trouble.end}]]."
     quiet: "The errors continued until at least {trouble.end}."
-    last_message: "No recovery was detected."
-    "": "No recovery was detected."
+    last_message: "[[No recovery was detected after {trouble.start}.]]"
+    "": "[[No recovery was detected after {trouble.start}.]]"
 headline:
   says: "{trouble.fields.own_log} {trouble.fields.peer_names}"
   many: "were out of contact with their peers"

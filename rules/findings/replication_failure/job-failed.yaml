@@ -31,8 +31,10 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, stated: true, because: "the error shows that the target was unreachable", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
+      - {weight: 3.5, because: "the error shows that the connection to the target failed", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
       - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
+    against:
+      - {weight: 5.5, because: "the connection was refused, which points to the SSH server or a firewall", state: job.failed, where: {jobid: "{job.fields.jobid}", error: {contains: "connection refused"}}, on: same}
     decided_by: "the SSH connection from the source to the target over the migration network"
   - name: target-stopped
     cause: planned

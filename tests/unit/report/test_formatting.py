@@ -155,7 +155,7 @@ def test_the_page_keeps_the_reasoning(fenced):
     text = page_text(document)
     assert "Likely cause: network failure. For: the link went first. Against: a ping worked." in text
     assert "gnomes" not in text
-    for kept in ("one needs the other", "the line before", "the line after", "Timestamp as written: Mar 14"):
+    for kept in ("one needs the other", "the line before", "the line after", "Time in the log: Mar 14"):
         assert kept in text
 
 
