@@ -72,6 +72,8 @@ class SourceInfo(Struct, frozen=True):
     last: Instant | None = None
     format: str = ""
     recognized: int = 0
+    converted: bool = False
+    """True if the file was in another format, such as JSON. Lines and their numbers are then those of the result."""
 
 
 REMARK = "note: "

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.account.cluster_size import find_cluster_size
-from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.account.failures import DETECTED_LATE, NODE_ENDING_CLASSES
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -66,6 +66,13 @@ class CaseIndex:
         """Return those lines that were written at a moment, in their given order."""
         dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
         return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+
+    def is_at_log_start(self, finding: Finding) -> bool:
+        """Return whether a failure that is logged repeatedly already shows in the first line of its node's log."""
+        if finding.start is None or finding.class_ not in DETECTED_LATE:
+            return False
+        spans = (self.nodes[name].coverage for name in finding.nodes if name in self.nodes)
+        return any(each and finding.start.us - min(start for start, _ in each).us < SECOND for each in spans)
 
     def time_of_output(self, finding: Finding) -> Instant | None:
         """Return when the command output behind an otherwise undated state was taken, if it says so."""

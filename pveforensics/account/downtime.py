@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.model import GuestImpact, GuestState, ImpactRow, Interval
 from pveforensics.timebase import SECOND, Instant
@@ -47,7 +48,8 @@ def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestIm
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
     row = _with_bound(_with_start(index, view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
-    return replace(row, text=_describe(row, hits, first))
+    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in view.findings)
+    return replace(row, text=_describe(row, hits, first, has_node_ended=has_node_ended))
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
@@ -72,10 +74,9 @@ def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Inte
     basis, lag_s = down.fields.get("start_basis", ""), int(down.fields.get("lag_s") or 0)
     if basis not in ("ha_state", "node_end"):
         return replace(row, start=down.start)
-    if lag_s and row.end is None and not row.ongoing:
+    if lag_s and row.end is None:
         return replace(row, start=down.start, start_bound="about")
-    needs_lower_bound = row.ongoing or row.end_bound == "earliest"
-    if basis == "ha_state" or (lag_s and needs_lower_bound):
+    if basis == "ha_state" or (lag_s and row.end_bound == "earliest"):
         # An isolated node keeps running its guests until its watchdog fires.
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
     if row.ongoing:
@@ -119,12 +120,14 @@ def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:
     return replace(row, bound="at_most") if may_be_shorter else row
 
 
-def _describe(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval) -> str:
+def _describe(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, *, has_node_ended: bool) -> str:
     """Return the effect cell of the row."""
     if len(hits) > 1:
         effect = f"Down {len(hits)} times"
     elif hits[0].planned and first.fields.get("state") in ("stopped", "ended"):
         effect = "Stopped on request"
+    elif not has_node_ended and first.fields.get("lag_s"):
+        effect = "Presumably down"  # The node was only unreachable, and no fence is confirmed.
     else:
         effect = "Down"
     caveat = " (its state before the outage is unknown)" if first.fields.get("presumed") == "yes" else ""

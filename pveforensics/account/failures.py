@@ -7,6 +7,9 @@ CONFIRMED, LIKELY, POSSIBLE = 0.95, 0.75, 0.4
 
 NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
 
+DETECTED_LATE = frozenset({"storage_failure", "hardware_error", "replication_divergence", "stuck_lock"})
+"""These failures are logged only after a timeout or a later check, so they can be older than their first line."""
+
 _HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
 
 

@@ -4,7 +4,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.account.failures import (
+    CONFIRMED,
+    DETECTED_LATE,
+    LIKELY,
+    NODE_ENDING_CLASSES,
+    failure_time,
+    is_failure,
+)
 from pveforensics.account.impact import describe_impact
 from pveforensics.account.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.account.root_cause import Explanation
@@ -17,9 +24,6 @@ MOST_WORDS = 30
 _FEWEST_QUOTED_WORDS = 3
 _SAME_SPAN_US = 15 * SECOND
 """Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
-
-_DETECTED_LATE = frozenset({"storage_failure", "hardware_error", "replication_divergence", "stuck_lock"})
-"""These failures are logged only after a timeout or a later check, so they can be older than their first line."""
 
 
 def plain_text(sentence: Iterable[Phrase]) -> str:
@@ -58,7 +62,7 @@ def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimeP
         return ()
     if index.end is not None and abs(index.end.seconds_since(start)) < 1:
         return ()  # The logs end with the failure, so they show nothing of the time since.
-    return (Phrase(clause, strong=True), *times.since(start, is_latest=group[0].class_ in _DETECTED_LATE))
+    return (Phrase(clause, strong=True), *times.since(start, is_latest=group[0].class_ in DETECTED_LATE))
 
 
 def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:

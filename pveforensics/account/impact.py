@@ -135,9 +135,10 @@ def duration_of(row: ImpactRow) -> str:
 
 
 def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
-    """Return the words before a duration. An upper bound that rests on an approximate start is approximate too."""
-    is_approximate = bound == "at_most" and any(row.start_bound == "about" for row in rows)
-    return "up to about " if is_approximate else _BOUNDS.get(bound, "")
+    """Return the words before a duration. A bound that rests on an approximate start is approximate too."""
+    words = _BOUNDS.get(bound, "")
+    is_approximate = any(row.start_bound == "about" for row in rows)
+    return f"{words}about " if words and is_approximate else words
 
 
 def describe_impact(rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.certainty import claimed_causes
-from pveforensics.account.clauses import as_sentence, describe, title_of
+from pveforensics.account.clauses import as_sentence, describe, title_of, write_clause
 from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
 from pveforensics.account.headline import quote_within
 from pveforensics.account.incident_view import IncidentView, is_same_failure
@@ -117,7 +117,9 @@ def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
         return KeyFact("confidence", "This result covers only the files provided.")
     head = view.head
     answer = f"{confidence_word(head.confidence).capitalize()}:"
-    statement = as_sentence(describe(view.group, index.count_nodes()))
+    is_state = not index.is_from_logs(head) and head.end is None
+    present = write_clause(view.group, "present", index.count_nodes()) if is_state else ""
+    statement = as_sentence(present or describe(view.group, index.count_nodes()))
     return KeyFact("confidence", answer, statement, (head.id,))
 
 

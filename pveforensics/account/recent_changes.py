@@ -20,7 +20,7 @@ def describe_recent_changes(index: CaseIndex, before: Instant | None, *, has_inc
     period = "the week before the incident" if has_incident else "the last week of the logs"
     changes = [each for each in index.case.history.changes if not {each.kind, each.topic} & set(_NOT_CHANGES)]
     if before is None:
-        detail = "The incident could not be dated." if has_incident else "The bundle has no dated system log."
+        detail = "The start of the incident is unknown." if has_incident else "The bundle has no dated system log."
         return KeyFact("changes", "Unknown.", detail)
     recent = [(each.at, each) for each in changes if each.at and 0 <= before.us - each.at.us <= _LOOK_BACK_US]
     if not recent:
@@ -34,8 +34,8 @@ def _most_relevant(index: CaseIndex, recent: list[tuple[Instant, Change]], perio
     same = [each for moment, each in recent if each.what == change.what and abs(moment.us - at.us) <= HOUR]
     nodes = list_nodes((each.node for each in same if each.node not in ("", UNKNOWN_NODE)), index.count_nodes())
     first = min(each.at or at for each in same)
-    detail = f"This was logged {'first ' if len(same) > 1 else ''}at {first.utc_words()}"
-    detail += f", on {nodes}." if nodes else "."
+    where = f" on {nodes}" if nodes else ""
+    detail = f"This was logged{where}{', first' if len(same) > 1 else ''} at {first.utc_words()}."
     if others := len(recent) - len(same):
         detail += f" The logs show at least {count_words(others, 'more change')} in {period}."
     return KeyFact("changes", as_sentence(change.what), detail, evidence=change.evidence[:1])

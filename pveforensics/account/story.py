@@ -131,6 +131,9 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     elif has_only_task_start(first):
         text += " in a task that began at this time"
         why = "The task failed at this time or later."
+    elif first.course is not Course.EVENT and index.is_at_log_start(first):
+        why = "The log begins here, so this may have begun earlier."
+        text += " by this time"
     elif not lines:
         why = _APPROXIMATE
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines

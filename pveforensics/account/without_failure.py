@@ -176,7 +176,7 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     by_path = group_by_key((source.path, source.lines) for source in logs)
     lines = sum(map(max, by_path.values()))
     nodes = _nodes_with_logs(case)
-    scope = f" in {count_words(lines, 'log line')}"
+    scope = f" in {count_words(lines, 'line')}"
     if nodes:
         scope += f" from {list_nodes(nodes, index.count_nodes())}"
     if {each.path for each in case.not_read if each.damage} & {source.path for source in case.sources}:

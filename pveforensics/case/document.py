@@ -101,7 +101,14 @@ def make_document(case: model.Case) -> schema.Document:
         events_total=len(case.events),
         notes=_for_document(case.notes, cited),
     )
-    return describe_in_headline(replace(document, evidence={key: cited.lines[key] for key in sorted(cited.lines)}))
+    return describe_in_headline(replace(document, evidence=_sorted_evidence(cited, document.sources)))
+
+
+def _sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> dict[str, schema.Evidence]:
+    """Return the cited lines by id, with those of converted files marked as such."""
+    converted = {source.path for source in sources if source.converted}
+    lines = sorted(cited.lines.items())
+    return {key: replace(line, converted=True) if line.path in converted else line for key, line in lines}
 
 
 def replace_account(document: schema.Document, case: model.Case) -> schema.Document:

@@ -112,6 +112,7 @@ class Source(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     last: Time = None
     format: str = ""
     recognized: int = 0
+    converted: bool = False
 
 
 class Interval(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -333,7 +334,8 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 class Evidence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """One line of one file: `at` is the node's own time in UTC, `written` its stamp as it stands there.
 
-    A `derived` text was put together from values in the file and is no quotation.
+    A `derived` text was put together from values in the file and is no quotation. A `converted` line is from a
+    file in another format, such as JSON, and has the text and number that it got in the conversion.
     """
 
     path: str
@@ -346,6 +348,7 @@ class Evidence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     before: tuple[str, ...] = ()
     after: tuple[str, ...] = ()
     derived: bool = False
+    converted: bool = False
 
 
 class NodeAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -189,6 +189,8 @@ def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapp
     if not _is_qualified(rule) or rule.class_ in _TABLES["independent_classes"] or not _needs_log(rule.find[0].clause):
         return None
     others = (finding for finding in findings if finding.rule != rule.id and (not node or node in finding.nodes))
+    if rule.class_ in _TABLES["boot_end_classes"]:
+        return next((finding for finding in others if finding.class_ in _TABLES["boot_end_classes"]), None)
     subject = (rule.class_, rule.component)
     return next((finding for finding in others if (finding.class_, rules[finding.rule].component) == subject), None)
 

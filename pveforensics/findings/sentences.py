@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import PLACEHOLDER
-from pveforensics.timebase import Instant, duration_words
+from pveforensics.timebase import MINUTE, Instant, duration_words
 from pveforensics.wording import name_guests
 
 LONGEST_QUOTE = 160  # characters; the finding cites the whole line
@@ -23,7 +23,12 @@ _ONE_MOMENT = re.compile(r"from ((?:\d{4}-\d\d-\d\d )?[\d:]+ UTC) (?:to|until) \
 
 def clock_time(moment: Instant | None, *, dated: bool) -> str:
     """`02:14:31 UTC`, with the date in front where the time of day alone does not tell."""
-    return moment.utc_words()[0 if dated else len("2026-03-14 ") :] if moment else UNKNOWN_TIME
+    if moment is None:
+        return UNKNOWN_TIME
+    text = moment.utc_words()[0 if dated else len("2026-03-14 ") :]
+    # Some sources, such as the output of `last`, give only the minute.
+    lacks_seconds = moment.us % MINUTE == 0 and moment.error_us >= MINUTE // 2
+    return f"about {text}" if lacks_seconds else text
 
 
 def quote_line(line: Evidence) -> str:

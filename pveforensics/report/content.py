@@ -170,7 +170,8 @@ def read_report(document: AnyDocument | ReportContent) -> ReportContent:
 
 def location_of(line: schema.Evidence) -> str:
     """Return `alpha/var/log/syslog, line 43`, or `derived from sar.txt, line 20` for a text that is no quotation."""
-    location = f"{line.path}, line {line.line}" if line.line else line.path
+    path = f"{line.path} (converted to text)" if line.converted else line.path
+    location = f"{path}, line {line.line}" if line.line else path
     return f"derived from {location}" if line.derived else location
 
 

@@ -298,7 +298,8 @@ def _count_lines(readings: Sequence[schema.Source]) -> int:
 def _source_row(readings: Sequence[schema.Source]) -> Row:
     source = readings[0]
     kinds = " and ".join(dict.fromkeys(each.kind.replace("_", " ") for each in readings if each.kind))
-    facts = (kinds, count_words(_count_lines(readings), "line"), size_in_decimal(source.size))
+    lines = count_words(_count_lines(readings), "line")
+    facts = (kinds, f"converted to {lines} of text" if source.converted else lines, size_in_decimal(source.size))
     return Row(quoted=source.path, text=f"{', '.join(filter(None, facts))}, SHA-256 `{source.sha256[:16] or '?'}`")
 
 

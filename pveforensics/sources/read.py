@@ -337,7 +337,7 @@ class _MemberReader:
             chunks = itertools.chain([start] if start else [], member.chunks())
             scan = scan_log(stored.path, chunks, index, recognition=seen, keeps_everyday=long, **about)
             if isinstance(member, RestoredMember):
-                scan = replace(scan, moved_lines=member.moved_lines)
+                scan = replace(scan, moved_lines=member.moved_lines, is_converted=member.is_converted)
             if (
                 isinstance(member, RestoredMember) and member.is_cut
             ):  # what half a line sounds like is no word of the node
@@ -363,9 +363,15 @@ class _MemberReader:
             scan = replace(heed_words_above(scan, head), problems=(*scan.problems, *problems))
         elif document is not None:
             document = replace(document, problems=(*document.problems, *problems))
-        if document is not None and isinstance(member, RestoredMember) and member.is_cut:
-            document = _mark_cut_list(document)
+        if document is not None and isinstance(member, RestoredMember):
+            document = _mark_restored(document, member)
         return _reading_of(stored, _without_false_hosts(scan, document, start), document)
+
+
+def _mark_restored(document: Document, member: RestoredMember) -> Document:
+    """Record whether the document was converted from another format, and whether its list is cut short."""
+    document = replace(document, is_converted=member.is_converted)
+    return _mark_cut_list(document) if member.is_cut else document
 
 
 _HOST_COLUMN = re.compile(rb"(?<= )(\S{1,253}) (?:\S{1,64}\[\d+\]|kernel):")

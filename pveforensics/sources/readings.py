@@ -136,6 +136,7 @@ class ScannedLog(Struct, frozen=True):
     is_cut: bool = False
     alarming: tuple[MatchedLine, ...] = ()
     runs_of_hosts: Mapping[str, tuple[CoveredStretch, ...]] = field(default_factory=dict)
+    is_converted: bool = False
     is_kernel_only: bool = False
     """True if this file holds only kernel lines. After dating, `programs` are those of all files of its log."""
 
@@ -216,6 +217,7 @@ class Document(DocumentReading, frozen=True):
     mtime: float | None = None
     lines: int = 0
     node_hint: str = ""
+    is_converted: bool = False
 
 
 class NodeNames(Struct, frozen=True):

@@ -1,5 +1,7 @@
 """A report counts each file once, and says which node names and years it has only assumed."""
 
+import json
+
 import pytest
 
 from pveforensics.case.document import make_document
@@ -42,7 +44,7 @@ def test_an_undated_file_with_two_readings_is_one_row_without_a_clock(document_o
     report = ReportContent(document_of({"ticket/error.txt": ERROR}))
     assert len(report.doc.sources) == 2
     fold = details.sources(report)
-    assert (fold.result, len(fold.rows)) == ("1 file, 1 line", 1)
+    assert (fold.result, len(fold.rows)) == ("1 source", 1)
 
 
 def test_a_name_from_a_path_is_declared_on_page_and_ticket(document_of):
@@ -62,3 +64,10 @@ def test_a_directory_is_not_an_additional_member(document_of, local, assumed):
     report = ReportContent(document_of(files))
     assert report.summary.node_count == 3
     assert {node.name: node.name_basis for node in report.doc.nodes if node.name_basis != "stated"} == assumed
+
+
+def test_a_line_of_a_converted_file_is_cited_as_such(document_of):
+    records = [{"pri": 3, "time": 90.5, "msg": "EXT4-fs error (device sdb1): ext4_find_entry:1455: inode #2"}] * 3
+    page = report_html(document_of({"alpha/dmesg.json": json.dumps({"dmesg": records}, indent=2)}))
+    assert "alpha/dmesg.json (converted to text), line 1" in page
+    assert "converted to 3 lines of text" in page

@@ -219,7 +219,17 @@ def _sources(
         node = naming.node_of_path.get(scan.path, "unknown")
         first, last = min(ends, default=None), max(ends, default=None)
         yield SourceInfo(
-            scan.path, node, scan.kind, scan.size, scan.sha256, scan.lines, first, last, scan.format, scan.recognized
+            scan.path,
+            node,
+            scan.kind,
+            scan.size,
+            scan.sha256,
+            scan.lines,
+            first,
+            last,
+            scan.format,
+            scan.recognized,
+            scan.is_converted,
         )
     for document in documents:
         node = naming.node_of_path.get(document.path, "unknown")
@@ -231,6 +241,7 @@ def _sources(
             document.sha256,
             document.lines,
             recognized=document.lines,
+            converted=document.is_converted,
         )
 
 

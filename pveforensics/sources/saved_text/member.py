@@ -14,6 +14,7 @@ from pveforensics.sources.saved_text import (
     drawn_tables,
     frames,
     joined_lines,
+    journal_entries,
     json_exports,
     kept_outputs,
     labelled_lines,
@@ -87,6 +88,12 @@ _MOVES: dict[object, str] = {
     side_by_side.part_panes: "side by side",
 }
 """How lines stand elsewhere than in the file."""
+_CONVERTERS = frozenset(
+    module.__name__
+    for module in (drawn_tables, frames, json_exports, office_files, printed_objects, table_exports, journal_entries)
+)
+"""These modules build new lines from records, so line numbers and quoted lines differ from those in the file."""
+
 _PLAIN = re.compile(WHOLE_LINE)
 
 
@@ -99,6 +106,7 @@ class RestoredMember(TextInPieces):
         """`cut` says which lines lack their ends, `changes` made them."""
         super().__init__(member.path, member.mtime, _join_lines(lines))
         self._cut, self._records = cut, [change for change in changes if isinstance(change, RecordChange)]
+        self.is_converted = any(getattr(change, "func", change).__module__ in _CONVERTERS for change in changes)
         self.moved_lines = frozenset(how for change in changes if (how := _MOVES.get(getattr(change, "func", change))))
 
     @property

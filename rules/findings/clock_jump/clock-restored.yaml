@@ -11,7 +11,7 @@ course: event
 criticality: medium
 severity_reason: "services started with a wrong time, and the hardware clock may be failing"
 confidence: 0.95
-check: "Wrong hardware clock at boot"
+check: "Clock restored by systemd-timesyncd at boot"
 per: node
 merge: 10m
 find:

@@ -25,7 +25,7 @@ criticality_when:
 confidence: 0.95
 confidence_when:
   - {add: -0.25, because: "no time service logged the jump; it is inferred from the timestamps", when: {state: clock.stepped, where: {shown_by: [kernel_seconds, other_nodes, stamps]}, on: same, between: [step.end - 1s, step.end + 1s]}}
-check: "Clock jumps of more than 10 s"
+check: "Clock jumps of more than 10 s, other than corrections at boot"
 per: node
 merge: 10m
 find:

@@ -1,7 +1,7 @@
 id: boot-end-unknown
 class: evidence_gap
 title: "It is unknown how a boot of {node} ended"
-summary: "It is unknown whether {node} shut down cleanly[[ before the boot that was first logged at {end.end}]], because {end.fields.why}.[[ The last record before that is from {end.start}.]]"
+summary: "It is unknown whether {node} shut down cleanly[[ before the boot that was first detected at {end.end}]], because {end.fields.why}.[[ The last record before that is from {end.start}.]]"
 headline:
   says: "may have gone down unexpectedly"
 course: event

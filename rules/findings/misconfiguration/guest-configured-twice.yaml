@@ -1,6 +1,6 @@
 id: guest-configured-twice
 class: misconfiguration
-title: "Guest {twice.fields.vmid} has two configuration files"
+title: "Guest {twice.fields.vmid} had two configuration files"
 summary: "pmxcfs[[ on {node}]] found two configurations with the ID {twice.fields.vmid}[[ at {twice.start}]]. If both are started and use the same disks, the data can be corrupted."
 check: "Duplicate guest IDs reported by pmxcfs"
 course: fault

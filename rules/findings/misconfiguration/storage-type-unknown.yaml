@@ -1,6 +1,6 @@
 id: storage-type-unknown
 class: misconfiguration
-title: "Storage {skipped.fields.storage} is ignored[[ on {node}]] because its type {skipped.fields.type} is unsupported"
+title: "Storage {skipped.fields.storage} was skipped[[ on {node}]] because its type {skipped.fields.type} was unsupported"
 summary: "A Proxmox VE process[[ on {node}]] skipped storage {skipped.fields.storage} because it does not support the type {skipped.fields.type}. Either the plugin is not installed, or the process started before it was installed."
 check: "Logged unsupported storage types"
 course: fault

@@ -3,7 +3,7 @@ class: network_failure
 check: "Cluster partitions"
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
-summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] {trouble.fields.closed_by}"
+summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] {trouble.fields.closed_by}"
 phrases:
   trouble.fields.one_sided:
     "yes": "the cluster network connection[[ of {elsewhere}]] was lost"

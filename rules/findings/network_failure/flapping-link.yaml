@@ -3,7 +3,7 @@ class: network_failure
 check: "Flapping corosync links"
 component: cluster
 title: "A corosync link of {nodes} {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
-summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The first error was logged at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages.]][[ {trouble.fields.redundancy}]]"
+summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
   trouble.fields.link_state: {"": "unreliable"}

@@ -3,7 +3,7 @@ class: network_failure
 check: "Nodes that stopped responding to corosync"
 component: cluster
 title: "Corosync lost contact with {trouble.node}"
-summary: "Corosync[[ on {trouble.fields.reporter_names}]] lost contact with {trouble.node}[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] lost contact with {trouble.node}[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
 phrases:
   trouble.fields.closed_by:
     up: "The node was reachable again by {trouble.end}."

@@ -2,7 +2,7 @@ id: nic-trouble
 class: network_failure
 check: "NIC link losses that affected corosync"
 title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
-summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The first error was logged at {trouble.start}.]][[ {trouble.fields.closed_by}]]"
+summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]]"
 phrases:
   trouble.fields.closed_by:
     up: "The link was up again at {trouble.end}."

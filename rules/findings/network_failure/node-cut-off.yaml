@@ -3,7 +3,7 @@ class: network_failure
 check: "Nodes cut off from corosync"
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
-summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
+summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
 phrases:
   trouble.fields.one_sided:
     "yes": "the cluster network connection[[ of {elsewhere}]] was lost"

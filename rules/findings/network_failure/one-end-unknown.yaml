@@ -3,7 +3,7 @@ class: network_failure
 check: "Lost corosync connections between pairs of nodes"
 component: cluster
 title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
-summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The first error was logged at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
+summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.own_log: {"yes": "lost contact with", "no": "was reported as unreachable by", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}

@@ -3,7 +3,7 @@ class: network_failure
 check: "Path MTU discovery on corosync links"
 component: cluster
 title: "Path MTU discovery failed on the corosync links of {nodes}"
-summary: "Path MTU discovery failed on a corosync link of {nodes}.[[ The first error was logged at {trouble.start}.]][[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
+summary: "Path MTU discovery failed on a corosync link of {nodes}.[[ The problem was detected at {trouble.start}.]][[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
 headline:
   says: "had path MTU errors on the cluster network"
   since: "has had path MTU errors on the cluster network"

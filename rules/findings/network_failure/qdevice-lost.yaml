@@ -3,7 +3,7 @@ class: network_failure
 check: "Lost QDevice connections"
 component: qdevice
 title: "{node} lost contact with the QDevice"
-summary: "{node} lost contact with the QDevice[[ at least {lost.fields.repeated} times]].[[ The first error was logged at {lost.start}.]][[ Errors were still being logged at {lost.end}.]]"
+summary: "{node} lost contact with the QDevice[[ at least {lost.fields.repeated} times]].[[ The problem was detected at {lost.start}.]][[ Errors were still being logged at {lost.end}.]]"
 headline:
   says: "lost contact with the QDevice"
   since: "has had no contact with the QDevice"

@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync errors caused by a node that went down"
 component: cluster
 title: "Corosync lost {trouble.node} because the node went down"
-summary: "Corosync reported the loss of {trouble.node}.[[ The first error was logged at {trouble.start}.]] The node went down unexpectedly at about that time, which explains these errors."
+summary: "Corosync reported the loss of {trouble.node}.[[ The problem was detected at {trouble.start}.]] The node went down unexpectedly at about that time, which explains these errors."
 headline:
   subject: "{trouble.node}"
   says: "dropped out of the cluster"

@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync token delays"
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
-summary: "Corosync reported a delayed token.[[ The first warning was logged at {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay."
+summary: "Corosync reported a delayed token.[[ The first recognized warning is from {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay."
 headline:
   subject: "The corosync token"
   says: "was delayed"

@@ -1,7 +1,7 @@
 id: nas-not-responding
 class: storage_failure
 title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
-summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ This was first logged at {store.start}.]][[ {store.fields.closed_by}]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ This was first detected at {store.start}.]][[ {store.fields.closed_by}]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -29,7 +29,7 @@ severity_reason: "every process that accesses an unresponsive share hangs or fai
 criticality_when:
   - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
   - {to: low, because: "the logged errors span no more than 30 s", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.95

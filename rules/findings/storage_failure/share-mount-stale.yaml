@@ -1,7 +1,7 @@
 id: share-mount-stale
 class: storage_failure
 title: "The mount of storage {store.fields.storage}[[ on {node}]] was stale"
-summary: "{node} could not use {store.fields.storage} because its file handles were stale[[ (first logged at {store.start})]]. This usually happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "{node} could not use {store.fields.storage} because its file handles were stale[[ (first detected at {store.start})]]. This usually happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -18,7 +18,7 @@ component: nas
 criticality: medium
 severity_reason: "the node cannot access the share through a stale mount"
 criticality_when:
-  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.93
 per: node

@@ -1,7 +1,7 @@
 id: storage-offline
 class: storage_failure
 title: "Storage[[ {store.fields.named_by}]] {store.fields.storage} was offline[[ on {node}]]"
-summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ This was first logged at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ This was first detected at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
@@ -21,7 +21,7 @@ criticality: medium
 severity_reason: "guests, backups and other tasks cannot use an offline storage"
 criticality_when:
   - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
-  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.9

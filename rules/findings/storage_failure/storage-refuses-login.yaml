@@ -1,7 +1,7 @@
 id: storage-refuses-login
 class: storage_failure
 title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
-summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]] because {store.fields.how}.[[ This was first logged at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]] because {store.fields.how}.[[ This was first detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -25,7 +25,7 @@ component: nas
 criticality: medium
 severity_reason: "the node cannot use the storage while the server denies access"
 criticality_when:
-  - {to: high, because: "guest disks are stored on it", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.95
 per: node

@@ -80,7 +80,11 @@ def read_mappings(page: DocumentPage) -> DocumentReading:
         if found := _MAPPING_HEAD.match(line):
             name = found["id"]
         elif (found := _INNER.match(line)) and name:
-            pairs = found["value"].split(",") if found["key"] == "map" else [f"{found['key']}={found['value'] or 1}"]
+            pairs = (
+                (found["value"] or "").split(",")
+                if found["key"] == "map"
+                else [f"{found['key']}={found['value'] or 1}"]
+            )
             known = {
                 key.strip(): value.strip() for key, equals, value in (pair.partition("=") for pair in pairs) if equals
             }
