@@ -118,30 +118,31 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     first = group[0]
     if find_fence_by_peers(index, first):
         return _loss_entry(index, at, group, priority)
-    text = describe(group, index.count_nodes())
     lines = index.lines_at(at, _lines_of(group))
-    why = ""
     is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
-    if at == index.time_of_output(first):
-        text = write_clause(group, "present", index.count_nodes()) or text
-        why = "This is when the state was recorded. It may have begun earlier."
-    elif is_node_end and (first.class_ == "fencing" or index.is_end_unseen(first)):
+    is_reset = is_node_end and first.class_ == "fencing"
+    if at != index.time_of_output(first) and (is_reset or (is_node_end and index.is_end_unseen(first))):
         lines = lines or _peer_lines_at(index, first, at)
-        why = _why_node_end_is_inferred(first, lines)
-    elif has_only_task_start(first):
-        text += " in a task that began at this time"
-        why = "The task failed at this time or later."
-    elif first.course is not Course.EVENT and index.is_at_log_start(first):
-        why = "The log begins here, so this may have begun earlier."
-        text += " by this time"
-    elif not lines:
-        why = _APPROXIMATE
-    evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
-    if is_node_end and first.class_ == "fencing":
-        text += _reset_time_words(group, lines)
+        text, why = describe(group, index.count_nodes()), _why_node_end_is_inferred(first, lines)
     else:
-        text += _spread_words(filter(None, map(failure_time, group)))
+        text, why = _describe_start(index, at, group, has_line=bool(lines))
+    text += _reset_time_words(group, lines) if is_reset else _spread_words(filter(None, map(failure_time, group)))
+    evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why else lines
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+
+
+def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding], *, has_line: bool) -> tuple[str, str]:
+    """Return the text of a row, and a note if its time is not exactly that of the failure."""
+    first = group[0]
+    text = describe(group, index.count_nodes())
+    if at == index.time_of_output(first):
+        state = write_clause(group, "present", index.count_nodes())
+        return state or text, "This is when the state was recorded. It may have begun earlier."
+    if has_only_task_start(first):
+        return f"{text} in a task that began at this time", "The task failed at this time or later."
+    if first.course is not Course.EVENT and index.is_at_log_start(first):
+        return f"{text} by this time", "The log begins here, so this may have begun earlier."
+    return text, "" if has_line else _APPROXIMATE
 
 
 def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
