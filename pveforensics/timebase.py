@@ -41,6 +41,11 @@ class Instant(Struct, frozen=True, order=True):
     error_us: int = 0
     basis: TimeBasis = TimeBasis.STATED
 
+    @property
+    def is_approximate(self) -> bool:
+        """Whether the seconds mean nothing, as in the output of `last` or the name of a crash dump."""
+        return self.error_us >= 30 * SECOND
+
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Instant) and other.us == self.us
 

@@ -69,7 +69,7 @@ class CaseIndex:
 
     def is_at_log_start(self, finding: Finding) -> bool:
         """Return whether a failure that is logged repeatedly already shows in the first line of its node's log."""
-        if finding.start is None or finding.class_ not in DETECTED_LATE:
+        if finding.start is None or finding.course is not Course.OUTAGE or finding.class_ not in DETECTED_LATE:
             return False
         spans = (self.nodes[name].coverage for name in finding.nodes if name in self.nodes)
         return any(each and finding.start.us - min(start for start, _ in each).us < SECOND for each in spans)

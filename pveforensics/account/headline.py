@@ -81,11 +81,22 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
         return _when_node_ended(index, group, starts, times)
     if group[0].class_ == "task_failure" and group[0].course is Course.EVENT and not ends:
         return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
+    return _when_it_lasted(index, group, starts, ends, times)
+
+
+def _when_it_lasted(
+    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], ends: Sequence[Instant], times: TimePhrases
+) -> Sentence:
+    """Return the start and the duration of one outage, or the span of several occurrences."""
+    is_start_unseen = index.is_at_log_start(group[0])
+    start = times.at("at or before" if is_start_unseen else "at", starts[0])
     if _is_one_outage(group):
         seconds = ends[-1].seconds_since(starts[0])
         # A storage failure is first logged when a request times out, so it began earlier.
         bound = "at least " if group[0].class_ == "storage_failure" else ""
-        return (*times.at("at", starts[0]), Phrase(f" for {bound}{duration_words(seconds)}", strong=True))
+        return (*start, Phrase(f" for {bound}{duration_words(seconds)}", strong=True))
+    if is_start_unseen:
+        return start
     is_repeated = any(each.intermittent for each in group)
     return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
 

@@ -136,9 +136,9 @@ def duration_of(row: ImpactRow) -> str:
 
 def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
     """Return the words before a duration. A bound that rests on an approximate start is approximate too."""
-    words = _BOUNDS.get(bound, "")
+    qualifier = _BOUNDS.get(bound, "")
     is_approximate = any(row.start_bound == "about" for row in rows)
-    return f"{words}about " if words and is_approximate else words
+    return f"{qualifier}about " if qualifier and is_approximate else qualifier
 
 
 def describe_impact(rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:

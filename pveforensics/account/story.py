@@ -140,9 +140,9 @@ def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding], *, 
         return state or text, "This is when the state was recorded. It may have begun earlier."
     if has_only_task_start(first):
         return f"{text} in a task that began at this time", "The task failed at this time or later."
-    if first.course is not Course.EVENT and index.is_at_log_start(first):
+    if index.is_at_log_start(first):
         return f"{text} by this time", "The log begins here, so this may have begun earlier."
-    return text, "" if has_line else _APPROXIMATE
+    return text, "" if has_line and not at.is_approximate else _APPROXIMATE
 
 
 def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:

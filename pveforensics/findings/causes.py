@@ -140,7 +140,16 @@ def _reasons_that_hold(
         result = evaluate(each.clause, context)
         if isinstance(result, Holds):
             text = context.sentence_words().fill(each.because)
+            if _is_timing_assumed(each.clause, result.matches):
+                text += " (the timing is assumed, because the cited line has no timestamp)"
             yield each, Reason(text, each.weight, _cite(each.clause, result.matches, context))
+
+
+def _is_timing_assumed(clause: Clause, matches: Sequence[FactMatch]) -> bool:
+    """Return whether a clause asks for a span of time, and holds only by undated matches."""
+    window = getattr(clause, "between", None)
+    is_span = window is not None and window.start.offset_s != window.end.offset_s
+    return is_span and bool(matches) and all(match.start is None and match.end is None for match in matches)
 
 
 def _cite(clause: Clause, matches: Sequence[FactMatch], context: RuleContext) -> tuple[Evidence, ...]:

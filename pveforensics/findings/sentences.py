@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import PLACEHOLDER
-from pveforensics.timebase import MINUTE, Instant, duration_words
+from pveforensics.timebase import Instant, duration_words
 from pveforensics.wording import name_guests
 
 LONGEST_QUOTE = 160  # characters; the finding cites the whole line
@@ -26,9 +26,7 @@ def clock_time(moment: Instant | None, *, dated: bool) -> str:
     if moment is None:
         return UNKNOWN_TIME
     text = moment.utc_words()[0 if dated else len("2026-03-14 ") :]
-    # Some sources, such as the output of `last`, give only the minute.
-    lacks_seconds = moment.us % MINUTE == 0 and moment.error_us >= MINUTE // 2
-    return f"about {text}" if lacks_seconds else text
+    return f"about {text}" if moment.is_approximate else text
 
 
 def quote_line(line: Evidence) -> str:
@@ -92,6 +90,7 @@ class SentenceWords:
                 sentence += (
                     _ONE.sub(lambda one: "once" if one[1] == "time" else f"1 {one[1]}", text) if counts else text
                 )
+        sentence = sentence.replace("about about ", "about ")  # An approximate time brings its own qualifier.
         sentence = (_GAP.sub(" ", sentence) if "  " in sentence else sentence).strip()
         return _ONE_MOMENT.sub(r"at \1", sentence) if " UTC " in sentence else sentence, complete
 

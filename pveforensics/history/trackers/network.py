@@ -161,7 +161,7 @@ def _interval(
     view: TimelineIndex, known_losses: KnownLosses, episode: _NetworkEpisode, pauses: SortedTimes
 ) -> Interval:
     signs, node = episode.signs, episode.node
-    start = min((sign.at for sign in signs), key=lambda at: at.us)
+    start = _start_of(signs)
     end, closed_by = find_end(view, node, signs, is_explained=bool(episode.explained))
     last_us = 1 << 62 if end is None else end.us + 2 * SECOND
     is_quorum_lost = any(times.any_between(start.us - SECOND, last_us) for times in known_losses.lost_quorum.values())
@@ -181,6 +181,12 @@ def _interval(
         "closed_by": closed_by,
     }
     return Interval(f"node:{node}", "network_trouble", start, end, fields, _evidence(signs))
+
+
+def _start_of(signs: list[NetworkSign]) -> Instant:
+    """Return when corosync first reported the problem. A NIC fails some seconds earlier, which is its own finding."""
+    of_corosync = [sign for sign in signs if sign.kind != "nic"]
+    return min(sign.at for sign in of_corosync or signs)
 
 
 def _is_stall(episode: _NetworkEpisode, start: Instant, end: Instant | None, pauses: SortedTimes) -> bool:

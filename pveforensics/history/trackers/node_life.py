@@ -11,7 +11,7 @@ from pveforensics.history.by_node import first_field, remembered
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_ends import BootEnd, NodeLife, how_life_ended
+from pveforensics.history.trackers.boot_ends import FINAL, BootEnd, NodeLife, how_life_ended
 from pveforensics.history.trackers.boot_marks import boot_starts
 from pveforensics.history.trackers.boot_records import (
     BootStart,
@@ -256,7 +256,7 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
         "manner": ending.manner,
         "by": ending.by,
         "outcome": _outcome(life, ending),
-        "carried_out": "yes" if ending.manner == "clean" and not ending.is_only_requested else "",
+        "carried_out": "yes" if _is_carried_out(life, ending) else "",
         "who": ending.who,
         "trigger": _TRIGGERS.get(ending.who, ""),
         "silent_ups": _silent_ups(view, life) if ending.who == "its UPS" else "",
@@ -275,12 +275,20 @@ def _fields(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str
     }
 
 
+def _is_carried_out(life: NodeLife, ending: BootEnd) -> bool:
+    return ending.manner == "clean" and not ending.is_only_requested and _is_shutdown_finished(life, ending)
+
+
 def _outcome(life: NodeLife, ending: BootEnd) -> str:
-    """Return what came of a shutdown. A reboot is complete only if the node was seen again."""
+    """Return what came of a shutdown. It is complete only if the node was seen again or logged a final message."""
     if ending.is_only_requested:
         return f"{ending.by}_requested"
     is_open_reboot = ending.by in ("reboot", "kexec") and life.next is None
-    return f"{ending.by}_begun" if is_open_reboot else ending.by
+    return f"{ending.by}_begun" if is_open_reboot or not _is_shutdown_finished(life, ending) else ending.by
+
+
+def _is_shutdown_finished(life: NodeLife, ending: BootEnd) -> bool:
+    return life.next is not None or not {*FINAL, "wtmp_shutdown"}.isdisjoint(ending.markers)
 
 
 def _silent_ups(view: TimelineIndex, life: NodeLife) -> str:

@@ -32,7 +32,7 @@ causes:
     cause: hardware
     prior: -0.5
     for:
-      - {weight: 2.0, because: "the kernel later reported a NIC as detached or removed", event: nic_removed, on: same, between: [hung.start, hung.end]}
+      - {weight: 2.0, because: "the kernel also reported a NIC as detached or removed", event: nic_removed, on: same, between: [hung.start, hung.end]}
     decided_by: "whether the fault also occurs with another NIC, or with the same NIC in another slot"
 look:
   - text: "Check the state, driver and firmware of NIC {hung.fields.card}"

@@ -1,7 +1,7 @@
 id: orderly-shutdown
 class: planned_shutdown
 title: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]]"
-summary: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]].[[ The shutdown was under way at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The last record of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
+summary: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]].[[ The shutdown was under way at {asked.start}.]][[ It was requested by {end.fields.who}.]][[ The last record of that boot is from {end.start}.]][[ The node booted again at about {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
   says: "was {end.fields.outcome} {end.fields.trigger}"
   many: "were {end.fields.outcome} {end.fields.trigger}"
@@ -12,6 +12,8 @@ phrases:
     kexec: "rebooted"
     reboot_begun: "shut down for a reboot"
     kexec_begun: "shut down for a reboot"
+    poweroff_begun: "being shut down"
+    unknown_begun: "being shut down"
     poweroff: "powered off"
     unknown: "shut down"
     reboot_requested: "asked to reboot"

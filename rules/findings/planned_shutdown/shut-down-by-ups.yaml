@@ -1,7 +1,7 @@
 id: shut-down-by-ups
 class: planned_shutdown
 title: "{node} was {end.fields.carried_out} by its UPS monitor"
-summary: "[[The UPS reported a power failure at {battery.start}. ]]The UPS monitor on {node} requested a shutdown[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The last record of that boot is from {end.start}.]][[ The next boot was logged at {end.end}.]]"
+summary: "[[The UPS reported a power failure at {battery.start}. ]]The UPS monitor on {node} requested a shutdown[[ at {asked.start}]][[ after it had lost contact with {end.fields.silent_ups}]].[[ The last record of that boot is from {end.start}.]][[ The node booted again at about {end.end}.]]"
 headline:
   says: "was {end.fields.carried_out} by its UPS monitor"
   many: "were {end.fields.carried_out} by their UPS monitors"

@@ -1,7 +1,7 @@
 id: reset-by-command
 class: unclean_boot
 title: "{node} was reset by a forced reboot command"
-summary: "{typed.fields.user} ran `{typed.fields.command}` on {node}[[ at {typed.at}]]. This command resets the machine without shutting down its guests and services.[[ The next boot was logged at {end.end}.]]"
+summary: "{typed.fields.user} ran `{typed.fields.command}` on {node}[[ at {typed.at}]]. This command resets the machine without shutting down its guests and services.[[ The node booted again at about {end.end}.]]"
 headline:
   says: "was reset by a forced reboot command"
   many: "were reset by forced reboot commands"

@@ -134,7 +134,7 @@ def test_recent_changes_are_real_changes_before_the_incident():
         change(700, "corosync.conf was edited", topic="cluster"),
     ]
     text = fact(account(finding(), changes=changes), "changes")
-    assert text.startswith("corosync was upgraded. This was logged at 2026-03-14 02:01:40 UTC, on alpha.")
+    assert text.startswith("corosync was upgraded. This was logged on alpha at 2026-03-14 02:01:40 UTC.")
     assert "1 more change " in text
 
 

@@ -30,7 +30,7 @@ def test_token_delay_has_its_own_time_and_an_earlier_pause_does_not_confirm_its_
         ("02:13:02", "[TOTEM ] Token has not been received in 2737 ms"),
     )
     (finding,) = [each for each in document.findings if each.rule == "token-late"]
-    assert "first warning was logged at 02:13:02" in finding.summary
+    assert "first recognized warning is from 02:13:02" in finding.summary
     assert "T02:13:02" in finding.start
     assert finding.causes[0].confidence < 0.95
 

@@ -68,7 +68,7 @@ def test_the_folder_keeps_its_case_and_long_names_are_short():
 def test_a_folder_with_another_name_is_corrected_by_the_host_column():
     naming = name_nodes([log("first/syslog", "first", alpha=9)], [])
     assert naming.nodes == ("alpha",)
-    assert naming.notes == ("The files under 'first' were attributed to alpha",)
+    assert naming.notes == ("Files with 'first' in their path were attributed to alpha",)
 
 
 def test_a_folder_that_is_a_member_outweighs_a_host_column_that_is_none():
