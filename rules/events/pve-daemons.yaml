@@ -1,4 +1,4 @@
-# What the API, the statistics daemon, the scheduler and the firewall of Proxmox VE say, for Proxmox VE 5 to 9.
+# Messages from the API daemons, the status daemon, the scheduler and the firewall in Proxmox VE 5 to 9.
 - id: client.not_ready
   kind: cluster_not_ready_error
   quoting: true
@@ -15,8 +15,8 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: start failed: QEMU exited with code 1'
 - id: client.cfs_lock_no_quorum
   kind: cfs_lock_error
-  says: A lock in /etc/pve could not be taken.
-  # without `cfs`, so that `' error: ` is searched for: the lock itself is taken every minute
+  says: A cluster-wide lock in /etc/pve could not be acquired, or the operation that held it failed.
+  # The pattern omits `cfs` so that the search uses `' error: `. The lock itself is acquired every minute.
   match: '-lock ''(?P<lock>[^'']+)'' error: (?P<reason>no quorum!|got lock request timeout|pve cluster filesystem not online\.|.*)'
   storm: true
   versions: 'pve-cluster >= 6.4-1; ''error during cfs-locked'' (2020-04) and ''error with cfs lock'' before'
@@ -31,7 +31,7 @@
     - 'Mar 14 02:15:10 alpha pvesr[8123]: error with cfs lock ''file-replication_cfg'': no quorum!'
 - id: client.cfs_lock_old
   kind: cfs_lock_error
-  says: A lock in /etc/pve could not be taken.
+  says: A cluster-wide lock in /etc/pve could not be acquired, or the operation that held it failed.
   match: '(?:error with cfs lock ''(?P<lock>[^'']+)''|error during cfs-locked ''(?P<lock2>[^'']+)'' operation): (?P<reason>.+)'
   storm: true
   versions: PVE 5 - 6.3 wording
@@ -51,7 +51,7 @@
 - id: client.ipcc
   kind: pmxcfs_ipc_failed
   general: true
-  says: A program got no answer from the cluster file system.
+  says: A process could not communicate with pmxcfs (/etc/pve).
   match: 'ipcc_send_rec(?:\[(?P<msgid>\d+)\])? failed: (?P<error>Connection refused|Transport endpoint is not connected|Resource temporarily unavailable|No such file or directory|Unknown error -1|[A-Z][\w ]+)'
   storm: true
   versions: 'PVE 4-9; ''[n]'' added in PVE 5'
@@ -70,7 +70,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: updating service status from manager failed: Connection refused'
 - id: client.acl
   kind: pmxcfs_ipc_failed
-  says: A service could not read the access rules from the cluster file system.
+  says: A service could not load the access control list from pmxcfs (/etc/pve).
   match: 'Unable to load access control list: (?P<error>.+)'
   storm: true
   versions: PVE 4-9
@@ -84,7 +84,7 @@
     - 'Mar  4 02:14:31 alpha pveproxy[40212]: problem with client 192.0.2.40; Connection timed out'
 - id: client.not_mounted
   kind: pmxcfs_not_mounted
-  says: The file system /etc/pve is not mounted.
+  says: The /etc/pve file system (pmxcfs) is not mounted.
   match: 'pve configuration filesystem \(pmxcfs\) not mounted|pve configuration filesystem not mounted'
   storm: true
   versions: '''(pmxcfs)'' added in PVE 6'
@@ -98,7 +98,7 @@
 - id: client.eacces
   kind: etc_pve_read_only
   general: true
-  says: Writing below /etc/pve was refused, as happens to root only without quorum.
+  says: A write to /etc/pve was denied. For root, this usually means that the node has no quorum.
   match: '(?:unable to (?:open|create|write|delete) file ''|close \(rename\) atomic file ''|can''t open ''?|unlink ''?)?(?P<path>/etc/pve/\S*?)''? (?:failed: |- |failed - )?Permission denied'
   storm: true
   versions: PVE 4-9
@@ -112,7 +112,7 @@
     - 'Mar 14 02:15:06 alpha pvestatd[1820]: unable to open file ''/etc/pve/nodes/alpha/lrm_status.tmp'' - Transport endpoint is not connected'
 - id: client.enotconn
   kind: etc_pve_transport_endpoint
-  says: The mount of /etc/pve is orphaned because the cluster file system died.
+  says: The /etc/pve mount is inaccessible because pmxcfs is no longer running.
   match: '(?P<path>/etc/pve\S*?)''?:? .*Transport endpoint is not connected'
   storm: true
   versions: all
@@ -126,7 +126,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to open file ''/mnt/pve/nas1/.tmp'' - Stale file handle'
 - id: client.updatecerts
   kind: quorum_wait_at_boot
-  says: The node is up but waits for quorum or for a hanging cluster file system.
+  says: The update of the cluster certificates timed out. Either the node has no quorum or pmxcfs is unresponsive.
   program: [pvecm]
   match: 'got timeout when trying to ensure cluster certificates and base file hierarchy is set up - no quorum \(yet\) or hung pmxcfs\?'
   versions: 'pve-cluster >= 8.0.2'
@@ -139,7 +139,7 @@
     - 'Mar 14 02:15:04 alpha pvecm[9001]: pve configuration filesystem (pmxcfs) not mounted'
 - id: client.guests_wait
   kind: guests_waiting_for_quorum
-  says: Guests that start at boot wait for quorum.
+  says: The automatic start of guests at boot is waiting for quorum.
   program: [pve-guests]
   match: 'waiting for quorum \.\.\.'
   versions: 'PVE 4-9 (task log; may not reach syslog)'
@@ -152,11 +152,11 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: node lost quorum'
 - id: client.status_update_stuck
   kind: pvestatd_slow
-  says: Collecting the status of storages and guests took so long that two rounds or more were missed.
+  says: The status update for storages and guests took at least 20 seconds. It normally runs every 10 seconds.
   program: [pvestatd]
   match: 'status update time \((?P<seconds>(?:2|3|4|5|6|7|8|9|1[0-9])[0-9]+\.[0-9]+) seconds\)'
   storm: true
-  versions: 'PVE 4-9; a round is due every 10 s'
+  versions: 'PVE 4-9; the update runs every 10 s'
   source: 'proxmox/pve-manager:PVE/Service/pvestatd.pm'
   severity: info
   samples:
@@ -171,11 +171,11 @@
 - id: client.status_update_time
   kind: pvestatd_slow
   timeline: true
-  says: Collecting the status of storages and guests took unusually long.
+  says: The status update for storages and guests took unusually long.
   program: [pvestatd]
   match: 'status update time \((?P<seconds>[\d.]+) seconds\)'
   storm: true
-  versions: 'PVE 4-9; printed when a round took more than 5 s'
+  versions: 'PVE 4-9; logged when an update takes more than 5 s'
   source: 'proxmox/pve-manager:PVE/Service/pvestatd.pm'
   severity: info
   samples:
@@ -186,7 +186,7 @@
     - 'Mar  4 02:14:31 alpha pve-firewall[1430]: firewall update time (11.402 seconds)'
 - id: pveguests.stopall
   kind: pve_guests_stop
-  says: Proxmox VE starts or stops all guests because the host boots or shuts down.
+  says: Proxmox VE began to start, stop or suspend all guests because the host is booting or shutting down.
   program: [pve-guests]
   match: 'starting [a-z]+ UPID:(?P<node>[^:]+):[0-9A-F]+:[0-9A-F]+:[0-9A-F]+:(?P<type>stopall|startall|suspendall)::'
   versions: PVE 5-9
@@ -202,7 +202,7 @@
 - id: auth-failure
   kind: auth.failure
   timeline: true
-  says: A login failed.
+  says: A login attempt failed.
   program: [pvedaemon, pveproxy]
   match: 'authentication failure; rhost=(?P<rhost>\S*) user=(?P<user>\S*) msg=(?P<msg>.+)'
   storm: true
@@ -220,7 +220,7 @@
 - id: auth-ok
   kind: auth.success
   timeline: true
-  says: Somebody logged in.
+  says: A user authenticated successfully.
   program: [pvedaemon, pveproxy]
   match: '<root@pam> successful auth for user ''(?P<user>[^'']+)'''
   storm: true
@@ -236,7 +236,7 @@
 - id: d-start
   kind: service.daemon_start
   general: true
-  says: A daemon of Proxmox VE started.
+  says: A Proxmox VE daemon started.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '^starting server\s*$'
   versions: PVE 3-9
@@ -251,7 +251,7 @@
 - id: d-stop
   kind: service.daemon_stop
   general: true
-  says: A daemon of Proxmox VE stopped in an orderly way.
+  says: A Proxmox VE daemon stopped cleanly.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '\bserver (?P<what>closing|stopped|shutdown(?: \(restart\))?)\s*$'
   versions: PVE 3-9
@@ -266,7 +266,7 @@
 - id: d-terminated
   kind: service.daemon_stop
   general: true
-  says: A daemon ended because it was asked to (signal 15).
+  says: A daemon exited after it received SIGTERM (signal 15).
   match: '^(?:smartd |Received |received |Caught |caught |Got |got |[Tt]erminating on |[Ee]xiting on |[Ss]hutting down on )+(?P<what>signal 15|SIGTERM)(?:[;:., ]*(?:[Tt]erminat\w*|[Ee]xiting|[Ss]hutting down|[Ss]topping)\b.*)?\s*$'
   versions: Debian 8-13
   source: 'smartmontools:smartd.cpp, openssh:sshd.c, postfix:src/master/master_sig.c'
@@ -286,7 +286,7 @@
 - id: d-ended
   kind: service.daemon_stop
   general: true
-  says: A daemon of the system or of Ceph was asked to stop and did.
+  says: A system or Ceph daemon stopped on request.
   program: [ceph-osd, ceph-mon, ceph-mgr, ceph-mds, pvefw-logger, zed, chronyd, ntpd, rrdcached, apcupsd, upsmon, upsd, nut-monitor, nut-server, rpcbind, rpc.statd, rpc.mountd, blkmapd, iscsid, multipathd, avahi-daemon, snmpd, dnsmasq, auditd, lxcfs, watchfrr, postfix/postfix-script]
   match: '(?P<what>received  ?signal: Terminated from .*\(PID: 1\)|^stopping pvefw logger|^Exiting$|^(?:chronyd|ntpd|apcupsd) exiting\b|^starting shutdown|^Signal 15: exiting|^rpcbind terminating|^Caught signal 15, un-registering|^exit on signal\(15\)|^iscsid shutting down|^-+shut down-+|^Got SIGTERM, quitting|^Received TERM\b.* signal|^exiting on receipt of SIGTERM|^The audit daemon is exiting|^Running destructor lxcfs_exit|^Terminating on signal|^stopping the Postfix mail system)'
   versions: Debian 8-13
@@ -313,7 +313,7 @@
 - id: d-began
   kind: service.daemon_start
   general: true
-  says: A daemon of the system or of Ceph started.
+  says: A system or Ceph daemon started.
   program: [ceph-osd, ceph-mon, ceph-mgr, ceph-mds, pvefw-logger, zed, chronyd, ntpd, rrdcached, apcupsd, upsmon, upsd, nut-monitor, nut-server, rpc.statd, rpc.mountd, iscsid, multipathd, avahi-daemon, snmpd, dnsmasq, sshd, smartd, postfix/master, postfix/postfix-script]
   match: '(?:^starting (?:osd|mon|mgr|mds)\.|^starting pvefw logger|^ZFS Event Daemon|^chronyd version [0-9]\S* start|^ntpd [0-9]|^starting up|startup succeeded|^Startup successful|^Version [0-9]\S* start|^iSCSI daemon with pid|^-+start up-+|^avahi-daemon [0-9]\S* start|^NET-SNMP version|^started, version|^Server listening on|^smartd \d\S* |^(?:re)?starting the Postfix mail system|^daemon started --)'
   versions: Debian 8-13
@@ -332,7 +332,7 @@
   kind: service.daemon_signal
   general: true
   timeline: true
-  says: A daemon of Proxmox VE was asked to stop or reload.
+  says: A Proxmox VE daemon received a signal to stop or reload.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '\breceived signal (?P<signal>TERM|QUIT|INT|HUP)\b'
   versions: PVE 3-9
@@ -347,7 +347,7 @@
 - id: d-restart
   kind: service.daemon_restart
   timeline: true
-  says: A daemon of Proxmox VE restarts itself.
+  says: A Proxmox VE daemon is restarting.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '\b(?:restarting server\s*$|send HUP to (?P<pid>\d+))'
   versions: PVE 3-9
@@ -361,7 +361,7 @@
 - id: d-workers
   kind: service.worker
   timeline: true
-  says: A daemon of Proxmox VE exchanged its workers.
+  says: A Proxmox VE daemon started or stopped worker processes.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '\b(?:starting (?P<n>\d+) worker\(s\)|worker (?P<pid>\d+) (?P<what>started|finished)|(?P<exit>worker exit)|kill worker (?P<killed>\d+))'
   storm: true
@@ -377,7 +377,7 @@
     - 'Mar  4 02:14:31 alpha pveproxy[1520]: server stopped'
 - id: d-already
   kind: service.daemon_already_running
-  says: A daemon of Proxmox VE could not start because an old one still runs or hangs.
+  says: A Proxmox VE daemon could not start because a previous instance is still running or is hung.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: 'can''t acquire lock ''(?P<file>[^'']+)'' - daemon already started \(pid = (?P<pid>\d+)\)'
   versions: PVE 3-9
@@ -394,7 +394,7 @@
   kind: service.daemon_error
   general: true
   tagged: true
-  says: A daemon of Proxmox VE failed.
+  says: A Proxmox VE daemon failed to start, failed to stop or exited with an error.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '^(?:start failed - (?P<reason>.+)|error stopping workers \(will kill them now\) - (?P<reason2>.+)|server still running - send KILL|ERROR: (?P<error>.+))'
   versions: PVE 3-9
@@ -409,7 +409,7 @@
 - id: pvesched-shutdown
   kind: service.scheduler_shutdown
   timeline: true
-  says: The scheduler stops its running jobs because it is being shut down.
+  says: The scheduler is shutting down and is stopping its running jobs.
   program: [pvescheduler]
   match: '(?:got shutdown request, signal running jobs to stop|unresponsive job-worker, killing now: (?P<pids>[\d, ]+))'
   versions: PVE 7.1-9
@@ -422,7 +422,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: got shutdown request in state ''lost_agent_lock'' - detected 2 running services'
 - id: proxy-vanished
   kind: service.proxy_client_gone
-  says: A client of the web interface went away before its answer.
+  says: A client of the web interface disconnected before it received a response.
   program: [pveproxy, spiceproxy, pvedaemon]
   match: 'proxy detected vanished client connection'
   storm: true
@@ -437,7 +437,7 @@
 - id: proxy-client-problem
   kind: service.proxy_client_problem
   timeline: true
-  says: The connection to a client of the web interface broke.
+  says: The connection to a client of the web interface failed.
   program: [pveproxy, pvedaemon, spiceproxy]
   match: 'problem with client (?P<client>\S+); (?P<reason>.+)'
   storm: true
@@ -455,7 +455,7 @@
   kind: host.disk_full
   general: true
   tagged: true
-  says: A file system is full. In the log of a task the same words may tell of a backup server, or of a disk that was wiped to its end.
+  says: A file system is full. In a task log, this message can also refer to a backup server or to a wipe that reached the end of a disk.
   program: [pmxcfs, pvestatd, pvedaemon, pveproxy, rsyslogd, systemd-journald]
   match: 'No space left on device'
   storm: true
@@ -470,7 +470,7 @@
 - id: proxy-accept
   general: true
   kind: service.proxy_error
-  says: The web interface cannot accept connections or write its log.
+  says: The web interface cannot accept connections or cannot write to its access log.
   program: [pveproxy, pvedaemon]
   match: '(?:failed to accept connection: (?P<reason>.+)|error writing access log|unable to open log file ''(?P<file>[^'']+)'' - (?P<reason2>.+))'
   storm: true
@@ -486,7 +486,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: unable to open file ''/var/tmp/pve-reserved-ports.tmp.1501'' - Permission denied'
 - id: proxy-key
   kind: service.proxy_certificate
-  says: The web interface cannot read its certificate or key, as without /etc/pve.
+  says: The web interface cannot load its certificate or private key, for example because /etc/pve is not mounted.
   program: [pveproxy, spiceproxy]
   match: '(?P<file>/\S+): failed to (?:load local private key|use local certificate)\b'
   storm: true
@@ -505,7 +505,7 @@
 - id: ev-error
   kind: service.ev_error
   timeline: true
-  says: The web interface ran into a fault of its own and went on.
+  says: The web interface encountered an internal error and continued to run.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'EV: error in callback \(ignoring\): (?P<error>.+)'
   storm: true
@@ -520,7 +520,7 @@
     - 'Mar  4 02:14:31 alpha pveproxy[40212]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.'
 - id: firewall-change-failed
   kind: service.firewall_not_applied
-  says: The rules of the firewall could not be loaded, so the old ones stay in force.
+  says: The new firewall rules could not be applied, so the previous rules remain in effect.
   program: [pve-firewall]
   match: 'status update error: (?P<reason>.*(?:iptables-restore|ebtables-restore|ipset|unable to apply firewall changes).*)'
   versions: PVE 4-9
@@ -535,7 +535,7 @@
 - id: firewall-update
   kind: service.firewall_status
   timeline: true
-  says: A pass of the firewall failed or was slow.
+  says: A firewall update failed or took unusually long.
   program: [pve-firewall]
   match: '(?:^status update error: (?P<reason>.+)|firewall update time \((?P<seconds>[\d.]+) seconds\))'
   versions: PVE 3-9
@@ -549,7 +549,7 @@
     - 'Mar 14 02:13:30 alpha pvestatd[1820]: status update time (36.214 seconds)'
 - id: cert-not-issued
   kind: cert.mismatch
-  says: 'The node''s certificate was not issued by the cluster''s authority.'
+  says: The node's certificate was not issued by the cluster CA.
   program: [pveupdate]
   match: 'SSL certificate \((?P<cert>[^)]+)\) is not issued by root CA \((?P<ca>[^)]+)\)!'
   versions: PVE 5-9
@@ -564,7 +564,7 @@
     - 'Mar  4 02:14:31 alpha pveupdate[99121]: Checking/Renewing SSL certificate failed: CA expires in less than 2 weeks, unable to generate certificate.'
 - id: cert-check-failed
   kind: cert.renew_failed
-  says: 'The node''s certificate could not be renewed.'
+  says: The node's certificate could not be checked or renewed.
   program: [pveupdate]
   match: '(?:Checking/Renewing SSL certificate|Renewing ACME certificate) failed: (?P<reason>.+)'
   versions: PVE 5-9
@@ -594,12 +594,12 @@
 - id: cert-tls-error
   kind: cert.tls_error
   timeline: true
-  says: A call to another node or server failed in the network.
+  says: An API request to another node or server failed with a connection or TLS error.
   program: [pveproxy, pvedaemon, pvestatd]
   match: '\b(?P<code>59[56]) (?P<reason>Connection (?:refused|timed out)|No route to host|Errors during connection establishment|Broken pipe|tls_process_server_certificate: certificate verify failed|ssl3_get_server_certificate: certificate verify failed)'
   storm: true
   versions: PVE 4-9
-  source: 'AnyEvent::HTTP pseudo status codes (CPAN) as passed on by pveproxy; list not complete'
+  source: 'AnyEvent::HTTP pseudo status codes (CPAN) as passed on by pveproxy; the list is incomplete'
   severity: warning
   samples:
     - line: 'Mar  4 02:14:31 alpha pveproxy[1501]: 595 Connection timed out'
@@ -608,10 +608,10 @@
         reason: 'Connection timed out'
   not:
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Connect timeout'
-# Lines of /var/log/pveproxy/access.log and /var/log/pve-firewall.log, whose whole line is the message.
+# Entries in /var/log/pveproxy/access.log and /var/log/pve-firewall.log. The entire line is treated as the message.
 - id: access-node-command
   kind: web.node_command
-  says: Somebody asked over the web interface or API for a reboot or power-off of a node.
+  says: A user requested a reboot or shutdown of a node through the web interface or API.
   program: [pveproxy]
   match: '^(?P<client>\S+) - (?P<user>\S+) \[[^\]]+\] "POST /api2/\w+/nodes/(?P<target>[\w.-]+)/status HTTP/[\d.]+" (?P<code>2\d\d)'
   versions: PVE 3-9
@@ -630,7 +630,7 @@
 - id: access-peer-unreachable
   kind: web.peer_unreachable
   timeline: true
-  says: The web interface could not reach another node or server that it had to ask.
+  says: An API request failed because the target node or server could not be reached.
   program: [pveproxy]
   match: '\] "(?P<method>[A-Z]+) /api2/\w+/nodes/(?P<target>[\w.-]+)/\S* HTTP/[\d.]+" (?P<code>59[56]) '
   storm: true
@@ -648,7 +648,7 @@
 - id: access-change
   kind: web.change
   timeline: true
-  says: Somebody changed or started something over the web interface or API.
+  says: A user changed a setting or started an action through the web interface or API.
   program: [pveproxy]
   match: '^(?P<client>\S+) - (?P<user>\S+) \[[^\]]+\] "(?P<method>POST|PUT|DELETE) (?P<what>/api2/\w+/(?:cluster|nodes|storage|pools)\S*) HTTP/[\d.]+" (?P<code>2\d\d)'
   versions: PVE 3-9
@@ -666,7 +666,7 @@
     - 'pveproxy: ::ffff:192.0.2.40 - root@pam [14/03/2026:02:13:07 +0100] "POST /api2/extjs/access/ticket HTTP/1.1" 200 700'
 - id: fw-drop-corosync
   kind: net.firewall_drops_corosync
-  says: A firewall drops traffic of corosync.
+  says: The firewall dropped or rejected corosync traffic.
   program: [pvefw-logger]
   match: '^0 \d (?P<chain>PVEFW-\S+) .*(?P<policy>DROP|REJECT)\b.*\bIN=(?P<iface>\S*) .*\bSRC=(?P<src>\S+) DST=(?P<dst>\S+) .*PROTO=UDP SPT=(?P<spt>\d+) DPT=(?P<dpt>540[4-9]|541[0-2])\b'
   storm: true
@@ -690,7 +690,7 @@
   kind: replication.scheduler_error
   general: true
   timeline: true
-  says: The scheduler could not run its replication or backup jobs at all.
+  says: The scheduler could not run its replication or backup jobs.
   program: [pvescheduler]
   match: '\b(?P<jobtype>replication|jobs): (?P<error>(?:cfs-lock|error |can''t|unable|ipcc_send_rec|command|got ).+)'
   versions: 'PVE 7.1-9.x (pve-manager >= 7.0-15)'
@@ -706,10 +706,10 @@
 - id: repl-unexpected-job-error
   kind: replication.job_failed
   general: true
-  says: A run of a storage replication job failed.
+  says: A storage replication job failed.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?P<jobid>\d{3,9}-\d{1,9}): got unexpected replication job error - (?P<error>.+)'
-  versions: PVE 5.0-9.x (tag pvesr until 7.0, tag pvescheduler from pve-manager 7.0-15 on)
+  versions: PVE 5.0-9.x (tag pvesr until 7.0, tag pvescheduler since pve-manager 7.0-15)
   source: 'proxmox/pve-manager:PVE/API2/Replication.pm'
   severity: warning
   samples:
@@ -723,7 +723,7 @@
   kind: lock.cfs_waiting
   general: true
   timeline: true
-  says: A program waits for a cluster-wide lock.
+  says: A process is waiting for a cluster-wide lock.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'trying to acquire cfs lock ''(?P<lockid>[^'']+)'' \.\.\.'
   storm: true
@@ -739,7 +739,7 @@
 - id: flock-timeout
   kind: lock.file_lock_timeout
   general: true
-  says: A lock file was held by another process of this node for too long.
+  says: A local lock could not be acquired, usually because another process held it for too long.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'can''t lock file ''(?P<file>[^'']+)'' - (?P<reason>got timeout|.+)'
   versions: PVE 3-9
@@ -755,7 +755,7 @@
 - id: flock-open-error
   kind: lock.file_lock_open_error
   general: true
-  says: A lock file could not be used.
+  says: A lock could not be acquired, or a file could not be opened.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'can''t (?:acquire lock|open (?:lock )?file) ''(?P<file>[^'']+)'' - (?P<reason>.+)'
   versions: PVE 3-9
@@ -771,7 +771,7 @@
 - id: zfs-error-generic
   kind: storage.zfs_error
   general: true
-  says: A ZFS command that Proxmox VE started failed.
+  says: A ZFS command run by Proxmox VE failed.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'zfs error: (?P<error>.+)'
   versions: PVE 4-9
@@ -786,7 +786,7 @@
 - id: run-command-failed
   kind: command.failed
   general: true
-  says: A command that Proxmox VE started failed.
+  says: An external command run by Proxmox VE failed.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'command ''(?P<command>.+)'' failed: (?P<reason>exit code (?P<code>\d+)|got timeout|got signal (?P<signal>\d+)|failed to execute|.+)'
   storm: true
@@ -802,7 +802,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: VM 101 qmp command ''query-proxmox-support'' failed - got timeout'
 - id: perl-module-broken
   kind: service.module_broken
-  says: A program of Proxmox VE could not load its Perl modules.
+  says: A Proxmox VE service or tool could not load its Perl modules.
   program: [pvedaemon, pveproxy, spiceproxy, pvestatd, pvescheduler, pve-ha-lrm, pve-ha-crm, pve-firewall, pve-guests, pveupdate, pvesr, pvesh, pvecm, pvesm, qm, pct, vzdump]
   match: '(?:(?P<what>Compilation failed in require|BEGIN failed--compilation aborted|syntax error) at|(?P<missing>Can''t locate (?:[\w/]+\.pm in @INC|object method "[^"]+" via package "[^"]+")).*? at|Attempt to reload (?P<again>\S+) aborted\.) *(?P<file>/\S+) line (?P<line>\d+)'
   storm: true
@@ -824,7 +824,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: volume deactivation failed: san:vm-101-disk-0 at /usr/share/perl5/PVE/Storage.pm line 1251.'
 - id: daemon-cannot-fork
   kind: process.fork_failed
-  says: 'A daemon of Proxmox VE could not start a process: memory or process numbers ran out.'
+  says: A Proxmox VE daemon could not start a new process, usually because memory was exhausted or a process limit was reached.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pve-firewall]
   match: '(?:can''t fork worker|fork failed: (?P<reason>.+)|unable to fork worker)'
   versions: PVE 4-9
@@ -838,7 +838,7 @@
     - 'Mar 14 02:13:07 alpha pveproxy[1520]: worker 40211 finished'
 - id: daemon-port-taken
   kind: service.daemon_error
-  says: A daemon of Proxmox VE cannot listen, as its port is taken.
+  says: A Proxmox VE daemon could not create its listening socket, usually because the port is already in use.
   program: [pvedaemon, pveproxy, spiceproxy]
   match: '(?P<reason>unable to create socket - .+)'
   versions: PVE 4-9
@@ -852,7 +852,7 @@
     - 'Mar 14 02:13:07 alpha pveproxy[1520]: starting 3 worker(s)'
 - id: node-name-unknown
   kind: node.name_unresolved
-  says: The name of a node leads to no address.
+  says: The hostname of a node could not be resolved to an IP address.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvecm, pvesh, qm, pct]
   match: 'hostname lookup ''(?P<name>[^'']+)'' failed - (?P<reason>.+)'
   versions: PVE 4-9
@@ -868,7 +868,7 @@
 - id: storage-type-unknown
   kind: storage.type_unknown
   storm: true
-  says: A storage is ignored because the program does not know its type.
+  says: A storage was ignored because its type is not supported on this node.
   program: "*"
   match: 'skip section ''(?P<storage>[^'']+)''\): unsupported type ''(?P<type>[^'']+)'''
   versions: PVE 4-9
@@ -884,7 +884,7 @@
 - id: helper-lacks-file
   kind: service.helper_error
   general: true
-  says: A program that a daemon runs as it starts misses a file.
+  says: A helper command that runs during the startup of a daemon could not find a required file.
   program: [pvecm, pvedaemon, pveproxy, spiceproxy, pvestatd, pvescheduler, pve-firewall, pvenode, pvesh]
   match: '(?P<reason>(?:can''t|cannot|unable to|could not|failed to) (?:open|read|load|stat|find) .{1,200}?No such file or directory)'
   versions: PVE 3-9

@@ -1,7 +1,7 @@
-# What pve-ha-lrm, pve-ha-crm and the tools of HA say, for Proxmox VE 5 to 9.
+# Messages from pve-ha-lrm, pve-ha-crm and the HA tools in Proxmox VE 5 to 9.
 - id: ha.starting
   kind: ha_daemon_started
-  says: A daemon of the HA stack is starting.
+  says: An HA daemon is starting.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^starting server'
   versions: PVE 4-9
@@ -14,7 +14,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: starting server'
 - id: ha.received_term
   kind: ha_daemon_stopping
-  says: A daemon of the HA stack was asked to stop.
+  says: An HA daemon received a signal to stop.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^received signal TERM'
   versions: PVE 4-9
@@ -27,7 +27,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: received signal TERM'
 - id: ha.server_stopped
   kind: ha_daemon_stopped
-  says: A daemon of the HA stack ended in an orderly way.
+  says: An HA daemon stopped cleanly.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^server stopped'
   versions: PVE 4-9
@@ -41,7 +41,7 @@
 - id: ha.error_exit
   kind: ha_daemon_failed
   tagged: true
-  says: A daemon of the HA stack ended with an error.
+  says: An HA daemon exited with an error.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^ERROR: (?P<message>.+)'
   versions: PVE 4-9
@@ -55,7 +55,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Unable to reload config file: Can''t read file /etc/corosync/corosync.conf: No such file or directory'
 - id: ha.loop_too_long
   kind: ha_loop_too_long
-  says: A round of an HA daemon took over 30 seconds, so the cluster file system, the storage or the host was blocked.
+  says: The main loop of an HA daemon took more than 30 seconds. This indicates that pmxcfs, a storage or the host was stalled.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'loop (?:took|take) too long \((?P<seconds>\d+) seconds\)'
   versions: '''take'' up to 5.1.1, ''took'' since pve-ha-manager 5.1.2 (Mar 2026); threshold 30 s'
@@ -69,7 +69,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: lost agent lock and restart request for over 90 seconds - giving up!'
 - id: ha.watchdog_active
   kind: ha_watchdog_armed
-  says: 'An HA daemon armed the watchdog; the node can now be reset by it.'
+  says: An HA daemon armed the watchdog, which can now reset the node.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^watchdog active$'
   versions: PVE 4-9
@@ -85,7 +85,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: watchdog closed (disabled)'
 - id: ha.watchdog_closed
   kind: ha_watchdog_disarmed
-  says: 'An HA daemon gave back its watchdog in an orderly way; only from the LRM it means that the node is no longer armed.'
+  says: An HA daemon closed its watchdog connection cleanly. Only the message from the local resource manager indicates that the node is disarmed.
   program: [pve-ha-lrm, pve-ha-crm]
   match: '^watchdog closed \(disabled\)'
   versions: PVE 4-9
@@ -98,7 +98,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: watchdog close failed - Bad file descriptor'
 - id: ha.watchdog_close_failed
   kind: ha_watchdog_error
-  says: An HA daemon could not give back its watchdog.
+  says: An HA daemon could not close its watchdog connection.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'watchdog close failed - (?P<error>.+)'
   versions: PVE 4-9
@@ -112,7 +112,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: watchdog update failed - Broken pipe'
 - id: ha.watchdog_update_failed
   kind: ha_watchdog_error
-  says: An HA daemon could not feed its watchdog because the multiplexer is gone or has given up.
+  says: An HA daemon could not update the watchdog because watchdog-mux has exited or has closed the connection.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'watchdog update failed - (?P<error>.+)'
   versions: PVE 4-9
@@ -127,7 +127,7 @@
 - id: ha.acquired_lock
   kind: ha_lock_acquired
   timeline: true
-  says: An HA daemon obtained an HA lock in /etc/pve.
+  says: An HA daemon acquired an HA lock in /etc/pve.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'successfully a(?:c)?quired lock ''(?P<lock>ha_manager_lock|ha_agent_(?P<node>[\w.-]+)_lock)'''
   versions: 'PVE 4.1-9 (''aquired'' before Sep 2015)'
@@ -145,10 +145,10 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: status change active => lost_agent_lock'
 - id: ha.lost_lock
   kind: ha_lock_lost
-  says: 'An HA daemon could not renew its lock; the countdown to a reset runs since the last renewal.'
+  says: An HA daemon could not renew its lock. The countdown to a watchdog reset began at the last successful renewal.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'lost lock ''(?P<lock>ha_manager_lock|ha_agent_(?P<node>[\w.-]+)_lock)(?P<q>'')?(?: - (?P<reason>.*))?$'
-  versions: 'PVE 4-9; the closing quote is missing in every release; before 5.1.2 a harmless spurious copy appears when a released lock is re-acquired'
+  versions: 'PVE 4-9; the closing quote is missing in every release; before 5.1.2 the message is also logged spuriously when a released lock is re-acquired'
   source: 'proxmox/pve-ha-manager:src/PVE/HA/Env/PVE2.pm (get_pve_lock)'
   severity: err
   samples:
@@ -161,7 +161,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: cluster file system update failed - ipcc_send_rec[1] failed: Connection refused'
 - id: ha.cfs_update_failed
   kind: ha_cluster_fs_unavailable
-  says: An HA daemon got no answer from the cluster file system in this round.
+  says: An HA daemon could not read the current cluster state from pmxcfs (/etc/pve).
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'cluster file system update failed - (?P<error>.+)'
   storm: true
@@ -176,7 +176,7 @@
     - 'Mar 14 02:15:03 alpha pvestatd[1820]: ipcc_send_rec[1] failed: Connection refused'
 - id: ha.skip_round
   kind: ha_round_skipped
-  says: 'An HA daemon skipped a round because the cluster''s state was not readable.'
+  says: An HA daemon skipped a round because the cluster state was temporarily inconsistent.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'temporary inconsistent cluster state \(cfs restart\?\), skip round'
   storm: true
@@ -190,7 +190,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: lost agent lock and restart request for over 90 seconds - giving up!'
 - id: ha.unexpected_error
   kind: ha_unexpected_error
-  says: A round of an HA daemon failed with an unexpected error.
+  says: An HA daemon encountered an unexpected error in its main loop.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'got unexpected error - (?P<error>.+)'
   versions: PVE 4-9
@@ -205,7 +205,7 @@
 - id: lrm.task_wait
   kind: ha_task_wait
   timeline: true
-  says: An HA daemon waits for the task of a guest to end.
+  says: An HA daemon is waiting for a guest task to finish.
   program: [pve-ha-lrm, pve-ha-crm]
   match: 'Task ''(?P<upid>UPID:[^'']+)'' still active, waiting'
   storm: true
@@ -235,7 +235,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: status change slave => master'
 - id: lrm.fence_requested
   kind: lrm_fence_requested
-  says: The local resource manager was told that its node is to be fenced and stops renewing its lock.
+  says: The local resource manager stopped renewing its lock because the node is marked for fencing.
   program: [pve-ha-lrm]
   match: 'node needs? to be fenced(?P<maint> during maintenance mode)? - releasing agent_lock'
   versions: '''need'' up to 5.1.1, ''needs'' since 5.1.2; maintenance variant since 3.0-3'
@@ -248,7 +248,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: HA disarm requested, releasing agent lock and watchdog'
 - id: lrm.unable_write_status
   kind: lrm_status_write_failed
-  says: The local resource manager cannot write its status because /etc/pve is read-only or gone.
+  says: The local resource manager could not write its status because /etc/pve is read-only or unavailable.
   program: [pve-ha-lrm]
   match: 'unable to write lrm status file - (?P<error>.+)'
   storm: true
@@ -263,7 +263,7 @@
     - 'Mar 14 02:15:05 alpha pveproxy[2350]: unable to open file ''/etc/pve/nodes/alpha/qemu-server/100.conf.tmp.2350'' - Permission denied'
 - id: lrm.unable_update_status
   kind: lrm_status_write_failed
-  says: The local resource manager cannot tell the cluster about its shutdown because there is no quorum.
+  says: The local resource manager could not report its shutdown to the cluster because the node has no quorum.
   program: [pve-ha-lrm]
   match: 'unable to update lrm status file - (?P<error>.+)'
   versions: 'pve-ha-manager >= 3.0-3'
@@ -277,7 +277,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: watchdog update failed - Broken pipe'
 - id: lrm.service_status_failed
   kind: lrm_state_read_failed
-  says: 'The local resource manager cannot read the manager''s status.'
+  says: The local resource manager could not read the HA manager status.
   program: [pve-ha-lrm]
   match: 'updating service status from manager failed: (?P<error>.+)'
   storm: true
@@ -292,7 +292,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: cluster file system update failed - ipcc_send_rec[1] failed: Connection refused'
 - id: lrm.shutdown_policy
   kind: node_shutdown_requested
-  says: The node is being shut down or rebooted on purpose.
+  says: A planned shutdown or reboot of the node has begun.
   program: [pve-ha-lrm]
   match: 'got shutdown request with(?: shutdown policy ''(?P<policy>conditional|freeze|failover|migrate)'')?'
   versions: 'pve-ha-manager >= 2.0-6 (PVE 5.3+); policy ''migrate'' since 3.0-3'
@@ -308,7 +308,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: got shutdown request in state ''lost_agent_lock'' - detected 2 running services'
 - id: lrm.shutdown_reboot_freeze
   kind: node_reboot_requested
-  says: The node is being stopped on purpose and its HA services are frozen meanwhile.
+  says: A planned shutdown or reboot has begun. The node's HA resources are stopped and remain frozen until it is online again.
   program: [pve-ha-lrm]
   match: '(?P<type>reboot|shutdown) LRM, stop and fr.*'
   versions: PVE 4-9
@@ -322,7 +322,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: restart LRM, freeze all services'
 - id: lrm.shutdown_stop
   kind: node_poweroff_requested
-  says: The node is being powered off on purpose and its HA services are stopped for others to take over.
+  says: A planned shutdown has begun. The node's HA resources are stopped so that other nodes can take them over.
   program: [pve-ha-lrm]
   match: 'shutdown LRM, stop all services'
   versions: PVE 4-9
@@ -335,7 +335,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: reboot LRM, stop and freeze all services'
 - id: lrm.shutdown_maintenance
   kind: node_maintenance_shutdown
-  says: The node is being stopped on purpose and its HA services move away first.
+  says: A planned shutdown or reboot has begun. The node's HA resources are migrated to other nodes first.
   program: [pve-ha-lrm]
   match: '(?P<type>reboot|shutdown) LRM, doing maintenance, removing this node from active list'
   versions: 'pve-ha-manager >= 3.0-3 (policy migrate)'
@@ -349,7 +349,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: reboot LRM, ignore conditional policy as manual maintenance mode is enabled'
 - id: lrm.shutdown_in_maintenance
   kind: node_maintenance_shutdown
-  says: The node is being stopped on purpose while in maintenance.
+  says: A planned shutdown or reboot began while the node was in maintenance mode.
   program: [pve-ha-lrm]
   match: '(?P<type>reboot|shutdown) LRM, ignore (?:(?P<policy>\w+) policy as manual maintenance mode is enabled|maintenance policy, already in maintenance mode)'
   versions: 'pve-ha-manager >= 3.6.1'
@@ -364,7 +364,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: reboot LRM, doing maintenance, removing this node from active list'
 - id: lrm.restart
   kind: lrm_service_restart
-  says: The local resource manager is restarted, not the node.
+  says: The local resource manager is restarting. This is not a reboot of the node.
   program: [pve-ha-lrm]
   match: 'restart LRM, freeze all services'
   versions: PVE 4-9
@@ -377,7 +377,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: reboot LRM, stop and freeze all services'
 - id: lrm.giving_up
   kind: lrm_exit_without_lock
-  says: The local resource manager gave up waiting for its lock, although the watchdog should have fired.
+  says: The local resource manager stopped waiting for its lost lock after 90 seconds. The watchdog should already have reset the node.
   program: [pve-ha-lrm]
   match: 'lost agent lock and restart request for over 90 seconds - giving up!'
   versions: 'pve-ha-manager >= 2.0-9'
@@ -390,7 +390,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: node had no service configured for 60 rounds, going idle.'
 - id: lrm.shutdown_in_lost_lock
   kind: lrm_shutdown_blocked
-  says: A shutdown was asked for while the node had lost its lock, so it blocks until the watchdog resets the node.
+  says: A shutdown was requested after the node lost its HA lock. The shutdown is blocked until the watchdog resets the node.
   program: [pve-ha-lrm]
   match: 'g[eo]t shutdown request in state ''lost_agent_lock'' - detected (?P<n>\d+) running services'
   versions: '''get'' up to 5.1.1, ''got'' since 5.1.2'
@@ -404,7 +404,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: shutdown LRM, stop all services'
 - id: lrm.idle
   kind: lrm_going_idle
-  says: The local resource manager has had no service for a while and disarms.
+  says: The local resource manager is going idle and releasing the watchdog because the node has had no HA resources for some time.
   program: [pve-ha-lrm]
   match: 'node had no service configured for (?P<n>\d+) rounds, going idle\.'
   versions: 'pve-ha-manager >= 3.3-1 (PVE 7.0)'
@@ -419,7 +419,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: cluster had no service configured for 90 rounds, going idle.'
 - id: lrm.disarm
   kind: ha_disarmed_node
-  says: The local resource manager follows a request to disarm the whole HA stack.
+  says: The local resource manager received a request to disarm the HA stack.
   program: [pve-ha-lrm]
   match: 'HA disarm requested(?P<maint> during maintenance)?.*'
   versions: 'pve-ha-manager >= 5.1.3 (PVE 9.1 updates / 9.2)'
@@ -433,7 +433,7 @@
 - id: lrm.resource_start
   kind: ha_service_start
   timeline: true
-  says: The local resource manager starts a guest.
+  says: The local resource manager is starting a guest.
   program: [pve-ha-lrm]
   match: '^starting service (?P<sid>(?:vm|ct):\d+)'
   versions: PVE 4-9
@@ -447,7 +447,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: stopping service vm:100'
 - id: lrm.resource_started
   kind: ha_service_started
-  says: The local resource manager reports a guest as started or stopped.
+  says: The local resource manager reported that a guest has started or stopped.
   program: [pve-ha-lrm]
   match: 'service status (?P<sid>(?:vm|ct):\d+) (?P<state>started|stopped)'
   versions: PVE 4-9
@@ -462,7 +462,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: service vm:100 - start migrate to node ''beta'''
 - id: lrm.resource_stop
   kind: ha_service_stop
-  says: The local resource manager stops a guest.
+  says: The local resource manager is stopping a guest.
   program: [pve-ha-lrm]
   match: 'stopping service (?P<sid>(?:vm|ct):\d+)(?: \(timeout=(?P<timeout>\d+)\)| \(relocate\))?'
   versions: PVE 4-9
@@ -476,10 +476,10 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: starting service vm:100'
 - id: lrm.unable_start
   kind: ha_service_start_failed
-  says: A guest could not be started by HA.
+  says: HA could not start a guest.
   program: [pve-ha-lrm]
   match: 'unable to start service (?P<sid>(?:vm|ct):\d+)(?: on local node after (?P<n>\d+) retries)?'
-  versions: PVE 4-9 (retries form is err)
+  versions: PVE 4-9 (the variant with retries is logged as an error)
   source: 'proxmox/pve-ha-manager:src/PVE/HA/LRM.pm (exec_resource_agent, handle_service_exitcode)'
   severity: warning
   samples:
@@ -491,7 +491,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: unable to stop service vm:100 (still running)'
 - id: lrm.unable_stop
   kind: ha_service_stop_failed
-  says: A guest could not be stopped by HA.
+  says: HA could not stop a guest.
   program: [pve-ha-lrm]
   match: 'unable to stop (?:stop )?service (?P<sid>(?:vm|ct):\d+) \(still running\)'
   versions: '''stop stop'' up to 5.1.1'
@@ -506,7 +506,7 @@
 - id: lrm.retry
   kind: ha_service_restart_retry
   timeline: true
-  says: HA tries once more to start a guest.
+  says: HA is trying again to start a guest.
   program: [pve-ha-lrm]
   match: 'restart policy: retry number (?P<n>\d+) for service ''(?P<sid>[^'']+)'''
   versions: PVE 4-9
@@ -521,7 +521,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: starting service vm:100'
 - id: lrm.migrate
   kind: ha_service_migrate
-  says: A guest is moved to another node.
+  says: The migration or relocation of a guest to another node started or finished.
   program: [pve-ha-lrm]
   match: 'service (?P<sid>(?:vm|ct):\d+) - (?P<phase>start|end) (?P<kind>migrate|relocate) to node ''(?P<node>[^'']+)'''
   versions: simulator log.expect only
@@ -538,7 +538,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: service status vm:100 started'
 - id: lrm.not_moved
   kind: ha_service_migrate_failed
-  says: Moving a guest failed.
+  says: HA could not migrate a guest.
   program: [pve-ha-lrm]
   match: 'service (?P<sid>(?:vm|ct):\d+) not moved \(migration error\)'
   versions: PVE 4-9
@@ -552,7 +552,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: service vm:100 - start migrate to node ''beta'''
 - id: lrm.error_state
   kind: ha_service_error_state
-  says: A guest is in the error state and HA will not touch it until a person does.
+  says: A guest is in the HA error state and requires manual intervention.
   program: [pve-ha-lrm]
   match: 'service (?P<sid>(?:vm|ct):\d+) is in an error state and needs manual intervention'
   storm: true
@@ -582,7 +582,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: status change active => lost_agent_lock'
 - id: crm.shutdown
   kind: crm_shutdown_requested
-  says: The cluster resource manager was asked to stop.
+  says: The cluster resource manager received a shutdown request.
   program: [pve-ha-crm]
   match: 'server received shutdown request'
   versions: PVE 4-9
@@ -596,7 +596,7 @@
 - id: crm.voluntary_release
   kind: crm_lock_released
   timeline: true
-  says: The HA master gave up its role in an orderly way.
+  says: The HA master voluntarily released the manager lock.
   program: [pve-ha-crm]
   match: 'voluntary release CRM lock'
   versions: PVE 4.1-9
@@ -610,7 +610,7 @@
 - id: crm.release_failed
   kind: crm_lock_release_failed
   timeline: true
-  says: The HA master could not give back its lock, so a successor has to wait two minutes.
+  says: The HA master could not release its lock, so the next master must wait for the two-minute lock timeout.
   program: [pve-ha-crm]
   match: 'CRM lock release failed, let the lock timeout'
   versions: PVE 4.1-9
@@ -624,7 +624,7 @@
 - id: crm.idle
   kind: crm_going_idle
   timeline: true
-  says: The cluster resource manager has had no service for a while and goes idle.
+  says: The cluster resource manager is going idle because no HA resources have been configured for some time.
   program: [pve-ha-crm]
   match: 'cluster had no service configured for (?P<n>\d+) rounds, going idle\.'
   versions: 'pve-ha-manager >= 4.0.6 (PVE 8.3)'
@@ -638,7 +638,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: node had no service configured for 60 rounds, going idle.'
 - id: crm.read_status_failed
   kind: crm_state_read_failed
-  says: The cluster resource manager cannot read its state.
+  says: The cluster resource manager could not read the manager status or the HA resource configuration.
   program: [pve-ha-crm]
   match: 'could not read (?P<what>manager status|service config): (?P<error>.+)'
   versions: 'PVE 4-9 (''could not read manager status'' wording since 2.0-4)'
@@ -653,7 +653,7 @@
     - 'Mar 14 02:15:03 alpha pveproxy[2350]: Unable to load access control list: Connection refused'
 - id: crm.node_state
   kind: crm_node_state_changed
-  says: The HA master changed its view of a node.
+  says: The HA master changed the state of a node.
   program: [pve-ha-crm]
   match: 'node ''(?P<node>[^'']+)'': state changed from ''(?P<from>online|maintenance|unknown|fence|gone)'' => ''(?P<to>online|maintenance|unknown|fence|gone)'''
   versions: 'PVE 4-9; ''maintenance'' since 3.0-3'
@@ -670,7 +670,7 @@
 - id: crm.node_gone
   kind: crm_node_deleted
   timeline: true
-  says: The HA master forgets a node that is no longer part of the cluster.
+  says: The HA master removed a node from its status because the node is no longer a cluster member.
   program: [pve-ha-crm]
   match: 'deleting gone node ''(?P<node>[^'']+)'', not a cluster member anymore\.'
   versions: PVE 4-9
@@ -700,7 +700,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: node ''alpha'': state changed from ''online'' => ''unknown'''
 - id: crm.fence_ack
   kind: node_fence_acknowledged
-  says: 'The HA master holds the lost node''s lock and treats it as fenced; this does not prove that its watchdog fired.'
+  says: The HA master acquired the lock of the failed node and considers the node fenced. This does not prove that the watchdog reset the node.
   program: [pve-ha-crm]
   match: 'fencing: acknowl(?:ed|e)?ged - got agent lock for node ''(?P<node>[^'']+)'''
   versions: '''acknowleged'' before 1.0-36 (PVE 4.3)'
@@ -719,7 +719,7 @@
 - id: crm.fence_no_service
   kind: node_fence_without_services
   timeline: true
-  says: A node is to be fenced although no guest of it is left to recover.
+  says: A node is marked for fencing, although it has no HA resources left to recover.
   program: [pve-ha-crm]
   match: 'node ''(?P<node>[^'']+)'' in fence state but no services to-fence! admin interference\?!'
   versions: 'pve-ha-manager >= 3.3-3 in this wording'
@@ -733,7 +733,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: removed leftover lock ''backup'' from recovered service ''vm:100'' to allow its start.'
 - id: crm.recover
   kind: ha_service_recovered
-  says: A guest of a fenced node is recovered on another node.
+  says: HA is recovering a guest from a fenced node to another node.
   program: [pve-ha-crm]
   match: 'recover service ''(?P<sid>[^'']+)'' from fenced node ''(?P<from>[^'']+)'' to node ''(?P<to>[^'']+)'''
   versions: PVE 4-9
@@ -749,7 +749,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recovering service ''vm:100'' from fenced node ''alpha'' failed, no recovery node found'
 - id: crm.recover_same
   kind: ha_service_recovered
-  says: A guest of a fenced node is recovered on the same node.
+  says: HA is recovering a guest on the same node that was fenced.
   program: [pve-ha-crm]
   match: 'recover service ''(?P<sid>[^'']+)'' to previous failed and fenced node ''(?P<node>[^'']+)'' again'
   versions: 'pve-ha-manager >= 3.3-1'
@@ -764,11 +764,11 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recover service ''vm:100'' from fenced node ''alpha'' to node ''beta'''
 - id: crm.recover_failed
   kind: ha_service_recovery_failed
-  says: No node was found that may take over a guest of a fenced node.
+  says: HA found no eligible node on which to recover a guest from a fenced node.
   program: [pve-ha-crm]
   match: 'recovering service ''(?P<sid>[^'']+)'' from fenced node ''(?P<node>[^'']+)'' failed, no recovery node found'
   storm: true
-  versions: 'PVE 4-9; retried every round since 3.3-1, error state before'
+  versions: 'PVE 4-9; retried every round since 3.3-1 (earlier releases set the error state)'
   source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm (next_state_recovery)'
   severity: err
   samples:
@@ -781,7 +781,7 @@
 - id: crm.leftover_lock
   kind: ha_leftover_lock_removed
   timeline: true
-  says: A recovered guest still carried a lock from what its node was doing when it went down.
+  says: HA removed a leftover lock from a recovered guest. The lock belonged to an operation that was running when the node went down.
   program: [pve-ha-crm]
   match: 'removed leftover lock ''(?P<lock>[^'']+)'' from recovered service ''(?P<sid>[^'']+)'' to allow its start\.'
   versions: PVE 4.2-9
@@ -797,7 +797,7 @@
 - id: crm.master_offline
   kind: crm_master_seems_offline
   timeline: true
-  says: The HA master does not see itself online.
+  says: The HA master's own node appears to be offline.
   program: [pve-ha-crm]
   match: '^master seems offline'
   versions: PVE 4-9
@@ -810,7 +810,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: removing stale service ''vm:100'' (no config)'
 - id: crm.add_service
   kind: ha_service_added
-  says: 'A guest came under HA''s care.'
+  says: A guest was added as an HA resource.
   program: [pve-ha-crm]
   match: 'adding new service ''(?P<sid>[^'']+)'' on node ''(?P<node>[^'']+)'''
   versions: PVE 4-9
@@ -826,7 +826,7 @@
 - id: crm.remove_service
   kind: ha_service_removed
   timeline: true
-  says: 'A guest left HA''s care.'
+  says: A guest is no longer managed by HA.
   program: [pve-ha-crm]
   match: 'removing stale service ''(?P<sid>[^'']+)'' \((?P<reason>[^)]+)\)'
   versions: PVE 4-9
@@ -842,7 +842,7 @@
 - id: crm.command
   kind: crm_command
   timeline: true
-  says: Somebody gave HA a command.
+  says: The HA master received a command.
   program: [pve-ha-crm]
   match: 'got crm command: (?P<command>.+)'
   versions: 'PVE 4-9; ''disarm-ha {freeze|ignore}'' and ''arm-ha'' since 5.1.3'
@@ -856,7 +856,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: crm command error - node not online: enable-node-maintenance gamma'
 - id: crm.command_error
   kind: crm_command_error
-  says: A command to HA was refused.
+  says: The HA master rejected a command.
   program: [pve-ha-crm]
   match: 'crm command error - (?P<reason>node not online|no such service): (?P<command>.+)'
   versions: PVE 4-9
@@ -872,7 +872,7 @@
 - id: crm.maintenance_back
   kind: ha_service_failback
   timeline: true
-  says: A guest moves back because its node left maintenance.
+  says: HA is moving a guest back to its original node because that node has left maintenance mode.
   program: [pve-ha-crm]
   match: 'moving service ''(?P<sid>[^'']+)'' back to ''(?P<node>[^'']+)'', node came back from maintenance\.'
   versions: 'pve-ha-manager >= 3.0-3'
@@ -888,7 +888,7 @@
 - id: crm.migrate
   kind: ha_service_move
   timeline: true
-  says: The HA master moves a guest to another node.
+  says: The HA master is moving a guest to another node.
   program: [pve-ha-crm]
   match: '(?P<kind>migrate|relocate) service ''(?P<sid>[^'']+)'' to node ''(?P<node>[^'']+)''(?P<running> \(running\))?'
   versions: PVE 4-9
@@ -906,7 +906,7 @@
 - id: crm.disarm_freeze
   kind: ha_disarm_freeze
   timeline: true
-  says: The HA master stops caring for a guest because HA is being disarmed.
+  says: The HA master stopped managing a guest because the HA stack is being disarmed.
   program: [pve-ha-crm]
   match: 'disarm: (?:freezing service ''(?P<sid>[^'']+)'' \(was ''(?P<state>\w+)''\)|suspending HA tracking for service ''(?P<sid2>[^'']+)'')'
   versions: 'pve-ha-manager >= 5.1.3'
@@ -922,7 +922,7 @@
 - id: crm.disarm_deferred
   kind: ha_disarm_deferred
   timeline: true
-  says: Disarming HA waits until a guest has left its present state.
+  says: Disarming of the HA stack is deferred until a guest leaves its current state.
   program: [pve-ha-crm]
   match: 'deferring disarm - service ''(?P<sid>[^'']+)'' is in ''(?P<state>\w+)'' state'
   versions: 'pve-ha-manager >= 5.1.3 (info for migrate/relocate)'
@@ -937,7 +937,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: disarm: freezing service ''vm:101'' (was ''started'')'
 - id: crm.disarmed
   kind: ha_disarmed
-  says: 'The HA stack is disarmed; until it is armed again nothing is fenced or recovered.'
+  says: The HA stack is disarmed. No nodes are fenced and no guests are recovered until it is armed again.
   program: [pve-ha-crm]
   match: '(?:all LRMs disarmed|HA stack fully disarmed).*'
   versions: 'pve-ha-manager >= 5.1.3'
@@ -963,7 +963,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: restarting server'
 - id: crm.disarmed_master
   kind: ha_disarmed
-  says: A node became HA master of a disarmed stack and holds no watchdog.
+  says: A node became the HA master without arming its watchdog because the HA stack is disarmed.
   program: [pve-ha-crm]
   match: 'taking over as disarmed master, skipping watchdog'
   versions: 'pve-ha-manager >= 5.1.3'
@@ -991,7 +991,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: got crm command: migrate vm:100 gamma'
 - id: crm.notify_failed
   kind: ha_notification_failed
-  says: The HA master could not send its notification.
+  says: The HA master could not send a notification.
   program: [pve-ha-crm]
   match: 'could not notify: (?P<error>.+)'
   versions: 'pve-ha-manager >= 4.0.3'
@@ -1005,7 +1005,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: could not read manager status: Connection refused'
 - id: crm.error_relocating
   kind: ha_service_relocating
-  says: A guest did not start on one node and is moved to another.
+  says: A guest failed to start, so HA is relocating it to another node.
   program: [pve-ha-crm]
   match: 'starting service (?P<sid>\S+) on node ''(?P<node>[^'']+)'' failed, relocating service\.'
   versions: PVE 4-9
@@ -1020,7 +1020,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recovering service ''vm:100'' from fenced node ''alpha'' failed, no recovery node found'
 - id: crm.recovery_policy_failed
   kind: ha_service_error_state
-  says: All tries to start a guest failed and HA gives up on it.
+  says: All attempts to start a guest failed, so HA placed it in the error state.
   program: [pve-ha-crm]
   match: 'recovery policy for service (?P<sid>\S+) failed, entering error state\. Failed nodes: (?P<nodes>.*)'
   versions: PVE 4-9
@@ -1035,7 +1035,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recover service ''vm:100'' to previous failed and fenced node ''alpha'' again'
 - id: crm.unrecoverable
   kind: ha_service_error_state
-  says: A guest failed in a way that HA does not repair.
+  says: A guest failed with an error from which HA cannot recover automatically.
   program: [pve-ha-crm]
   match: 'service ''(?P<sid>[^'']+)'' got unrecoverable error \(exit code (?P<code>\d+)\)\)?'
   versions: 'extra '')'' up to 5.1.1'
@@ -1050,7 +1050,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: service ''vm:100'' stop failed (exit code 1)'
 - id: crm.stop_failed
   kind: ha_service_error_state
-  says: Stopping a guest failed and HA gives up on it.
+  says: A guest could not be stopped, so HA placed it in the error state.
   program: [pve-ha-crm]
   match: 'service ''(?P<sid>[^'']+)'' stop failed \(exit code (?P<code>\d+)\)'
   versions: PVE 4-9
@@ -1065,7 +1065,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: service ''vm:100'' got unrecoverable error (exit code 2)'
 - id: crm.migration_failed
   kind: ha_migration_failed
-  says: HA could not move a guest, which stays where it was, in the state that it had.
+  says: HA could not migrate a guest. The guest remains on the source node in its previous state.
   program: [pve-ha-crm]
   match: 'service ''(?P<sid>[^'']+)'' - migration failed \(exit code (?P<code>\d+)\)'
   versions: PVE 4-9
@@ -1081,7 +1081,7 @@
 - id: crm.rebalance
   kind: ha_auto_rebalance
   timeline: true
-  says: HA moves a guest to balance load.
+  says: HA is moving a guest to another node to balance the load.
   program: [pve-ha-crm]
   match: 'auto rebalance - (?P<kind>migrate|relocate) (?P<sid>\S+) to (?P<node>\S+) \((?P<detail>.*)\)'
   versions: 'pve-ha-manager >= 5.2.0'
@@ -1098,7 +1098,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: moving service ''vm:103'' back to ''gamma'', node came back from maintenance.'
 - id: ha.error_state_refused
   kind: ha_service_in_error
-  says: A command for the HA service was refused because the service is in the error state.
+  says: A command was refused because the HA resource is in the error state.
   match: 'service ''(?P<sid>(?:vm|ct):\d+)'' in error state, must be disabled and fixed first'
   versions: PVE 5-9
   source: 'pve-ha-manager:src/PVE/API2/HA/Resources.pm (check_service_state)'
@@ -1111,7 +1111,7 @@
     - 'Mar 14 02:13:15 alpha pve-ha-lrm[2094]: service vm:100 is in an error state and needs manual intervention.'
 - id: crm.fence_devices_tried
   kind: ha_fencing_failed
-  says: No fence device could switch a node off, so its guests are not recovered.
+  says: None of the fence devices could power off the node, so its guests cannot be recovered.
   program: [pve-ha-crm]
   match: 'tried all fence devices for node ''(?P<node>[^'']+)'''
   versions: all
@@ -1125,7 +1125,7 @@
     - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: fencing: acknowledged - got agent lock for node ''beta'''
 - id: crm.start_nowhere
   kind: ha_service_start_failed
-  says: HA tried a service on all nodes and none could start it.
+  says: HA failed to start a guest on any of the available nodes.
   program: [pve-ha-crm]
   match: 'Start Error Recovery: Tried all available nodes for service ''(?P<sid>[^'']+)'''
   versions: all

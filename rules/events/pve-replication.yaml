@@ -1,8 +1,8 @@
-# What replication says, in the journal and in its own logs, for Proxmox VE 5 to 9.
-# How a run of a replication job ended, from /var/log/pve/replicate/<job>. These come first: the end holds the error of another line.
+# Replication messages in the journal and in the job logs of Proxmox VE 5 to 9.
+# The job results from /var/log/pve/replicate/<job> are listed first because they quote errors that other signatures also match.
 - id: repl-end-error
   kind: replication.job_failed
-  says: A run of a storage replication job failed.
+  says: A storage replication job failed.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): end replication job with error: (?P<error>.+)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -16,7 +16,7 @@
     - 'pvesr: 101-0: end replication job'
 - id: repl-end-ok
   kind: replication.run_ok
-  says: A run of a storage replication job succeeded.
+  says: A storage replication job finished successfully.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): end replication job\s*$'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -30,7 +30,7 @@
 - id: repl-delete-stale-error
   kind: replication.snapshot_cleanup_failed
   timeline: true
-  says: An old replication snapshot could not be removed and is tried again later.
+  says: A stale replication snapshot could not be deleted. The deletion will be retried later.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): )?delete stale replication snapshot error: (?P<error>.+)'
   versions: PVE 5.2-9.x
@@ -45,7 +45,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-101-disk-0'
 - id: repl-no-common-base
   kind: replication.divergence
-  says: The replica shares no snapshot with its source any more, so it can no longer be updated.
+  says: The replica can no longer be updated because it has no snapshot in common with its source.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base snapshot on volume\(s\) (?P<volids>\S+)'
   versions: 'libpve-guest-common-perl >= 5.1.0 (PVE 8.2) - 9.x'
@@ -60,7 +60,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - missing replicate feature on volume ''local-lvm:vm-101-disk-2'''
 - id: repl-no-common-base-old
   kind: replication.divergence
-  says: The replica shares no snapshot with its source any more, so it can no longer be updated.
+  says: The replica can no longer be updated because it has no snapshot in common with its source.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base to restore the job state'
   versions: libpve-guest-common-perl 2.0-16 - 5.0.x (PVE 5.2 - 8.1)
@@ -74,7 +74,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-101-disk-0'
 - id: repl-missing-feature
   kind: replication.config_error
-  says: A disk of the guest lies on a storage that cannot replicate, which stops the whole job.
+  says: The replication job failed because a guest disk is on a storage that does not support replication.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?missing replicate feature on volume ''(?P<volid>[^'']+)'''
   versions: PVE 5.0-9.x
@@ -89,7 +89,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-101-disk-0'
 - id: repl-unable-volume
   kind: replication.config_error
-  says: A disk or mount point of the guest cannot be replicated, which stops the whole job.
+  says: The replication job failed because a disk or mount point of the guest cannot be replicated.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?unable to replicate (?P<what>volume|local file/device|mountpoint type) ''(?P<object>[^'']+)''(?:, type ''(?P<vtype>[^'']+)'')?'
   versions: PVE 5.0-9.x
@@ -105,7 +105,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - storage ''local-dir'' is not replicatable'
 - id: repl-start-before-last
   kind: replication.clock_problem
-  says: 'The node''s clock is behind the last recorded replication, so the job was refused.'
+  says: The replication job was aborted because the node's clock is behind the time of the last recorded sync.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?start time before last sync \((?P<start>\d+) <= (?P<last>\d+)\) - abort sync'
   versions: PVE 5.0-9.x
@@ -122,7 +122,7 @@
 - id: repl-prepare-noresult
   kind: replication.remote_failed
   timeline: true
-  says: The target of a replication job gave no answer.
+  says: The target node returned no result when the replication job tried to prepare it.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?prepare remote node failed - no result'
   versions: PVE 5.0-9.x
@@ -136,7 +136,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - guest ''101'' is on local node'
 - id: repl-guest-local-on-target
   kind: replication.location_conflict
-  says: The target of a replication job holds the guest to be its own.
+  says: The target node refused the replication because it considers itself the owner of the guest.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?guest ''(?P<vmid>\d+)'' is on local node'
   versions: PVE 5.0-9.x
@@ -151,7 +151,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - storage ''local-dir'' is not replicatable'
 - id: repl-not-replicatable
   kind: replication.config_error
-  says: 'The target''s storage cannot take replicas.'
+  says: The target storage does not support replication.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?storage ''(?P<storage>[^'']+)'' is not replicatable'
   versions: PVE 5.0-9.x
@@ -167,7 +167,7 @@
 - id: repl-manual-run-error
   kind: replication.manual_run_refused
   timeline: true
-  says: A replication run that somebody asked for was refused.
+  says: A manually requested replication run was refused.
   program: [pvesr]
   match: '(?P<error>no such job ''[^'']+''|job ''[^'']+'' is disabled|no such guest ''\d+''|guest ''\d+'' is not on local node|unable to sync to local node)'
   versions: PVE 5.0-9.x
@@ -181,7 +181,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: storage ''nas1'' is not online'
 - id: repl-pvesr-lock
   kind: replication.scheduler_blocked
-  says: 'Another replication pass holds the node''s lock for too long.'
+  says: The node's replication lock could not be acquired, usually because another replication run held it for too long.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'can''t lock file ''/var/lock/pvesr\.lck'' - (?P<reason>got timeout|.+)'
   storm: true
@@ -196,7 +196,7 @@
     - 'Mar  4 02:18:02 alpha pvescheduler[3918500]: 101-0: got unexpected replication job error - can''t lock file ''/var/lock/pve-manager/pve-migrate-101'' - got timeout'
 - id: repl-guest-migrate-lock
   kind: replication.guest_busy
-  says: A replication run was put off because the guest is being migrated or replicated already.
+  says: A replication run was postponed because the guest is already being migrated or replicated.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?can''t lock file ''/var/lock/pve-manager/pve-migrate-(?P<vmid>\d+)'' - (?P<reason>got timeout|.+)'
   versions: PVE 5.0-9.x
@@ -212,7 +212,7 @@
     - 'Mar  4 02:17:12 alpha pvescheduler[3918400]: replication: can''t lock file ''/var/lock/pvesr.lck'' - got timeout'
 - id: repl-duplicate-job
   kind: replication.config_error
-  says: Two replication jobs of a guest go to the same node.
+  says: A replication job was discarded because the guest already has a job with the same target node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'delete job (?P<jobid>\d{3,9}-\d{1,9}): replication job for guest ''(?P<vmid>\d+)'' to target ''(?P<target>[^'']+)'' already exists'
   versions: PVE 5.0-9.x
@@ -228,7 +228,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - guest ''101'' is on local node'
 - id: repl-state-json-bad
   kind: replication.state_corrupt
-  says: The state file of the replication jobs is damaged.
+  says: The replication state file is corrupt.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'invalid json data in ''(?P<path>/var/lib/pve-manager/pve-replication-state\.json)'''
   versions: PVE 5.0-9.x
@@ -243,7 +243,7 @@
 - id: repl-migrate-refused
   kind: replication.migration_refused
   timeline: true
-  says: A migration was refused because the node is not a replication target of the guest.
+  says: A live migration was refused because the target node is not a replication target for the VM.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'Cannot live-migrate replicated VM to node ''(?P<node>[^'']+)'' - not a replication target'
   versions: PVE 6.2-9.x
@@ -257,7 +257,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: can''t acquire lock ''/var/run/vzdump.lock'' - got timeout'
 - id: zsync-job-error
   kind: pvezsync.job_failed
-  says: A pve-zsync run failed.
+  says: A pve-zsync job failed.
   program: [pve-zsync, CRON]
   match: 'Job --source (?P<source>\S+) --name (?P<name>\S+) got an ERROR!!!'
   versions: pve-zsync 1.x-2.3
@@ -273,7 +273,7 @@
 - id: zsync-already
   kind: pvezsync.job_overlap
   timeline: true
-  says: A pve-zsync run was skipped because the one before still runs or hangs.
+  says: A pve-zsync run was skipped because another run of the job is already waiting or because the job is disabled.
   program: [pve-zsync, CRON]
   match: 'Job --source (?P<source>\S+) --name (?P<name>\S+) (?P<state>is already scheduled to sync|has been disabled)'
   storm: true
@@ -288,10 +288,10 @@
         state: 'is already scheduled to sync'
   not:
     - 'Mar  4 02:14:31 alpha pve-zsync[1501]: Job --source 101 --name nightly got an ERROR!!!'
-# The lines of a replication job's own log, /var/log/pve/replicate/<job> (local time, truncated at each run), for Proxmox VE 5 to 9.
+# Messages in the job log, /var/log/pve/replicate/<job>. This log uses local time and is truncated at each run.
 - id: repl-job-start
   kind: replication.run_start
-  says: A run of a storage replication job began.
+  says: A storage replication job started.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): start replication job\b'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -304,7 +304,7 @@
     - 'pvesr: 101-0: end replication job'
 - id: repl-guest-running
   kind: replication.run_guest
-  says: The guest of a replication job and its process.
+  says: A replication job logged which guest it replicates and whether that guest is running.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): guest => (?P<gtype>VM|CT) (?P<vmid>\d+), running => (?P<running>\d+)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -320,7 +320,7 @@
     - 'pvesr: 101-0: start replication job'
 - id: repl-volumes
   kind: replication.run_volumes
-  says: The volumes that a replication job covers.
+  says: A replication job listed the volumes that it replicates.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): volumes => (?P<volids>\S*)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -334,7 +334,7 @@
     - 'pvesr: 101-0: start replication job'
 - id: repl-create-snapshot
   kind: replication.snapshot_create
-  says: A replication job took the snapshot that it sends; the number in its name is the start of the run.
+  says: A replication job created a snapshot to send. The timestamp in the snapshot name is the start time of the run.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): create snapshot ''(?P<snap>__replicate_(?P<snapjob>\d+-\d+)_(?P<epoch>\d+)__)'' on (?P<volid>\S+)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -351,7 +351,7 @@
     - 'pvesr: 101-0: delete previous replication snapshot ''__replicate_101-0_1709514000__'' on local-zfs:vm-101-disk-0'
 - id: repl-incremental
   kind: replication.sync_incremental
-  says: A replication job sends the changes of a volume.
+  says: A replication job started an incremental sync of a volume.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): incremental sync ''(?P<volid>[^'']+)'' \((?P<base>\S+) => (?P<snap>\S+)\)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -367,7 +367,7 @@
     - 'pvesr: 101-0: full sync ''local-zfs:vm-101-disk-1'' (__replicate_101-0_1709514900__)'
 - id: repl-full
   kind: replication.sync_full
-  says: A replication job sends a whole volume.
+  says: A replication job started a full sync of a volume.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): full sync ''(?P<volid>[^'']+)'' \((?P<snap>\S+)\)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -383,7 +383,7 @@
 - id: repl-delete-previous
   kind: replication.snapshot_cleanup
   timeline: true
-  says: A replication job removed a snapshot that it no longer needs.
+  says: A replication job deleted a snapshot that it no longer needs.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): delete previous replication snapshot ''(?P<snap>\S+)'' on (?P<volid>\S+)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -398,7 +398,7 @@
     - 'pvesr: 101-0: create snapshot ''__replicate_101-0_1709514900__'' on local-zfs:vm-101-disk-0'
 - id: repl-expected-missing
   kind: replication.divergence
-  says: The snapshot of the last replication is gone on one side.
+  says: The snapshot from the last replication run is missing on the source or the target.
   match: 'expected snapshot (?P<snap>\S+) not present for (?P<volid>(?:\S*[/:](?:vm-(?P<vmid>\d+)|subvol-(?P<ctid>\d+))-disk-\d+)?\S*?), not removing others'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -413,7 +413,7 @@
     - 'pvesr: 101-0: delete previous replication snapshot ''__replicate_101-0_1709514000__'' on local-zfs:vm-101-disk-0'
 - id: zfs-recv-not-match
   kind: replication.divergence
-  says: The newest snapshot on the target is not the base of the stream.
+  says: The most recent snapshot on the target does not match the base snapshot of the incremental stream.
   match: 'cannot receive incremental stream: most recent snapshot of (?P<dataset>(?:\S*[/:](?:vm-(?P<vmid>\d+)|subvol-(?P<ctid>\d+))-disk-\d+)?\S*) does not'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -427,7 +427,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: out of space'
 - id: zfs-recv-dest-exists
   kind: replication.target_conflict
-  says: The target has a volume of that name already.
+  says: A volume with the same name already exists on the target.
   match: 'cannot receive new filesystem stream: destination ''(?P<dataset>[^'']+)'' exists'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -440,7 +440,7 @@
     - 'pvesr: 101-0: cannot receive new filesystem stream: out of space'
 - id: zfs-recv-dest-has-snaps
   kind: replication.target_conflict
-  says: The target has a volume of that name with old snapshots.
+  says: A volume with the same name already exists on the target and has snapshots or child datasets.
   match: 'cannot receive new filesystem stream: destination has (?P<what>snapshots|children) \(eg\. (?P<example>[^)]+)\)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -454,7 +454,7 @@
     - 'pvesr: 101-0: cannot receive new filesystem stream: out of space'
 - id: zfs-recv-nospace
   kind: replication.target_full
-  says: The pool of the target is full.
+  says: The target pool is full, or the target dataset has exceeded its quota.
   match: 'cannot receive(?: (?:incremental|new filesystem) stream)?: (?:out of space|destination (?P<dataset>\S+) space quota exceeded)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -480,7 +480,7 @@
     - 'pvesr: 101-0: full sync ''local-zfs:vm-101-disk-1'' (__replicate_101-0_1709514900__)'
 - id: pvesm-import-nobase
   kind: replication.divergence
-  says: The target lost the base snapshot.
+  says: The base snapshot is missing on the target.
   match: 'base snapshot ''(?P<dataset>[^''@]+)@(?P<snap>[^'']+)'' doesn''t exist'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -494,7 +494,7 @@
     - 'pvesr: 101-0: create snapshot ''__replicate_101-0_1709514900__'' on local-zfs:vm-101-disk-0'
 - id: repl-remote-line
   kind: replication.remote_output
-  says: What the target of a replication job says.
+  says: A replication job logged output from the target node.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): \((?P<phase>remote_prepare_local_job|remote_finalize_local_job)\) (?P<line>.+)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -509,7 +509,7 @@
     - 'pvesr: 101-0: start replication job'
 - id: zsync-copy-failed
   kind: replication.transfer_broken
-  says: A copy by pve-zsync failed.
+  says: A pve-zsync transfer failed.
   program: [pve-zsync]
   match: '(?P<reason>Pool \S+ does not exist|COMMAND: zfs send .+)'
   versions: all

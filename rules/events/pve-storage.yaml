@@ -1,7 +1,7 @@
-# What the storage layer of Proxmox VE says, for Proxmox VE 5 to 9.
+# Messages from the storage layer in Proxmox VE 5 to 9.
 - id: zfs-open-missing
   kind: storage.dataset_missing
-  says: A ZFS dataset or pool that is needed is not on this node.
+  says: A required ZFS dataset or pool does not exist on this node, or the pool is suspended.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'cannot open ''(?P<dataset>[^'']+)'': (?P<reason>dataset does not exist|no such pool(?: or dataset)?|pool I/O is currently suspended)'
   versions: PVE 4-9
@@ -16,7 +16,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist'
 - id: st-not-online
   kind: storage.offline
-  says: A network storage did not answer its connection check.
+  says: A network storage did not respond to the connection check.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '^[^<]*storage ''(?P<storage>[^'']+)'' is not online'
   versions: PVE 2-9
@@ -30,7 +30,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''nas1'' is disabled'
 - id: st-check-failed
   kind: storage.offline
-  says: The connection check of a network storage failed.
+  says: The connection check for a network storage failed.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'connection check for storage ''(?P<storage>[^'']+)'' failed - (?P<reason>.+)'
   versions: PVE 7.1-9.x
@@ -45,7 +45,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: command ''/sbin/vgs --separator : --noheadings --units b --unbuffered --nosuffix --options vg_name,vg_size,vg_free'' failed: got timeout'
 - id: st-dir-unreachable
   kind: storage.unreachable
-  says: The directory of a storage does not answer, as with a hanging mount.
+  says: The directory of a storage is missing or unreachable, for example because its mount is unresponsive.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory ''(?P<dir>[^'']+)'' does not exist or is unreachable'
   versions: PVE 5-9
@@ -60,7 +60,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist'
 - id: st-dir-missing
   kind: storage.unreachable
-  says: The directory of a storage is missing.
+  says: The directory of a storage does not exist.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory ''(?P<dir>[^'']+)'' does not exist\s*$'
   versions: PVE 2-9
@@ -75,7 +75,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist or is unreachable'
 - id: st-not-mounted
   kind: storage.not_mounted
-  says: The disk of a storage is not mounted.
+  says: A storage could not be activated because its file system is not mounted.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory is expected to be a mount point but is not mounted: ''(?P<dir>[^'']+)'''
   versions: PVE 4-9
@@ -90,7 +90,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist'
 - id: st-mount-error
   kind: storage.mount_failed
-  says: Mounting or unmounting a storage failed.
+  says: A storage could not be mounted or unmounted.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '\b(?P<what>u?mount) error: (?P<reason>.+)'
   versions: PVE 2-9
@@ -120,7 +120,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist or is unreachable'
 - id: st-no-space
   kind: storage.full
-  says: A storage has too little free space for a new disk.
+  says: A storage does not have enough free space for a new disk.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'not enough free space \((?P<free>\d+) < (?P<size>\d+)\)'
   versions: PVE 3-9
@@ -135,7 +135,7 @@
     - 'Mar 14 02:13:30 alpha pvestatd[1820]: status update time (36.214 seconds)'
 - id: st-pbs-fetch
   kind: storage.pbs_error
-  says: The backup server could not be reached.
+  says: The list of datastores could not be retrieved from the Proxmox Backup Server.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:(?P<storage>[A-Za-z][\w.-]*): )?error fetching datastores - (?P<reason>.+)'
   versions: PVE 6.2-9
@@ -150,7 +150,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: rbd error: rbd: couldn''t connect to the cluster!'
 - id: st-pbs-missing
   kind: storage.pbs_error
-  says: The datastore of a backup server is gone or may not be read.
+  says: The datastore does not exist on the Proxmox Backup Server, or the user lacks permission to access it.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?P<storage>[A-Za-z][\w.-]*): Cannot find datastore ''(?P<datastore>[^'']+)'', check permissions and existence!'
   versions: PVE 6.2-9
@@ -165,7 +165,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: pbs1: error fetching datastores - 500 Can''t connect to 192.0.2.9:8007 (No route to host)'
 - id: st-rbd-error
   kind: storage.rbd_error
-  says: The Ceph storage did not answer.
+  says: An operation on a Ceph RBD storage failed.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'rbd error: (?P<reason>.+)'
   versions: PVE 3-9
@@ -180,7 +180,7 @@
 - id: st-deactivate
   kind: storage.deactivate_failed
   timeline: true
-  says: A volume is still in use although it should be released.
+  says: A volume could not be deactivated, usually because it is still in use.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'volume deactivation failed: (?P<volids>.+)'
   versions: PVE 3-9
@@ -194,7 +194,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: timeout: no zvol device link for ''vm-101-disk-0'' found after 300 sec.'
 - id: pvestatd-part-error
   kind: service.status_error
-  says: A part of the status collection failed.
+  says: Part of the periodic status update failed.
   program: [pvestatd]
   match: '(?:(?P<part>node|qemu|lxc|openvz|storage|ceph|sdn|network|notes|external metric server) )?(?:status update|version info update|auto ballooning) error: (?P<reason>.+)'
   versions: PVE 2-9
@@ -209,7 +209,7 @@
     - 'Mar 14 02:13:30 alpha pvestatd[1820]: status update time (36.214 seconds)'
 - id: nfs-not-responding
   kind: storage.nfs_down
-  says: 'An NFS server does not answer; whatever touches its mount hangs.'
+  says: An NFS server is not responding. Any process that accesses the mount is blocked.
   program: [kernel]
   match: '(?P<service>nfs|lockd): server (?P<server>\S+) not responding, still trying'
   storm: true
@@ -225,7 +225,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
 - id: nfs-timed-out
   kind: storage.nfs_down
-  says: An NFS server did not answer and the access failed.
+  says: An NFS request timed out because the server did not respond.
   program: [kernel]
   match: '(?P<service>nfs|lockd): server (?P<server>\S+) not responding, timed out'
   storm: true
@@ -241,7 +241,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, still trying'
 - id: nfs-ok
   kind: storage.nfs_up
-  says: An NFS server answers again.
+  says: An NFS server is responding again.
   program: [kernel]
   match: '(?P<service>nfs|lockd): server (?P<server>\S+) OK\s*$'
   versions: all PVE kernels
@@ -256,7 +256,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
 - id: nfs-stale
   kind: storage.nfs_stale
-  says: A file of a network storage is stale, as after its export was recreated or moved.
+  says: A file handle on a network storage is stale, for example because the export was recreated or moved.
   program: [pvestatd, pvedaemon, pvescheduler, vzdump, pve-ha-lrm, kernel]
   match: '[Ss]tale (?:NFS )?file handle'
   storm: true
@@ -270,7 +270,7 @@
     - 'Mar 14 02:15:06 alpha pvestatd[1820]: unable to open file ''/etc/pve/nodes/alpha/lrm_status.tmp'' - Transport endpoint is not connected'
 - id: cifs-not-responding
   kind: storage.cifs_down
-  says: An SMB server does not answer.
+  says: An SMB server is not responding.
   program: [kernel]
   match: 'CIFS:? VFS: (?:Server )?\\{0,2}(?P<server>\S+) has not responded in (?P<seconds>\d+) seconds\. Reconnecting\.\.\.'
   versions: 'kernel >= 5.4 with backslashes (180 = 3 x echo interval 60); older: ''CIFS VFS: Server %s has not responded in 120 seconds.'''
@@ -285,7 +285,7 @@
     - 'Mar 14 02:14:07 alpha kernel: INFO: task pmxcfs:1411 blocked for more than 120 seconds.'
 - id: iscsi-ping-timeout
   kind: storage.iscsi_down
-  says: An iSCSI target does not answer.
+  says: An iSCSI target is not responding.
   program: [kernel]
   match: 'connection(?P<conn>\d+:\d+): ping timeout of (?P<seconds>\d+) secs expired'
   storm: true
@@ -301,7 +301,7 @@
     - 'Mar  4 02:14:31 alpha kernel:  connection1:0: detected conn error (1022)'
 - id: iscsi-conn-error
   kind: storage.iscsi_down
-  says: The connection to an iSCSI target broke.
+  says: The connection to an iSCSI target failed.
   program: [kernel]
   match: 'connection(?P<conn>\d+:\d+): detected conn error \((?P<code>\d+)\)'
   storm: true
@@ -317,7 +317,7 @@
     - 'Mar  4 02:14:31 alpha kernel:  session1: session recovery timed out after 120 secs'
 - id: iscsi-recovery-timeout
   kind: storage.iscsi_lost
-  says: An iSCSI target stayed away so long that accesses fail now.
+  says: An iSCSI session did not recover within the timeout, so I/O on this session now fails.
   program: [kernel]
   match: 'session(?P<session>\d+): session recovery timed out after (?P<seconds>\d+) secs'
   versions: all PVE kernels
@@ -332,7 +332,7 @@
     - 'Mar  4 02:14:31 alpha kernel:  connection1:0: detected conn error (1022)'
 - id: iscsid-error
   kind: storage.iscsi_down
-  says: The connection to an iSCSI target broke.
+  says: The connection to an iSCSI target failed.
   program: [iscsid]
   match: 'Kernel reported iSCSI connection (?P<conn>\d+:\d+) error \((?P<code>\d+) - (?P<text>[^)]*)\) state \((?P<state>\d+)\)'
   storm: true
@@ -350,7 +350,7 @@
     - 'Mar  4 02:14:31 alpha iscsid[912]: Nop-out timedout after 5 seconds on connection 1:0 state (3). Dropping session.'
 - id: iscsid-recovered
   kind: storage.iscsi_up
-  says: The connection to an iSCSI target is back.
+  says: The connection to an iSCSI target has recovered.
   program: [iscsid]
   match: 'connection(?P<conn>\d+:\d+) is operational after recovery \((?P<attempts>\d+) attempts\)'
   versions: PVE 4-9
@@ -365,7 +365,7 @@
     - 'Mar  4 02:14:31 alpha kernel:  session1: session recovery timed out after 120 secs'
 - id: iscsid-nop
   kind: storage.iscsi_down
-  says: An iSCSI target does not answer.
+  says: An iSCSI target is not responding.
   program: [iscsid]
   match: 'Nop-out timedout after (?P<seconds>\d+) seconds on connection (?P<conn>\d+:\d+)'
   storm: true
@@ -381,7 +381,7 @@
     - 'Mar  4 02:14:31 alpha iscsid[912]: Kernel reported iSCSI connection 1:0 error (1022 - ISCSI_ERR_NOP_TIMEDOUT: A NOP has timed out) state (3)'
 - id: mp-path-failed
   kind: storage.path_failed
-  says: A path to a multipath storage failed.
+  says: A path to a multipath device failed.
   program: [multipathd]
   match: '(?P<path>\S+): mark as failed'
   versions: multipath-tools 0.7-0.11 (PVE 5-9)
@@ -396,7 +396,7 @@
 - id: mp-path-reinstated
   kind: storage.path_restored
   timeline: true
-  says: A path to a multipath storage is back.
+  says: A path to a multipath device has recovered.
   program: [multipathd]
   match: '(?P<path>\S+): reinstated'
   versions: PVE 5-9
@@ -410,7 +410,7 @@
     - 'Mar  4 02:14:31 alpha multipathd[655]: 8:32: mark as failed'
 - id: mp-remaining
   kind: storage.paths_remaining
-  says: The number of paths that are left to a multipath storage.
+  says: The multipath daemon reported how many active paths to a device remain.
   program: [multipathd]
   match: '(?P<map>\S+): remaining active paths: (?P<count>\d+)'
   versions: PVE 5-9
@@ -425,7 +425,7 @@
     - 'Mar  4 02:14:31 alpha multipathd[655]: mpatha: Entering recovery mode: max_retries=12'
 - id: mp-recovery-mode
   kind: storage.all_paths_down
-  says: All paths to a multipath storage are down.
+  says: All paths to a multipath device are down.
   program: [multipathd]
   match: '(?P<map>\S+): (?:Entering recovery mode: max_retries=(?P<retries>\d+)|Disable queueing)'
   versions: PVE 5-9
@@ -440,11 +440,11 @@
     - 'Mar  4 02:14:31 alpha multipathd[655]: mpatha: remaining active paths: 0'
 - id: mp-kernel-fail
   kind: storage.path_failed
-  says: The kernel gave up a path to a multipath storage.
+  says: The kernel marked a path to a multipath device as failed.
   program: [kernel]
   match: 'device-mapper: multipath: (?:(?P<map>\S+): )?Failing path (?P<path>\d+:\d+)\.'
   storm: true
-  versions: map name from kernel 5.x on
+  versions: the map name is included since kernel 5.x
   source: 'torvalds/linux:drivers/md/dm-mpath.c'
   severity: warning
   samples:
@@ -456,7 +456,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 252:4: switching pool to read-only mode'
 - id: zfs-resumed
   kind: storage.pool_resumed
-  says: A suspended ZFS pool was put to work again.
+  says: A suspended ZFS pool is being resumed.
   program: [kernel]
   match: 'WARNING: Pool ''(?P<pool>[^'']+)'' was suspended and is being resumed'
   versions: OpenZFS 2.x (PVE 7-9)
@@ -470,7 +470,7 @@
     - 'Mar  4 02:14:31 alpha kernel: WARNING: MMP writes to pool ''tank'' have not succeeded in over 60004 ms; suspending pool. Hrtime 190022'
 - id: zfs-mmp
   kind: storage.pool_suspended
-  says: A shared ZFS pool could not be written for so long that it is suspended.
+  says: A ZFS pool was suspended because its multihost protection (MMP) writes did not succeed in time.
   program: [kernel]
   match: 'WARNING: MMP writes to pool ''(?P<pool>[^'']+)'' have not succeeded in over (?P<duration>\d+ ?m?s)(?:[;.,] suspending pool)?'
   versions: 'OpenZFS 0.7-2.x (''over 5s'' in 0.7)'
@@ -485,7 +485,7 @@
     - 'Mar 14 02:14:07 alpha kernel: WARNING: Pool ''rpool'' has encountered an uncorrectable I/O failure and has been suspended.'
 - id: zfs-zio
   kind: storage.disk_error
-  says: An access of ZFS to one of its disks failed.
+  says: ZFS encountered an I/O error on one of its disks.
   program: [kernel]
   match: 'zio pool=(?P<pool>\S+) vdev=(?P<vdev>\S+) error=(?P<error>\d+) type=(?P<type>\d+)'
   storm: true
@@ -503,7 +503,7 @@
     - 'Mar  4 02:14:31 alpha kernel: WARNING: MMP writes to pool ''tank'' have not succeeded in over 60004 ms; suspending pool. Hrtime 190022'
 - id: zed-event
   kind: storage.zed_event
-  says: ZFS reported an event of a pool.
+  says: ZFS reported an error, a device state change or a resilver event for a pool.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>(?:ereport\.fs\.zfs\.)?(?:statechange|io|checksum|data|delay|deadman|io_failure|probe_failure|removed|resilver_start|resilver_finish)) pool=''?(?P<pool>[^''\s]+)''?(?:.*\bvdev=(?P<vdev>\S+))?(?:.*\bvdev_state=(?P<vdev_state>\S+))?'
   versions: 'OpenZFS 2.x; older: eid=%d class=%s pool_guid=0x..'
@@ -522,7 +522,7 @@
 - id: zed-scrub
   kind: storage.zed_event
   everyday: true
-  says: ZFS began or finished to check a pool.
+  says: A scrub of a ZFS pool started or finished.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>scrub_start|scrub_finish) pool=''?(?P<pool>[^''\s]+)'
   versions: 'OpenZFS 2.x'
@@ -539,7 +539,7 @@
 - id: zed-device-removed
   kind: storage.zed_event
   everyday: true
-  says: A device left a pool, as somebody detached or replaced it.
+  says: A device was removed from a ZFS pool because it was detached or replaced.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>vdev_remove) pool=''?(?P<pool>[^''\s]+)'
   versions: 'OpenZFS 2.x'
@@ -556,7 +556,7 @@
 - id: zed-everyday
   kind: storage.zed_event
   timeline: true
-  says: ZFS reported an event of a pool that is no fault.
+  says: ZFS reported a routine event for a pool.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>\S+) pool=''?(?P<pool>[^''\s]+)'
   versions: 'OpenZFS 2.x'
@@ -587,7 +587,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 252:4: switching pool to out-of-data-space (queue IO) mode'
 - id: thin-out-of-space
   kind: storage.thin_full
-  says: A thin pool is full and accesses wait.
+  says: A thin pool is full. Writes that need new space are queued or fail.
   program: [kernel]
   match: 'device-mapper: thin: (?:(?P<dev>\S+): )?switching pool to out-of-data-space \((?P<mode>queue IO|error IO)\) mode'
   versions: all PVE kernels
@@ -602,7 +602,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 252:4: switching pool to read-only mode'
 - id: thin-readonly
   kind: storage.thin_full
-  says: A thin pool changed its mode because it is full or damaged, or returned to normal.
+  says: A thin pool switched to read-only or failure mode because it is full or damaged, or it returned to normal write mode.
   program: [kernel]
   match: 'device-mapper: thin: (?:(?P<dev>\S+): )?switching pool to (?P<mode>read-only|failure|failed|write) mode'
   versions: all PVE kernels
@@ -617,7 +617,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 252:4: switching pool to out-of-data-space (queue IO) mode'
 - id: thin-dmeventd
   kind: storage.thin_filling
-  says: A thin pool passed another mark of its fill level.
+  says: The usage of a thin pool crossed a warning threshold.
   program: [dmeventd, lvm]
   match: 'WARNING: Thin pool (?P<pool>\S+) (?P<what>data|metadata) is now (?P<percent>\d+(?:\.\d+)?)% full'
   versions: PVE 4-9
@@ -633,7 +633,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1501]: zfs error: cannot open ''rpool/data/subvol-201-disk-0'': dataset does not exist'
 - id: lvm-thin-nospace
   kind: storage.thin_full
-  says: No new volume fits into the thin pool.
+  says: A new volume could not be created because the thin pool has reached its usage threshold.
   program: [pvedaemon, pvestatd, pveproxy, pvescheduler, pve-ha-lrm, pvesm, qm, pct]
   match: 'Cannot create new thin volume, free space in thin pool (?P<pool>\S+) reached threshold'
   versions: PVE 4-9
@@ -647,7 +647,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: Cannot live-migrate replicated VM to node ''gamma'' - not a replication target. Use ''force'' to override.'
 - id: lvm-nospace
   kind: storage.full
-  says: The volume group has too little free space.
+  says: The volume group does not have enough free space.
   program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
   match: '(?:Insufficient free space: (?P<need>\d+) extents needed, but only (?P<have>\d+) available|Volume group "(?P<vg>[\w.+-]+)" has insufficient free space \((?P<have2>\d+) extents\): (?P<need2>\d+) required)'
   versions: PVE 3-9
@@ -663,7 +663,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]:   Cannot create new thin volume, free space in thin pool pve/data reached threshold.'
 - id: ceph-mon-lost
   kind: storage.ceph_down
-  says: The Ceph client lost its monitor.
+  says: The Ceph kernel client lost its session with a monitor.
   program: [kernel]
   match: 'libceph: mon(?P<mon>\d+) (?P<addr>\S+) session lost, hunting for new mon'
   versions: all PVE kernels
@@ -678,7 +678,7 @@
     - 'Mar  4 02:14:31 alpha kernel: libceph: osd4 (1)203.0.113.3:6801 socket closed (con state OPEN)'
 - id: ceph-osd-away
   kind: storage.ceph_osd_away
-  says: A Ceph OSD went down or cannot be reached.
+  says: A Ceph OSD is down or unreachable.
   program: [kernel]
   match: 'libceph: osd(?P<osd>\d+) (?:\S+ )?(?P<what>down|socket error on \w+|connect error)'
   storm: true
@@ -694,7 +694,7 @@
     - 'Mar  4 02:14:31 alpha kernel: libceph: osd4 (1)203.0.113.3:6801 socket closed (con state OPEN)'
 - id: ceph-osd
   kind: storage.ceph_osd
-  says: A Ceph OSD came up, or an idle connection to it was closed.
+  says: A Ceph OSD came up, its weight changed, or a connection to it was closed.
   program: [kernel]
   match: 'libceph: (?:osd(?P<osd>\d+)) (?:\S+ )?(?P<what>up|weight \S+|socket closed \(con state \w+\))'
   storm: true
@@ -710,7 +710,7 @@
     - 'Mar  4 02:14:31 alpha kernel: libceph: mon1 (1)203.0.113.2:6789 session lost, hunting for new mon'
 - id: thin-metadata-full
   kind: storage.thin_metadata_full
-  says: The metadata of a thin pool have no room left; its volumes can only be read.
+  says: A thin pool has run out of metadata space, so its volumes are read-only.
   program: [kernel]
   match: 'device-mapper: (?:thin: (?P<dev>\S+): (?:metadata operation ''\w+'' failed: error = -28\b|no free metadata space available)|space map metadata: unable to allocate new metadata block)'
   versions: all
@@ -729,7 +729,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 253:9: metadata operation ''dm_pool_commit_metadata'' failed: error = -5'
 - id: thin-metadata-bad
   kind: storage.thin_damaged
-  says: The metadata of a thin pool are damaged or cannot be written; its volumes can at best be read.
+  says: The metadata of a thin pool is damaged or cannot be written. Its volumes are read-only or inaccessible.
   program: [kernel]
   match: 'device-mapper: (?:thin: (?P<dev>\S+): (?:metadata operation ''\w+'' failed|unable to service pool target messages in READ_ONLY or FAIL mode|aborting current metadata transaction|failed to abort metadata transaction|needs_check flag set)|btree spine: node_check failed|space map common: dm_tm_shadow_block\(\) failed)'
   versions: all
@@ -745,7 +745,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 253:9: growing the data device from 4096 to 8192 blocks'
 - id: thin-check-failed
   kind: storage.thin_damaged
-  says: LVM does not activate a thin pool because the check of its metadata failed; it needs a repair by hand.
+  says: LVM did not activate a thin pool because the metadata check failed. The pool must be repaired manually.
   program: "*"
   match: 'Check of pool (?P<pool>\S+) failed \(status:\s?\d+\)\. Manual repair required'
   versions: all
@@ -759,7 +759,7 @@
     - 'Mar  4 02:14:31 alpha lvm[912]:   2 logical volume(s) in volume group "vg1" now active'
 - id: lvm-disk-missing
   kind: storage.lvm_disk_missing
-  says: A disk of an LVM volume group is missing; volumes on it are not there.
+  says: A physical volume is missing from an LVM volume group. The logical volumes stored on it are unavailable.
   program: "*"
   match: '(?:WARNING: )?(?:VG (?P<vg>\S+) is missing PV (?P<uuid>\S+)|Couldn''t find device with uuid (?P<uuid2>[\w-]{6,})|Refusing activation of partial LV (?P<volume>\S+?)\.\s)'
   versions: all
@@ -780,7 +780,7 @@
     - 'Mar  4 02:14:31 alpha lvm[912]:   2 logical volume(s) in volume group "vg1" now active'
 - id: lvm-name-twice
   kind: storage.vg_twice
-  says: 'Two volume groups have one name, so LVM activates neither of them by it.'
+  says: Two volume groups have the same name, so LVM cannot activate either of them by name.
   program: "*"
   match: '(?:VG name (?P<vg>\S+) is used by VGs? (?P<one>[\w-]+) and (?P<other>[\w-]+)|Multiple VGs found with the same name: skipping (?P<vg2>\S+)|Cannot activate LVs in VG (?P<vg3>\S+) while PVs appear on duplicate devices)'
   versions: all
@@ -802,11 +802,11 @@
     - 'Mar  4 02:14:31 alpha lvm[912]:   Found volume group "vg1" using metadata type lvm2'
 - id: storage-check-failed
   kind: storage.offline
-  says: The plugin of a storage could not reach it.
+  says: A storage plugin could not reach its storage.
   program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
   match: '(?:storage|Storage) ''(?P<storage>[^'']+)'' (?:status check failed|is offline|is unreachable|not reachable)'
   versions: all
-  source: 'plugins of storages that come from others (seen in public logs)'
+  source: 'third-party storage plugins (seen in public logs)'
   severity: err
   samples:
     - line: 'Mar  4 02:14:31 alpha pvestatd[912]: [Filer] status: storage ''vault7'' status check failed: connection refused by the API'
@@ -816,7 +816,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[912]: storage ''vault7'' status check took 1.2 seconds'
 - id: storage-not-ready
   kind: storage.unreachable
-  says: A storage could not be made ready.
+  says: The activation of a storage timed out.
   program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - (?P<reason>got timeout|connection timed out)'
   versions: all
@@ -831,7 +831,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[912]: storage ''vault7'' is not online'
 - id: pbs-client-failed
   kind: storage.pbs_error
-  says: The backup server does not answer.
+  says: The Proxmox Backup Server is unreachable or is not responding.
   program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
   match: 'proxmox-backup-client failed: Error: (?P<reason>http request timed out|error trying to connect: .+|client error \(Connect\).*)'
   versions: all
@@ -845,7 +845,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[912]: proxmox-backup-client failed: Error: snapshot not found'
 - id: iscsi-no-connection
   kind: storage.iscsi_connect_failed
-  says: 'The iSCSI storage cannot be reached, or refuses the login.'
+  says: An iSCSI target is unreachable or has refused the login.
   program: [iscsid, iscsiadm]
   match: '(?:connect to (?P<portal>\S+) failed \((?P<reason>[^)]+)\)|cannot make connection to (?P<portal2>[^:\s]+): (?P<reason2>.+)|(?:session |conn |connection)\d+(?::\d+)? login rejected: (?P<reason3>.+)|connection login retries \(reopen_max\) \d+ exceeded)'
   versions: all
@@ -871,7 +871,7 @@
     - 'Mar  4 02:14:31 alpha iscsid[912]: connection2:0 is operational after recovery (1 attempts)'
 - id: mp-path-down
   kind: storage.path_failed
-  says: One of several ways to a storage is gone.
+  says: A path to a multipath device is down.
   program: [multipathd]
   match: '(?:checker failed path (?P<path>\S+) in map (?P<map>\S+)|(?P<map2>\S+): (?P<path2>\S+) - (?:path offline|\w+ checker reports path is down))'
   versions: all
@@ -894,7 +894,7 @@
     - 'Mar  4 02:14:31 alpha multipathd[912]: mpathf: sdq - tur checker reports path is up'
 - id: mp-path-up
   kind: storage.paths_back
-  says: A way to a storage is back.
+  says: A path to a multipath device has recovered.
   program: [multipathd]
   match: '(?P<map>\S+): (?:\S+ - \w+ checker reports path is up|Recovered to normal mode)'
   versions: all
@@ -911,11 +911,11 @@
     - 'Mar  4 02:14:31 alpha multipathd[912]: mpathf: sdq - tur checker reports path is down'
 - id: lun-deleted
   kind: storage.lun_deleted
-  says: 'A LUN was deleted on the storage on purpose, by Proxmox VE itself.'
+  says: Proxmox VE deleted a LUN on the storage as part of a requested operation.
   program: [pvedaemon, pvestatd, pve-ha-lrm, qm, pvesh]
   match: 'PVE::Storage::LunCmd::\w+::(?:run_delete_lu|\w+_remove_extent) '
   versions: all
-  source: 'plugins of ZFS over iSCSI (seen in public logs)'
+  source: 'ZFS over iSCSI plugins (seen in public logs)'
   severity: info
   samples:
     - line: 'Mar  4 02:14:31 alpha pvedaemon[912]: PVE::Storage::LunCmd::Sample::run_delete_lu : called with (lun=7)'
@@ -924,7 +924,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[912]: PVE::Storage::LunCmd::Sample::run_create_lu : called with (lun=7)'
 - id: fc-lost
   kind: storage.fc_lost
-  says: The connection to a Fibre Channel storage is gone.
+  says: The connection to a Fibre Channel storage was lost.
   program: [kernel]
   match: '(?:qla2xxx \[(?P<port>[0-9a-f:.]+)\]-\w+:\d+: (?P<what>LOOP DOWN detected)|lpfc (?P<port2>[0-9a-f:.]+): .*(?P<what2>Link Down Event)|(?P<port3>rport-[\d:-]+): (?P<what3>blocked FC remote port time out))'
   versions: all
@@ -947,7 +947,7 @@
     - 'Mar  4 02:14:31 alpha kernel: qla2xxx [0000:3b:00.0]-500a:3: LOOP UP detected (16 Gbps).'
 - id: fc-back
   kind: storage.fc_back
-  says: The connection to a Fibre Channel storage is back.
+  says: The connection to a Fibre Channel storage has recovered.
   program: [kernel]
   match: '(?:qla2xxx \[(?P<port>[0-9a-f:.]+)\]-\w+:\d+: LOOP UP detected|lpfc (?P<port2>[0-9a-f:.]+): .*Link Up Event)'
   versions: all
@@ -961,7 +961,7 @@
     - 'Mar  4 02:14:31 alpha kernel: qla2xxx [0000:3b:00.0]-500b:3: LOOP DOWN detected (2 3 0 0).'
 - id: network-disk-lost
   kind: storage.network_disk_lost
-  says: 'A disk that lies on another machine (NVMe over a network, NBD, DRBD, RBD) does not answer.'
+  says: A network block device (NVMe over Fabrics, NBD, DRBD or RBD) is not responding.
   program: [kernel]
   match: '(?:nvme (?P<disk>nvme\d+): (?P<what>starting error recovery|failed nvme_keep_alive_end_io)|block (?P<disk2>nbd\d+): (?P<what2>Connection timed out)|block (?P<disk3>drbd\d+): (?P<what3>local (?:READ|WRITE) IO error)|drbd (?P<disk4>\S+) \S+: conn\( Connected -> (?P<what4>NetworkFailure|Timeout|BrokenPipe)|rbd: (?P<disk5>rbd\d+): (?P<what5>encountered watch error: -\d+|(?:read|write) at objno .+ result -\d+))'
   versions: all
@@ -988,7 +988,7 @@
     - 'Mar  4 02:14:31 alpha kernel: drbd vm-940-disk-1 beta: conn( Connecting -> Connected ) peer( Unknown -> Secondary )'
 - id: drbd-split-brain
   kind: storage.copies_apart
-  says: 'Both copies of a DRBD volume were written to while they did not reach each other.'
+  says: DRBD detected a split-brain. Both replicas of a volume were modified while they were disconnected from each other.
   program: [kernel]
   match: '(?:drbd|block) (?P<disk>[\w.-]+)(?:/\d+)?(?: \S+)*: Split-Brain detected but unresolved'
   versions: DRBD 8-9
@@ -1006,7 +1006,7 @@
     - 'Mar  4 02:14:31 alpha kernel: drbd vm-940-disk-1/0 drbd8 beta: helper command: /sbin/drbdadm initial-split-brain'
 - id: ceph-osd-unheard
   kind: storage.ceph_osd_unheard
-  says: An OSD of Ceph did not answer another one for longer than they wait for each other (20 s).
+  says: A Ceph OSD did not respond to the heartbeats of another OSD within the grace period (20 seconds by default).
   match: 'osd\.(?P<by>\d+) \d+ heartbeat_check: no reply from (?:(?P<addr>[0-9.]+):[0-9]+ |\S+ )?osd\.(?P<osd>\d+)'
   storm: true
   versions: Ceph 0.5x-19
@@ -1026,7 +1026,7 @@
     - 'Mar  4 02:14:31 alpha kernel: libceph: osd4 down'
 - id: cephfs-lost
   kind: storage.ceph_down
-  says: 'The Ceph client lost the file system''s server, or its monitors.'
+  says: The Ceph kernel client lost contact with a CephFS metadata server or a monitor.
   program: [kernel]
   match: '(?:ceph: (?:\[\S+ \d+\]: )?mds(?P<mds>\d+) (?:hung|caps stale)|libceph: mon(?P<mon>\d+) (?P<addr>\S+) (?:socket error on \w+|connect error))'
   storm: true
@@ -1048,7 +1048,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ceph: mds1 reconnect success'
 - id: cifs-refused
   kind: storage.cifs_down
-  says: 'A Windows share cannot be reached, does not exist, or refuses the login.'
+  says: An SMB share is unreachable or does not exist, or the server refused the login.
   program: [kernel]
   match: 'CIFS:? VFS: (?:\\\\(?P<server>[^\\\s]+)\S* (?P<what>BAD_NETWORK_NAME|Send error in SessSetup = -\d+|cifs_mount failed)|(?P<what2>cifs_mount failed w/return code = -\d+|Error connecting to socket))'
   versions: all
@@ -1070,7 +1070,7 @@
     - 'Mar  4 02:14:31 alpha kernel: CIFS: Attempting to mount \\198.51.100.31\vault'
 - id: pool-of-another-host
   kind: storage.pool_foreign
-  says: A ZFS pool was last used by another machine and is therefore not imported.
+  says: A ZFS pool was not imported because it was last used by another host.
   program: "*"
   match: 'pool ''(?P<pool>[^'']+)'' could not be loaded as it was last accessed by another system(?: \(host: (?P<host>\S+))?'
   versions: all
@@ -1085,7 +1085,7 @@
     - 'Mar  4 02:14:31 alpha kernel: WARNING: Pool ''vault7'' has encountered an uncorrectable I/O failure and has been suspended.'
 - id: usb-disconnect
   kind: hardware.usb_gone
-  says: A USB device was unplugged or fell off its port.
+  says: A USB device was unplugged or lost its connection.
   program: [kernel]
   match: 'usb (?P<port>[\d.-]+): USB disconnect, device number \d+'
   versions: all
@@ -1099,7 +1099,7 @@
     - 'Mar  4 02:14:31 alpha kernel: usb 2-4: new SuperSpeed USB device number 7 using xhci_hcd'
 - id: usb-connect
   kind: hardware.usb_back
-  says: A USB device was plugged in or came back.
+  says: A USB device was plugged in or reconnected.
   program: [kernel]
   match: 'usb (?P<port>[\d.-]+): new \S+ USB device number \d+'
   versions: all
@@ -1113,7 +1113,7 @@
     - 'Mar  4 02:14:31 alpha kernel: usb 2-4: USB disconnect, device number 7'
 - id: ceph-health
   kind: storage.ceph_health
-  says: 'Ceph''s monitors report that something of the cluster is wrong.'
+  says: The Ceph monitors reported a failed health check.
   program: "*"
   match: 'Health check (?:failed|update): (?P<what>.+) \((?P<code>[A-Z_]{4,40})\)'
   versions: all
@@ -1128,7 +1128,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] Health check cleared: OSD_FULL (was: 1 full osd(s))'
 - id: ceph-health-overall
   kind: storage.ceph_health
-  says: 'Ceph''s monitors sum up what is wrong with the cluster.'
+  says: The Ceph monitors logged a summary of the current health warnings and errors.
   program: "*"
   match: '(?:overall|Health detail:) HEALTH_(?:WARN|ERR) (?P<what>\S.+)'
   versions: all
@@ -1145,7 +1145,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] overall HEALTH_OK'
 - id: ceph-pool-quota
   kind: storage.ceph_health
-  says: 'A pool of Ceph reached the quota that somebody gave it, and takes no more writes.'
+  says: A Ceph pool has reached its configured quota and no longer accepts writes.
   program: "*"
   match: '(?P<what>pool ''[^'']+'' is full \((?:reached|running out of) quota[^)]*\))'
   versions: all
@@ -1159,7 +1159,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] pool ''ssd'' no longer out of quota; removing NO_QUOTA flag'
 - id: ceph-clock-skew
   kind: storage.ceph_health
-  says: 'The clock of a monitor differs by more than Ceph allows.'
+  says: The clock skew of a Ceph monitor exceeds the allowed maximum.
   program: "*"
   match: '(?P<what>(?:mon\.[\w.-]+ (?:\S+ )?|\d+ )?clock skew [\d.]+s > max [\d.]+s)'
   versions: all
@@ -1173,7 +1173,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] Health check cleared: MON_CLOCK_SKEW (was: clock skew detected on mon.beta)'
 - id: ceph-osd-failed
   kind: storage.ceph_osd_failed
-  says: 'Ceph''s monitors took an OSD for dead, as others reported that it does not answer.'
+  says: The Ceph monitors marked an OSD as failed because other OSDs reported it as unreachable.
   program: "*"
   match: '(?P<osd>osd\.\d+) (?:[\d\[][^ ]* )?failed \((?:[^)]*host=(?P<host>[\w.-]+)[^)]*\) \()?(?:\d+ reporters|connection refused)'
   versions: all
@@ -1191,7 +1191,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] osd.4 marked itself down'
 - id: ceph-healthy-again
   kind: storage.ceph_healthy
-  says: 'Ceph''s monitors report that all is well.'
+  says: The Ceph monitors reported that the cluster is healthy.
   program: "*"
   match: 'overall HEALTH_OK|Cluster is now healthy'
   versions: all
@@ -1204,7 +1204,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN] overall HEALTH_WARN 1 osds down'
 - id: ceph-health-cleared
   kind: storage.ceph_healthy
-  says: 'Ceph''s monitors report that something is right again.'
+  says: The Ceph monitors reported that a health warning or error has cleared.
   program: "*"
   match: 'Health check cleared: (?P<code>[A-Z_]{4,40})'
   versions: all
@@ -1218,7 +1218,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [ERR] Health check failed: 1 full osd(s) (OSD_FULL)'
 - id: scsi-reserved
   kind: storage.disk_error
-  says: 'Another machine holds a disk for itself, so this one may not write to it.'
+  says: I/O to a disk was rejected because another host holds a SCSI reservation on it.
   program: [kernel]
   match: '(?P<what>reservation conflict) error, dev (?P<dev>[\w-]+), sector (?P<sector>\d+)'
   versions: all
@@ -1234,7 +1234,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdq] Attached SCSI disk'
 - id: scsi-attached
   kind: storage.disk_attached
-  says: The kernel gives a disk its name.
+  says: The kernel attached a SCSI disk and assigned it a device name.
   program: [kernel]
   match: 'sd (?P<addr>\d+:\d+:\d+:\d+): \[(?P<dev>\w+)\] Attached SCSI disk'
   versions: all
@@ -1249,7 +1249,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdq] Write Protect is off'
 - id: snapshot-lost
   kind: storage.snapshot_lost
-  says: An LVM snapshot ran full and is lost.
+  says: An LVM snapshot became invalid, usually because it ran out of space.
   program: [kernel, dmeventd]
   match: '(?:device-mapper: snapshots: Invalidating snapshot: (?P<reason>.+)|WARNING: Snapshot (?P<name>\S+) changed state to: Invalid)'
   versions: all
@@ -1266,7 +1266,7 @@
     - 'Mar  4 02:14:31 alpha dmeventd[912]: WARNING: Snapshot vg1-before is now 85.00% full.'
 - id: cifs-login-failed
   kind: storage.cifs_down
-  says: A Windows share refuses user or password.
+  says: An SMB server rejected the credentials.
   program: [kernel]
   match: 'CIFS: Status code returned 0x[0-9a-f]+ (?P<what>STATUS_(?:LOGON_FAILURE|NO_SUCH_USER|ACCOUNT_(?:LOCKED_OUT|DISABLED|EXPIRED|RESTRICTION)|PASSWORD_(?:EXPIRED|MUST_CHANGE)|ACCESS_DENIED))'
   versions: all
@@ -1283,7 +1283,7 @@
     - 'Mar  4 02:14:31 alpha kernel: CIFS: Attempting to mount \\198.51.100.31\vault'
 - id: lvm-cannot-read
   kind: storage.disk_error
-  says: LVM could not read a disk.
+  says: LVM could not read from a disk.
   program: "*"
   match: '(?P<what>Error reading device|read failed after \d+ of \d+ at \d+: Input/output error:?) (?P<dev>/dev/(?:sd|nvme|vd|hd)\w+)'
   versions: all
@@ -1298,7 +1298,7 @@
     - 'Mar  4 02:14:31 alpha lvm[912]:   Error reading device /dev/mapper/mpathf at 0 length 512.'
 - id: ceph-mon-alone
   kind: storage.ceph_mon_alone
-  says: 'A monitor of Ceph looks for the others for so long that its own work piles up: there is no majority of monitors.'
+  says: A Ceph monitor is reporting slow operations because it has been unable to form a quorum with the other monitors.
   program: [ceph-mon]
   match: 'mon\.(?P<mon>[\w.-]+)@-?\d+\((?P<phase>probing|electing)\) e\d+ get_health_metrics reporting (?P<ops>\d+) slow ops'
   storm: true
@@ -1315,7 +1315,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 mon.alpha@0(leader) e3 get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 40 at 2026-03-04T02:10:01.000+0000)'
 - id: ceph-mon-no-space
   kind: storage.ceph_mon_no_space
-  says: 'A monitor of Ceph stops, because the file system of its data is nearly full.'
+  says: A Ceph monitor stopped because the file system that holds its data is nearly full.
   program: [ceph-mon]
   match: 'error: monitor data filesystem reached concerning levels of available storage space \(available: (?P<percent>\d+)% (?P<left>[^)]+)\)'
   versions: all
@@ -1330,7 +1330,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN] Health check failed: mon alpha is low on available space (MON_DISK_LOW)'
 - id: ceph-mon-damaged
   kind: storage.ceph_mon_damaged
-  says: 'A monitor of Ceph cannot start, because its data is damaged.'
+  says: A Ceph monitor cannot start because its data store is corrupt or unreadable.
   program: [ceph-mon]
   match: '(?P<what>rocksdb: Corruption|error opening mon data directory|unable to read magic from mon data|Corruption: (?:block checksum mismatch|bad block))'
   storm: true
@@ -1345,7 +1345,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 received  signal: Terminated from /sbin/init  (PID: 1) UID: 0'
 - id: ceph-mon-quorum
   kind: storage.ceph_mon_quorum
-  says: 'The monitors of Ceph have a majority again.'
+  says: The Ceph monitors elected a leader and have quorum.
   program: "*"
   match: 'mon\.(?P<mon>[\w.-]+) is new leader, mons (?P<mons>\S+) in quorum'
   versions: all
@@ -1360,7 +1360,7 @@
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] mon.alpha calling monitor election'
 - id: nfs-lease-lost
   kind: storage.nfs_down
-  says: The state of open files on an NFS server could not be renewed.
+  says: The NFS client could not renew or recover the state of its open files on the server.
   program: [kernel]
   match: 'NFS: state manager: (?P<what>[\w ]+) failed on NFSv4 server (?P<server>\S+) with error \d+'
   versions: all
@@ -1375,7 +1375,7 @@
     - 'Mar 14 02:14:06 alpha kernel: nfs: server 192.0.2.50 OK'
 - id: st-file-unreadable
   kind: guest.volume_missing
-  says: The file of a disk could not be read.
+  says: The size of a disk image could not be read.
   program: [pvestatd, pvedaemon, pveproxy, pvescheduler, vzdump, pvesm, qm]
   match: '(?:file_size_info|volume_size_info) on ''(?P<volid>[^'']+)'' failed'
   versions: all
@@ -1389,7 +1389,7 @@
     - 'Mar 14 02:14:06 alpha pvestatd[1820]: storage ''nas'' is not online'
 - id: libceph-back
   kind: storage.ceph_session_established
-  says: The kernel's client of Ceph has a monitor again.
+  says: The Ceph kernel client established a session with a monitor.
   program: [kernel]
   match: 'libceph: (?P<mon>mon\d+) .*session established'
   versions: 'all PVE kernels'

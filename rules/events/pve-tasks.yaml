@@ -1,7 +1,7 @@
-# What tasks of Proxmox VE say, in the journal and in their own logs, for Proxmox VE 5 to 9.
+# Task messages in the journal and in the task logs of Proxmox VE 5 to 9.
 - id: task-listed-error
   kind: task.listed_error
-  says: The web interface lists a task that ended in error.
+  says: The task list of the web interface shows a failed task.
   match: '(?:^|\s)(?P<user>[\w.-]+@[\w.!-]+)\s+(?P<gtype>VM|CT) (?P<vmid>\d{3,9}) - (?P<action>[A-Z][\w ]*?)\s+Error: (?P<reason>\S.*)'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:www/manager6/dc/Tasks.js'
@@ -19,7 +19,7 @@
 - id: unlock-executed
   kind: lock.manual_unlock
   timeline: true
-  says: Somebody removed the lock of a guest by hand.
+  says: A user manually removed the lock from a guest.
   program: [qm, pct]
   match: 'executed ''(?P<tool>qm|pct) unlock (?P<vmid>\d+)'''
   versions: 'pct: PVE 4-9; qm: only qemu-server >= 9.1.11 (2026)'
@@ -34,7 +34,7 @@
     - 'Mar  4 02:27:15 alpha pve-guests[1988]: removed left over backup lock from ''101''!'
 - id: vzdump-global-lock
   kind: lock.vzdump_waiting
-  says: A backup job waits for another one on this node.
+  says: A backup job had to wait for another backup job on this node.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
   match: 'INFO: (?P<what>trying to get global lock - waiting\.\.\.|got global lock)'
   versions: PVE 3-9
@@ -72,7 +72,7 @@
 - id: task-end
   kind: task.end
   quoting: true
-  says: A task ended with this status.
+  says: A task ended and logged its exit status.
   program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh]
   everyday: ': OK'
   match: '<(?P<actor>[^>\s]+)> end task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):) (?P<status>OK|WARNINGS: \d+|unexpected status|.{3,})'
@@ -110,7 +110,7 @@
 - id: task-log-interrupted
   kind: task.interrupted
   timeline: true
-  says: A task was interrupted, or ended without a result.
+  says: A task was interrupted or ended without a result.
   program: [pvedaemon]
   match: '^(?P<what>unexpected status|interrupted by signal|received interrupt)\b'
   versions: PVE 3-9
@@ -125,7 +125,7 @@
 - id: vm-action
   kind: task.guest_action
   timeline: true
-  says: A virtual machine was started, stopped or otherwise acted upon.
+  says: A task began to start, stop, shut down, suspend, resume or destroy a VM.
   program: [pvedaemon, qm, pve-ha-lrm, pve-guests]
   match: '\b(?P<action>start|stop|shutdown|suspend|resume|destroy) VM (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
@@ -149,7 +149,7 @@
 - id: ct-action
   kind: task.guest_action
   timeline: true
-  says: A container was started, stopped or otherwise acted upon.
+  says: A task began to start, stop, shut down, suspend or resume a container.
   program: [pvedaemon, pct, pve-ha-lrm, pve-guests]
   match: '\b(?P<action>starting|stopping|shutdown|suspend|resume) CT (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 4-9
@@ -173,7 +173,7 @@
 - id: vm-reboot-requested
   kind: task.guest_action
   timeline: true
-  says: Somebody asked for a reboot of a virtual machine.
+  says: A reboot of a VM was requested.
   program: [pvedaemon, qm]
   match: 'requesting reboot of VM (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 6-9
@@ -195,7 +195,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[3918109]: start VM 101: UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam:'
 - id: vm-started-pid
   kind: task.vm_started
-  says: The process of a virtual machine runs.
+  says: The QEMU process of a VM started.
   program: [pvedaemon, qm, pve-ha-lrm, pve-guests]
   match: 'VM (?P<vmid>\d+) started with PID (?P<pid>\d+)(?: using (?P<qemu>[^\s]+(?: [^\s]+)*))?\.'
   versions: PVE 8.3-9.x (package part in 9.x)
@@ -224,7 +224,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[28817]: INFO: Starting Backup of VM 101 (qemu)'
 - id: vzdump-guest-start
   kind: backup.guest_start
-  says: The backup of a guest started and holds its lock.
+  says: The backup of a guest started. The guest is locked while the backup is running.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
   everyday: true
   match: 'INFO: Starting Backup of VM (?P<vmid>\d+) \((?P<gtype>qemu|lxc|openvz)\)'
@@ -240,7 +240,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[28817]: INFO: Finished Backup of VM 101 (00:03:12)'
 - id: vzdump-guest-end
   kind: backup.guest_end
-  says: The backup of a guest is finished.
+  says: The backup of a guest finished.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
   everyday: true
   match: 'INFO: Finished Backup of VM (?P<vmid>\d+) \((?P<duration>\d+:\d\d:\d\d)\)'
@@ -289,7 +289,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[28817]: ERROR: Backup of VM 102 failed - VM is locked (migrate)'
 - id: vzdump-job-errors
   kind: backup.job_end
-  says: A backup job ended, and some of its backups had failed.
+  says: A backup job finished, but at least one of its backups failed.
   program: [pvescheduler]
   match: '^job errors\s*$'
   versions: PVE 7-9
@@ -303,7 +303,7 @@
 - id: migration-net-ip
   kind: migration.network_missing
   timeline: true
-  says: A node has no address in the migration network.
+  says: The IP address of a node in the migration network could not be determined.
   program: [pvescheduler]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?failed to get ip for node ''(?P<node>[^'']+)'' in network ''(?P<network>[^'']+)'''
   versions: PVE 5-9
@@ -319,7 +319,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - unable to replicate mountpoint type ''bind'''
 - id: guest-locked
   kind: lock.guest_locked
-  says: An action met a guest whose configuration is locked.
+  says: An action was refused because the guest is locked.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?P<gtype>VM|CT)(?: (?P<vmid>\d+))? is locked(?: \((?P<lock>[a-z-]+)\))?'
   versions: 'PVE 4-9 (a few releases print the VMID between type and ''is locked''; CLI helpers may omit the reason)'
@@ -334,7 +334,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[3918109]: QEMU exited with code 1'
 - id: cfs-lock-code-timeout
   kind: lock.cfs_code_timeout
-  says: Work under a cluster-wide lock took over a minute and was aborted.
+  says: An operation was aborted because it held a cluster-wide lock for more than 60 seconds.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:''(?P<lockid>[^'']+)''-locked command timed out - aborting|got lock timeout - aborting command)'
   versions: second form up to about PVE 6.3, first form since
@@ -348,7 +348,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''old-nfs'' does not exist'
 - id: boot-lock-removed
   kind: lock.stuck_lock_removed
-  says: At boot a backup lock was found, so the node went down in the middle of a backup.
+  says: A leftover backup lock was removed at boot. This indicates that the node went down during a backup.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'removed left over (?P<lock>backup) lock from ''(?P<vmid>\d+)''!'
   versions: PVE 4-9
@@ -381,7 +381,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[3918109]: QEMU exited with code 1'
 - id: qemu-exit-code
   kind: guest.start_failed
-  says: QEMU refused to run the virtual machine.
+  says: QEMU exited with an error, so the VM did not start.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'QEMU exited with code (?P<code>-?\d+)'
   versions: PVE 5-9
@@ -396,7 +396,7 @@
 - id: migrate-local-devices
   kind: migration.local_resource
   timeline: true
-  says: A migration was refused because the guest uses devices of its node.
+  says: A migration was refused because the VM uses local devices.
   program: [pve-ha-lrm]
   match: 'can''t migrate VM which uses local devices: (?P<devices>.+)'
   versions: PVE 3-9
@@ -411,7 +411,7 @@
 - id: migrate-missing-mapped
   kind: migration.local_resource
   timeline: true
-  says: A migration was refused because the target lacks mapped devices.
+  says: A migration was refused because mapped devices are missing on the target node.
   program: [pve-ha-lrm]
   match: 'can''t migrate to ''(?P<node>[^'']+)'': missing mapped devices (?P<devices>.+)'
   versions: PVE 8-9
@@ -427,7 +427,7 @@
 - id: migrate-local-mp
   kind: migration.local_resource
   timeline: true
-  says: A migration was refused because of a local mount point.
+  says: A migration was refused because the container has a local mount point.
   program: [pve-ha-lrm]
   match: 'cannot migrate local (?P<kind>bind|device|\w+) mount point ''(?P<mp>[^'']+)'''
   versions: PVE 4-9
@@ -443,7 +443,7 @@
 - id: migrate-local-cdrom
   kind: migration.local_resource
   timeline: true
-  says: A migration was refused because of an image on a local storage.
+  says: A migration was refused because the VM uses a CD-ROM image on local storage.
   program: [pve-ha-lrm]
   match: 'local cdrom image'
   versions: PVE 3-9
@@ -456,7 +456,7 @@
     - 'Mar  4 02:14:31 alpha pve-ha-lrm[1501]: migration aborted (duration 00:00:03): can''t migrate VM which uses local devices: hostpci0, usb0'
 - id: migration-aborted
   kind: migration.aborted
-  says: A migration failed and the guest stays where it was.
+  says: A migration was aborted. The guest remains on the source node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'migration aborted \(duration (?P<duration>\d+:\d\d:\d\d)\): (?P<reason>.+)'
   versions: PVE 2-9
@@ -471,7 +471,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such serial device'
 - id: cluster-node-add
   kind: change.node_added
-  says: Somebody added a node to the cluster.
+  says: A node is being added to the cluster.
   program: [pvedaemon]
   match: 'adding node (?P<node>\S+) to cluster'
   versions: PVE 5.x-9.x
@@ -485,7 +485,7 @@
     - 'Mar  4 02:14:31 alpha pvecm[81222]: <root@pam> deleting node delta from cluster'
 - id: cluster-node-del
   kind: change.node_removed
-  says: Somebody removed a node from the cluster.
+  says: A node is being removed from the cluster.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'deleting node (?P<node>\S+) from cluster'
   versions: PVE 5.x-9.x
@@ -499,7 +499,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> adding node delta to cluster'
 - id: vol-not-exist
   kind: guest.volume_missing
-  says: A disk or image that a guest needs is not on this node.
+  says: A disk or image that a guest requires does not exist on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'volume ''(?P<volid>[^'']+:[^'']+)'' does not exist'
   versions: PVE 4-9
@@ -513,7 +513,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''old-nfs'' does not exist'
 - id: zvol-timeout
   kind: guest.volume_missing
-  says: The ZFS disk of a guest did not appear on this node.
+  says: The device link for a guest's ZFS volume did not appear before the timeout expired.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'timeout: no zvol device link for ''(?P<volname>[^'']+)'' found after (?P<seconds>\d+) sec(?: found)?\.'
   versions: 'PVE 4-9; trailing ''found'' up to PVE 8.0; 300 s in a worker task, 10 s elsewhere'
@@ -528,7 +528,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: USB device mapping not found for ''dongle1'''
 - id: lv-activate
   kind: guest.volume_missing
-  says: The LVM volume of a guest could not be activated on this node.
+  says: The LVM volume of a guest could not be activated or deactivated on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:can''t (?:de)?activate LV ''(?P<lv>[^'']+)''|activating LV ''(?P<lv2>[^'']+)'' failed): ?(?P<reason>.*)'
   versions: PVE 4-9
@@ -543,7 +543,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: volume deactivation failed: san:vm-101-disk-0 at /usr/share/perl5/PVE/Storage.pm line 1251.'
 - id: lv-missing
   kind: guest.volume_missing
-  says: The LVM volume of a guest is not on this node.
+  says: The LVM volume of a guest was not found on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'no such logical volume (?P<vg>[^/\s]+)/(?P<lv>\S+)'
   versions: PVE 4-9 (on pool activation and, from PVE 7, on volume activation)
@@ -558,7 +558,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such volume group ''vg_san'''
 - id: vg-missing
   kind: storage.vg_missing
-  says: A volume group is not visible on this node.
+  says: A volume group was not found on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'no such volume group ''(?P<vg>[^'']+)'''
   versions: PVE 4-9
@@ -572,7 +572,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such logical volume pve/vm-101-disk-0'
 - id: storage-not-on-node
   kind: guest.storage_not_on_node
-  says: A storage that is needed is not configured for this node.
+  says: A required storage is not configured for the specified node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'storage ''(?P<storage>[^'']+)'' is not available on node ''(?P<node>[^'']+)'''
   versions: PVE 3-9
@@ -587,7 +587,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''nas1'' is disabled'
 - id: storage-disabled
   kind: guest.storage_disabled
-  says: A storage that is needed is disabled.
+  says: A required storage is disabled.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'storage ''(?P<storage>[^'']+)'' is disabled'
   versions: PVE 3-9
@@ -601,7 +601,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''nas1'' is not available on node ''beta'''
 - id: storage-undefined
   kind: guest.storage_undefined
-  says: A storage that a guest names is not configured.
+  says: A referenced storage does not exist in the storage configuration.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'storage ''(?P<storage>[^'']+)'' does not exist'
   versions: PVE 3-9
@@ -615,7 +615,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: bridge ''vmbr2'' does not exist'
 - id: pci-missing
   kind: guest.device_missing
-  says: A PCI device that a guest needs is not in this node.
+  says: A PCI device that a guest requires was not found on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:no PCI device found for|PCI device mapping not found for) ''(?P<device>[^'']+)'''
   versions: 'PVE 6-9 (mapping: PVE 8-9)'
@@ -629,7 +629,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: USB device mapping not found for ''dongle1'''
 - id: pci-mapping-invalid
   kind: guest.device_missing
-  says: 'A mapped device no longer fits this node''s hardware.'
+  says: A device mapping no longer matches the hardware of this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?P<kind>PCI|USB) device mapping invalid \(hardware probably changed\): (?P<detail>.+)'
   versions: PVE 8-9
@@ -644,7 +644,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: USB device mapping not found for ''dongle1'''
 - id: pci-vfio
   kind: guest.device_missing
-  says: This node cannot pass the device through to a guest.
+  says: A PCI device could not be prepared for passthrough on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:cannot prepare PCI pass-through, IOMMU not present|can''t (?:unbind/bind PCI group to VFIO|reset PCI device) ''(?P<device>[^'']+)'')'
   versions: PVE 5-9
@@ -657,7 +657,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: bridge ''vmbr2'' does not exist'
 - id: usb-mapping-missing
   kind: guest.device_missing
-  says: A mapped USB device is not defined for this node.
+  says: A USB device mapping is not defined for this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'USB device mapping not found for ''(?P<device>[^'']+)'''
   versions: PVE 8-9
@@ -671,7 +671,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no PCI device found for ''0000:41:00.0'''
 - id: serial-missing
   kind: guest.device_missing
-  says: A serial or parallel device that a guest needs is not in this node.
+  says: A serial or parallel device that a guest requires was not found on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'no such (?P<kind>serial|parallel) device'
   versions: PVE 3-9
@@ -685,7 +685,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such logical volume pve/vm-101-disk-0'
 - id: bridge-missing
   kind: guest.bridge_missing
-  says: A network bridge that a guest needs is not on this node.
+  says: A network bridge that a guest requires does not exist on this node.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'bridge ''(?P<bridge>[^'']+)'' does not exist'
   versions: PVE 3-9
@@ -699,7 +699,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: storage ''old-nfs'' does not exist'
 - id: hookscript-error
   kind: guest.hookscript_failed
-  says: The hook script of a guest failed or is missing.
+  says: The hookscript of a guest failed or is missing.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:hookscript error for (?P<vmid>\d+) on (?P<phase>[\w-]+): (?P<reason>.+)|script ''(?P<script>[^'']+)'' does not exist)'
   versions: PVE 5.4-9
@@ -716,7 +716,7 @@
 - id: ha-rule-dropped
   kind: ha.rule_dropped
   timeline: true
-  says: An HA rule is not in force because it contradicts itself or the cluster.
+  says: An HA rule is not applied because it is inconsistent or conflicts with the cluster configuration.
   program: [pve-ha-crm]
   match: 'Drop rule ''(?P<rule>[^'']+)'', because (?P<reason>.+)\.'
   versions: PVE 9
@@ -731,7 +731,7 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: node ''alpha'' in fence state but no services to-fence! admin interference?!'
 - id: qmp-connect
   kind: guest.qmp_timeout
-  says: 'A virtual machine''s process does not accept connections.'
+  says: The QMP or guest agent socket of a VM is not accepting connections.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'unable to connect to VM (?P<vmid>\d+) (?P<sock>qmp|qga) socket - timeout after (?P<retries>\d+) retries'
   versions: PVE 3-9
@@ -747,7 +747,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: VM 101 qmp command ''query-proxmox-support'' failed - got timeout'
 - id: guest-files-held
   kind: guest.files_held
-  says: The file systems of a guest may still be held, so that programs in it hang.
+  says: The file systems of a guest may still be frozen, which blocks any process that writes to them.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?:VM (?P<vmid>\d+) q(?:ga|mp) command(?: failed - VM \d+ q(?:ga|mp) command)? ''(?P<command>guest-fsfreeze-thaw)'' failed|skipping guest filesystem freeze - already frozen)'
   versions: PVE 4-9
@@ -762,7 +762,7 @@
     - 'ERROR: VM 310 qga command ''guest-fsfreeze-freeze'' failed - got timeout'
 - id: qmp-failed
   kind: guest.qmp_error
-  says: 'A virtual machine''s process does not answer commands.'
+  says: A QMP command to a VM failed, usually because the QEMU process did not respond.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'VM (?P<vmid>\d+) qmp command ''(?P<cmd>[^'']+)'' failed - (?P<reason>.+)'
   versions: PVE 3-9
@@ -778,7 +778,7 @@
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: connection check for storage ''nas1'' failed - command ''/sbin/showmount --no-headers --exports 192.0.2.5'' failed: got timeout'
 - id: qmeventd-cleanup
   kind: guest.cleanup
-  says: The process of a virtual machine ended and is cleaned up.
+  says: The QEMU process of a VM exited, and qmeventd started or finished the cleanup.
   program: [qmeventd]
   match: '(?P<what>Starting|Finished) cleanup for (?P<vmid>\d+)'
   versions: PVE 6-9
@@ -793,7 +793,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[28817]: INFO: Starting Backup of VM 101 (qemu)'
 - id: qmeventd-kill
   kind: guest.killed
-  says: 'A virtual machine''s process had to be killed.'
+  says: The QEMU process of a VM did not exit and was terminated with SIGKILL.
   program: [qmeventd]
   match: 'cleanup failed, terminating pid ''(?P<pid>\d+)'' with SIGKILL'
   versions: PVE 6.4-9
@@ -808,7 +808,7 @@
 - id: qmeventd-error
   kind: guest.cleanup_error
   timeline: true
-  says: The clean-up after a virtual machine ran into trouble.
+  says: The cleanup for a VM encountered an error.
   program: [qmeventd]
   match: '(?:error parsing vmid for (?P<pid>\d+): (?P<reason>.+)|VM cleanup: QEMU process (?P<pid2>\d+) for VM (?P<vmid>\d+) still running|aborting cleanup, VM is still running after (?P<seconds>\d+) seconds)'
   versions: 'PVE 6-9 (later forms: PVE 9)'
@@ -821,11 +821,11 @@
         reason: 'no matching pidfile option'
   not:
     - 'Mar  4 02:14:31 alpha qmeventd[870]: Starting cleanup for 101'
-# What stands in the logs of tasks and of replication jobs: what tools, ssh and zfs print there without a tag of their own.
+# Untagged output from ssh, zfs and other tools in task logs and replication job logs.
 - id: repl-freeze-thaw
   kind: replication.fs_freeze
   timeline: true
-  says: Replication froze the file systems of a guest for its snapshot, or let them go on.
+  says: A replication job froze the file systems of a guest before a snapshot or thawed them afterward.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): (?P<action>freeze|thaw) guest filesystem'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -840,7 +840,7 @@
 - id: repl-transmission
   kind: replication.transport
   timeline: true
-  says: How a replication job sends its data.
+  says: A replication job logged its transmission mode and rate limit.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): using (?P<mode>secure|insecure) transmission(?: over (?P<network>\S+))?, rate limit: (?P<rate>none|[\d.]+ MByte/s)'
   versions: 'network part since libpve-guest-common-perl 6.0.1 (PVE 9)'
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -856,7 +856,7 @@
 - id: repl-job-removal
   kind: replication.job_removed
   timeline: true
-  says: A replication job is being removed; mode full deletes the copies on the target too.
+  says: A replication job is being removed. In `full` mode, the replicas on the target node are also deleted.
   match: '(?P<jobid>\d{3,9}-\d{1,9}): (?:start job removal - mode ''(?P<mode>local|full)''|job removed\b)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -870,7 +870,7 @@
     - 'pvesr: 101-0: start replication job'
 - id: repl-migrate-not-target
   kind: replication.migration_off_target
-  says: A guest is migrated to a node that holds no replica of it.
+  says: A guest is being migrated to a node that is not one of its replication targets.
   match: 'Node ''(?P<target>[^'']+)'' is not a replication target\. Existing replication jobs will fail after migration!'
   versions: PVE 7-9
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm'
@@ -883,7 +883,7 @@
     - 'pvedaemon: storage ''local-zfs'' is not available on node ''gamma'''
 - id: repl-migrate-expected
   kind: replication.migration_failed
-  says: A migration found a disk that replication should have sent and did not.
+  says: A disk that should have been replicated during a migration was not replicated.
   match: 'expected volume ''(?P<volid>[^'']+)'' to get replicated, but it wasn''t'
   versions: PVE 5-9
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm'
@@ -896,7 +896,7 @@
     - 'pvedaemon: volume ''local-zfs:vm-101-disk-1'' does not exist'
 - id: repl-transfer-state
   kind: replication.state_transfer_failed
-  says: A guest moved, but the state or the direction of its replication job did not follow.
+  says: A guest was migrated, but the state or direction of its replication job could not be updated.
   match: '(?P<what>transfer replication state|switch replication job target) failed - (?P<error>.+)'
   versions: PVE 5-9
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm; proxmox/pve-container:src/PVE/LXC/Migrate.pm'
@@ -911,7 +911,7 @@
 - id: repl-rollback-removed
   kind: replication.base_removed_by_rollback
   timeline: true
-  says: A rollback removed a snapshot that replication needs as its base.
+  says: A rollback removed a snapshot that replication requires as its base.
   match: 'removing replication snapshot ''(?P<volid>[^''@]+)@(?P<snap>[^'']+)'''
   versions: PVE 7-9
   source: 'proxmox/pve-guest-common:src/PVE/AbstractConfig.pm'
@@ -925,7 +925,7 @@
     - 'pvesr: 101-0: delete previous replication snapshot ''__replicate_101-0_1709514000__'' on local-zfs:vm-101-disk-0'
 - id: zfs-recv-modified
   kind: replication.divergence
-  says: The copy of a volume on the target was written to after its last snapshot.
+  says: The replica on the target has been modified since its most recent snapshot.
   match: 'cannot receive incremental stream: destination (?P<dataset>(?:\S*[/:](?:vm-(?P<vmid>\d+)|subvol-(?P<ctid>\d+))-disk-\d+)?[^\s'']*) has been modified'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'
@@ -939,7 +939,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: destination ''rpool/data/vm-101-disk-0'' does not exist'
 - id: zfs-recv-dest-missing
   kind: replication.target_missing
-  says: The copy of a volume on the target is gone.
+  says: The replica no longer exists on the target.
   match: 'cannot receive incremental stream: destination ''(?P<dataset>[^'']+)'' does not exist'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'
@@ -952,7 +952,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: destination rpool/data/vm-101-disk-0 has been modified'
 - id: zfs-recv-bad-stream
   kind: replication.transfer_broken
-  says: A stream of ZFS data was cut or damaged on its way.
+  says: A ZFS send stream was truncated or corrupted in transit.
   match: 'cannot receive(?: incremental stream| new filesystem stream| resume stream)?: (?P<reason>checksum mismatch|invalid (?:backup )?stream|incomplete stream|failed to read from stream|dataset is busy|I/O error)'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'
@@ -965,7 +965,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: destination rpool/data/vm-101-disk-0 has been modified'
 - id: zfs-recv-restore-exists
   kind: replication.target_conflict
-  says: The target has a snapshot or dataset of that name already.
+  says: A snapshot or dataset with the same name already exists on the target.
   match: 'cannot restore to (?P<dataset>\S+): destination already exists'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'
@@ -978,7 +978,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: destination ''rpool/data/vm-101-disk-0'' does not exist'
 - id: zfs-send-warning
   kind: replication.transfer_broken
-  says: The sender of a stream of ZFS data broke off.
+  says: A ZFS send operation was aborted.
   match: 'warning: cannot send ''(?P<snap>[^'']+)'': (?P<reason>.+)'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'
@@ -993,7 +993,7 @@
 - id: zfs-destroy-busy
   kind: storage.dataset_busy
   timeline: true
-  says: A dataset could not be destroyed because something holds it.
+  says: A ZFS dataset or snapshot could not be destroyed because it is in use, has a hold or has dependent datasets.
   match: 'cannot destroy (?:snapshot )?''?(?P<dataset>[^\s'':]+)''?: (?P<reason>dataset is busy|it''s being held|snapshot has dependent clones|filesystem has children|volume has children)'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_dataset.c'
@@ -1007,7 +1007,7 @@
     - 'pvedaemon: zfs error: cannot open ''tank'': no such pool'
 - id: pvesm-import-exists
   kind: replication.target_conflict
-  says: The target has a volume of that name already, so a full copy is refused.
+  says: A full transfer was refused because a volume with the same name already exists on the target.
   match: 'volume ''(?P<dataset>(?:[^'']*?\b(?:(?:vm|base)-(?P<vmid>\d{3,9})|(?:subvol|basevol)-(?P<ctid>\d{3,9}))-)?[^'']+)'' already exists(?:$| ?[^ -])'
   versions: PVE 5-9
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm (volume_import)'
@@ -1022,7 +1022,7 @@
     - 'pvesr: volume ''rpool/data/vm-101-disk-0'' already exists - importing with a different name'
 - id: pvesm-import-exists-bare
   kind: migration.volume_exists
-  says: The target of a migration has a volume or file of that name already, so the copy is refused.
+  says: A disk transfer was refused because a volume or file with the same name already exists on the migration target.
   match: '(?:volume|file|disk image) ''?(?P<dataset>/?(?:[\w.+-]+/)+(?:(?:vm|base)-(?P<vmid>\d{3,9})|(?:subvol|basevol)-(?P<ctid>\d{3,9}))-[\w.-]+)''? already exists(?:$| ?[^ -])'
   versions: PVE 5-9
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm, Plugin.pm (volume_import)'
@@ -1041,7 +1041,7 @@
     - 'pvedaemon: volume ''local-zfs:vm-101-disk-1'' does not exist'
 - id: storage-migration-failed
   kind: migration.copy_refused
-  says: A disk could not be copied to the other node of a migration.
+  says: A disk could not be copied to the target node during a migration.
   match: 'storage migration for ''(?P<volume>[^'']+)''(?: to storage ''(?P<storage>[^'']+)'')? failed'
   versions: PVE 6-9
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm (sync_offline_local_volumes)'
@@ -1055,7 +1055,7 @@
     - 'pvedaemon: migration finished successfully (duration 00:02:31)'
 - id: migrate-cleanup-snap
   kind: migration.transfer_failed
-  says: The copy of a disk to another node failed.
+  says: A disk transfer to another node failed, or its temporary snapshot could not be removed.
   match: '(?:send/receive failed, cleaning up snapshot\(s\)|could not remove source snapshot: (?P<error>.+))'
   versions: PVE 5-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm (storage_migrate)'
@@ -1067,7 +1067,7 @@
     - 'pvedaemon: migration aborted (duration 00:00:03): can''t migrate VM which uses local devices: hostpci0'
 - id: insecure-migration-failed
   kind: migration.transfer_failed
-  says: The direct connection for a copy to another node could not be made.
+  says: A transfer to another node over a direct, unencrypted connection failed.
   match: 'failed to (?:run insecure migration: (?P<error>.+)|connect to tunnel at (?P<addr>\S+))'
   versions: PVE 6-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm (storage_migrate)'
@@ -1080,7 +1080,7 @@
     - 'pvedaemon: send/receive failed, cleaning up snapshot(s)..'
 - id: ssh-hostkey
   kind: ssh.host_key_failed
-  says: A node refused the ssh connection to another because its host key is not the known one.
+  says: An SSH connection to another node was aborted because the host key could not be verified.
   match: '(?:Host key verification failed\.|REMOTE HOST IDENTIFICATION HAS CHANGED)'
   versions: all
   source: 'openssh/openssh-portable:sshconnect.c'
@@ -1092,7 +1092,7 @@
     - 'pvedaemon: ssh: connect to host 192.0.2.12 port 22: No route to host'
 - id: ssh-connect
   kind: ssh.connect_failed
-  says: A node could not reach another by ssh.
+  says: A node could not connect to another node over SSH.
   match: 'ssh: connect to host (?P<host>\S+) port (?P<port>\d+): (?P<reason>Connection refused|Connection timed out|No route to host|Network is unreachable)'
   versions: all
   source: 'openssh/openssh-portable:sshconnect.c'
@@ -1108,7 +1108,7 @@
 - id: lock-remove-mismatch
   kind: lock.unlock_mismatch
   timeline: true
-  says: The lock of a guest was removed or replaced while its task still ran.
+  says: The lock on a guest was removed or replaced while the task that set it was still running.
   match: '(?:no lock found trying to remove (?P<wanted>''[a-z-]+''|any)\s+lock|found lock ''(?P<found>[a-z-]+)'' trying to remove ''(?P<wanted2>[a-z-]+)'' lock)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/AbstractConfig.pm (remove_lock)'
@@ -1122,7 +1122,7 @@
 - id: lock-snapshot-mismatch
   kind: lock.unlock_mismatch
   timeline: true
-  says: A snapshot action found another lock than its own, so its section of the configuration may be half done.
+  says: A snapshot operation did not find the lock that it expected. The snapshot section of the guest configuration may be incomplete.
   match: '(?:encountered invalid lock, expected ''(?P<expected>[a-z-]+)''|missing snapshot lock|got wrong lock)'
   versions: all
   source: 'proxmox/pve-guest-common:src/PVE/AbstractConfig.pm'
@@ -1135,7 +1135,7 @@
     - 'pvedaemon: VM is locked (snapshot)'
 - id: kvm-error-line
   kind: guest.qemu_error
-  says: QEMU says why a guest does not start or run.
+  says: QEMU reported an error that prevents a VM from starting or running.
   match: '(?:^|\s)kvm: (?P<error>-(?:drive|blockdev|device|netdev|incoming|chardev|vnc|cpu|machine|object|bios|readconfig)\b.+)'
   versions: all
   source: 'qemu/qemu:util/error-report.c; options as qemu-server:src/PVE/QemuServer.pm passes them'
@@ -1148,7 +1148,7 @@
     - 'kernel: kvm: SMP vm created on host with unstable TSC; guest TSC will not be reliable'
 - id: startall-guest
   kind: task.guest_of_all
-  says: A start, stop or migration of all guests failed for one of them.
+  says: A bulk start, stop, suspend or migration failed for one of the guests.
   match: '^(?P<action>Starting|Stopping|Suspending|Migrating) (?P<gtype>VM|CT) (?P<vmid>\d+) failed: (?P<error>.+)'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:PVE/API2/Nodes.pm (startall, stopall, migrateall)'
@@ -1164,7 +1164,7 @@
     - 'pvedaemon: Starting VM 101'
 - id: migration-end
   kind: migration.finished
-  says: A migration ended; with problems means that what it left on the source was not cleaned up.
+  says: A migration finished. The result "with problems" means that a step failed, such as the cleanup on the source node.
   match: 'migration finished (?P<result>successfully|with problems) \(duration (?P<duration>\d+:\d\d:\d\d)\)'
   versions: PVE 4-9
   source: 'proxmox/pve-guest-common:src/PVE/AbstractMigrate.pm'
@@ -1179,7 +1179,7 @@
 - id: vzdump-online-again
   kind: backup.guest_paused
   timeline: true
-  says: A backup had paused or stopped its guest.
+  says: A guest is running again after it was suspended or stopped for a backup.
   match: 'guest is online again after (?P<seconds>-?\d+) seconds'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:PVE/VZDump.pm'
@@ -1192,7 +1192,7 @@
     - 'vzdump: INFO: Finished Backup of VM 101 (00:02:31)'
 - id: guest-start-refused
   kind: guest.start_refused
-  says: A guest cannot start on this node as it is configured.
+  says: A guest cannot start on this node with its current configuration.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?P<reason>KVM virtualisation configured, but not available|MAX \d+ vcpus allowed per VM on this node|hugepage allocation failed|Installed QEMU version ''[^'']+'' is too old to run machine type ''[^'']+''|PCI device ''[^'']+'' already in use by VMID ''?\d+''?|timeout waiting on systemd|CT \d+ does not support running in a pure cgroupv2 environment|cannot set up guest memory ''[^'']+'': Cannot allocate memory|Failed to get \"write\" lock|Image is corrupt; cannot be opened read/write|Configuration file ''[^'']+'' does not exist)'
   versions: PVE 4-9
@@ -1209,7 +1209,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: VM 310 qmp command ''query-status'' failed - got timeout'
 - id: guest-stop-failed
   kind: guest.stop_failed
-  says: A guest did not shut down when it was asked to.
+  says: A guest did not shut down when requested.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?P<reason>VM quit/powerdown failed|container did not stop|VM still running - terminating now with SIGKILL)'
   versions: PVE 4-9
@@ -1223,7 +1223,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: stopping CT 311: UPID:alpha:000A1B2C:00C3D4E5:69AD8F00:vzstop:311:root@pam:'
 - id: migration-step-failed
   kind: migration.failed
-  says: A step of a migration failed.
+  says: An error occurred during a migration.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?P<reason>online migrate failure - .+|migration status error: failed|Can''t connect to destination address \(\S+\) using public key|can''t open (?:migration )?tunnel - .+|tunnel replied ''ERR: .+|resuming VM failed: .+|Failed to complete storage migration: .+|removing local copy of ''[^'']+'' failed - .+|block job \(mirror\) error: .+|can''t migrate VM - check log|^migration problems|^migration aborted\s*$|storage migration failed: .+)'
   versions: PVE 4-9
@@ -1240,7 +1240,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: migration finished successfully (duration 00:02:31)'
 - id: snapshot-step-failed
   kind: guest.snapshot_failed
-  says: A snapshot could not be made or was not found.
+  says: A snapshot could not be created or was not found.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?P<reason>could not find snapshot ''[^'']+'' for volume ''[^'']+''|unable to save VM state and RAM - .+)'
   versions: PVE 4-9
@@ -1254,7 +1254,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: snapshot ''before'' already exists'
 - id: backup-step-failed
   kind: backup.failed
-  says: A step of a backup failed.
+  says: An error occurred during a backup.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '(?P<reason>job failed with err -\d+ - [A-Z][\w /]+|backup (?:write data|connect|close image|register image|finish) failed: .+|PBS backups are not supported by the running QEMU version|The number of protected backups per guest is limited to \d+ on storage ''[^'']+''|unable to create temporary directory ''[^'']+''|Error: (?:http request timed out|authentication failed.*|unable to open chunk store .+|error trying to connect: .+)|certificate validation failed - .+|prune ''[^'']+'': .+ failed: .+)'
   versions: PVE 4-9
@@ -1272,7 +1272,7 @@
 - id: guest-agent-silent
   kind: guest.agent_silent
   general: true
-  says: The agent in a guest does not answer.
+  says: A command to the QEMU guest agent failed, usually because the agent did not respond.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: 'VM (?P<vmid>\d+) qga command(?: failed - VM \d+ qga command)? ''(?P<command>[\w-]+)'' failed - (?P<reason>.+)'
   versions: PVE 4-9
@@ -1288,7 +1288,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: VM 310 qmp command ''query-status'' failed - got timeout'
 - id: notification-failed
   kind: notification.failed
-  says: A message about the result of a task was not delivered.
+  says: A notification about the result of a task could not be delivered.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: 'could not notify(?: via (?:target|endpoint)\S* ?`?(?P<target>[\w.@-]+)`?)?: (?P<reason>.+)'
   versions: PVE 4-9
@@ -1304,7 +1304,7 @@
 - id: guest-setting-ignored
   kind: guest.setting_ignored
   storm: true
-  says: A line in the configuration of a guest is not valid and is ignored.
+  says: An invalid line in a guest configuration was ignored.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: '\b(?P<gtype>vm|ct|CT) (?P<vmid>\d+) - unable to parse (?:value of ''(?P<key>[^'']+)'' - (?P<reason>.+)|config: (?P<line>.+))'
   versions: PVE 4-9
@@ -1321,7 +1321,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: update VM 310: -delete net3'
 - id: qemu-stopped-by-signal
   kind: guest.process_ended
-  says: The process of a virtual machine was told to end, as after every shutdown.
+  says: The QEMU process of a VM was terminated by a signal. This is normal at the end of a VM shutdown.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
   match: 'terminating on signal (?P<signal>\d+) from pid (?P<pid>\d+) \((?P<by>[^)]+)\)'
   versions: PVE 4-9
@@ -1337,7 +1337,7 @@
     - 'Mar 14 02:13:07 alpha QEMU[4711]: kvm: virtio: bogus descriptor or out of resources'
 - id: container-start-failed
   kind: guest.container_start_failed
-  says: A container did not start.
+  says: A container failed to start.
   program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, lxc-start, lxc_init]
   match: '(?P<reason>(?:Failed to run lxc\.hook\.[\w-]+ for|Failed to initialize|startup for) container ["''](?P<vmid>\d+)["''](?: failed)?)'
   versions: PVE 4-9
@@ -1356,7 +1356,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: starting CT 311: UPID:alpha:000A1B2C:00C3D4E5:69AD8F00:vzstart:311:root@pam:'
 - id: lxc-hook-output
   kind: guest.container_hook_said
-  says: What a hook of a container printed while it started, mostly the reason why it did not.
+  says: A hook printed output during the startup of a container. The output usually explains why the container failed to start.
   match: '(?:lxc-start:? )?(?P<vmid>\d{3,9})(?:: | \d{14}\.\d{3} ).*produced output:\s+(?P<reason>\S.*)'
   versions: PVE 4-9
   source: 'lxc/lxc:src/lxc/conf.c (run_buffer)'
@@ -1370,7 +1370,7 @@
     - 'Mar 14 02:13:07 alpha lxc-start[7703]: lxc-start: 311: conf.c: run_buffer: 321 Script exited with status 2'
 - id: lxc-start-error
   kind: guest.container_start_failed
-  says: A container did not start, in the words of LXC.
+  says: LXC reported an error while starting a container.
   program: [lxc-start, lxc]
   match: '(?:lxc-start:? )?(?P<vmid>\d{3,9})(?:: (?:\.\./)*[\w/]+\.c: \w+: \d+| \d{14}\.\d{3} ERROR\s.+?:\d+ -) (?P<reason>.*(?:Failed to|failed to start|Script exited with status|instead of "RUNNING"|Permission denied).*)'
   versions: PVE 4-9
@@ -1389,7 +1389,7 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: starting CT 311: UPID:alpha:000A1B2C:00C3D4E5:69AD8F00:vzstart:311:root@pam:'
 - id: disk-not-removed
   kind: task.disk_left
-  says: A guest was deleted, and one of its disks was not.
+  says: A guest was deleted, but one of its disks could not be removed.
   match: 'Could not remove disk ''(?P<volume>(?P<storage>[^'':]+):[^'']+)'', check manually: (?P<reason>.+)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:PVE/QemuServer.pm (destroy_vm)'

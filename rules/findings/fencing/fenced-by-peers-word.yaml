@@ -111,7 +111,7 @@ examples:
         top - 09:41:22 up 41 days,  3:04,  1 user,  load average: 0.42, 0.37, 0.32
         Tasks: 514 total,   1 running, 513 sleeping,   0 stopped,   0 zombie
     expect: {fires: false}
-  - name: the node was shut down in good order
+  - name: the node was shut down cleanly
     lines:
       alpha: |
         Mar 14 02:00:40 alpha pve-ha-lrm[1900]: status change wait_for_agent_lock => active

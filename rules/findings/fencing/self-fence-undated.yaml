@@ -44,7 +44,7 @@ examples:
         [    0.000000] alpha kernel: Linux version 6.8.12-9-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
         [    2.100000] alpha systemd[1]: Started systemd-journald.service - Journal Service.
     expect: {fires: {nodes: [alpha]}}
-  - name: a reboot in good order
+  - name: the node was rebooted cleanly
     lines:
       alpha: |
         [ 5120.000000] alpha pvestatd[1502]: status update time (5.102 seconds)

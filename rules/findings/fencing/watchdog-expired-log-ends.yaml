@@ -65,7 +65,7 @@ examples:
         Mar 14 02:14:03 alpha watchdog-mux[812]: client (PID 1900) watchdog was updated before expiring
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
-  - name: only the warning stands in the log
+  - name: only the warning appears in the log
     lines:
       alpha: |
         Mar 14 02:13:14 alpha pmxcfs[1411]: [status] notice: node lost quorum

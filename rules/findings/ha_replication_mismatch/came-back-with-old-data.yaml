@@ -70,7 +70,7 @@ examples:
       alpha/var/lib/pve-manager/pve-replication-state.json: |
         {"100":{"local/beta":{"fail_count":0,"last_sync":1773453300,"last_try":1773453300}}}
     expect: {fires: {nodes: [beta], criticality: catastrophic}}
-  - name: the disk lies on shared storage
+  - name: the disk is on shared storage
     base: three-nodes
     lines:
       beta: |

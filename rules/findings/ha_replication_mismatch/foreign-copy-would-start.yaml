@@ -59,7 +59,7 @@ examples:
         NAME                       USED  AVAIL     REFER  MOUNTPOINT
         rpool/data/vm-100-disk-0  8.12G   120G     8.01G  -
     expect: {fires: false}
-  - name: the disk lies on shared storage
+  - name: the disk is on shared storage
     base: ha-guest-on-nas
     expect: {fires: false}
   - name: logs without any configuration

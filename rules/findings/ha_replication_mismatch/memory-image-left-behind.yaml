@@ -36,7 +36,7 @@ not_to_confuse: []
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_hibernate
 examples:
-  - name: the memory lies on a local pool
+  - name: the saved memory state is on a local pool
     base: ha-guest-on-zfs
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
@@ -47,7 +47,7 @@ examples:
         scsi0: nas:100/a.qcow2
         vmstate: local-zfs:vm-100-state-suspend-2026-03-14
     expect: {fires: {nodes: [alpha]}}
-  - name: it lies on shared storage
+  - name: the saved memory state is on shared storage
     base: ha-guest-on-zfs
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |

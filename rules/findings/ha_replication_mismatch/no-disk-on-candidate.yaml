@@ -66,7 +66,7 @@ examples:
           nodes alpha,beta
           restricted 1
     expect: {fires: false}
-  - name: the disk lies on shared storage
+  - name: the disk is on shared storage
     base: ha-guest-on-nas
     expect: {fires: false}
   - name: logs without any configuration

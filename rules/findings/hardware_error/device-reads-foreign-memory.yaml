@@ -22,7 +22,7 @@ look:
   - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
-    allow: {program: "pciutils comes with Proxmox VE"}
+    allow: {program: "pciutils is installed with Proxmox VE"}
 hold: []
 press:
   - text: "Update the firmware of the node and the device. For a passthrough device, assign all devices in its IOMMU group to the same guest"

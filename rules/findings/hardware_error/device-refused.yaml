@@ -22,7 +22,7 @@ look:
   - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
-    allow: {program: "pciutils comes with Proxmox VE"}
+    allow: {program: "pciutils is installed with Proxmox VE"}
 hold: []
 press:
   - text: "If the fault began with an update, select the previous kernel in the boot menu. Otherwise, update the firmware of the device"

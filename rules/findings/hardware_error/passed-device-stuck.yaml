@@ -22,7 +22,7 @@ look:
   - text: "Identify the device and the guest that it is assigned to"
     on: "{node}"
     command: "lspci -nnk; grep -r hostpci /etc/pve/qemu-server"
-    allow: {program: "pciutils comes with Proxmox VE"}
+    allow: {program: "pciutils is installed with Proxmox VE"}
 hold: []
 press:
   - text: "Shut down or migrate the guests of {node}, then power-cycle the node"

@@ -24,7 +24,7 @@ look:
   - text: "Identify the PCIe device and any devices connected through it"
     on: "{node}"
     command: "lspci -tv; lspci -s {part.fields.device} -v"
-    allow: {program: "pciutils comes with Proxmox VE"}
+    allow: {program: "pciutils is installed with Proxmox VE"}
 hold: []
 press:
   - text: "Reseat the device and its riser, try another slot, and update the firmware. If power management causes the errors, set the kernel option `pcie_aspm=off`"

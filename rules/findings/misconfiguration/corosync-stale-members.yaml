@@ -31,7 +31,7 @@ not_to_confuse:
 references:
   - https://git.proxmox.com/?p=corosync-pve.git;a=blob;f=debian/changelog
 examples:
-  - name: a node with another configuration joins and dies, and pmxcfs stands still
+  - name: a node with a different configuration joins and then fails, and pmxcfs hangs
     files:
       alpha/pveversion.txt: |
         proxmox-ve: 8.2.0 (running kernel: 6.8.4-2-pve)

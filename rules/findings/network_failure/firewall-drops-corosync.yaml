@@ -28,7 +28,7 @@ look:
     on: "{node}"
     command: "pve-firewall localnet; iptables-save | grep -E '54(0[4-9]|1[0-2])'; nft list ruleset | grep -E '54(0[4-9]|1[0-2])'"
     expect: "the rules accept UDP ports 5405 to 5412 from the addresses of all nodes."
-    allow: {program: "Proxmox VE has iptables or nftables, by version"}
+    allow: {program: "Proxmox VE includes iptables or nftables, depending on the version"}
 hold: []
 press:
   - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"

@@ -109,7 +109,7 @@ examples:
         Mar 14 02:31:07 alpha kernel: vmbr0: port 3(tap301i0) entered disabled state
         Mar 14 02:50:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
-  - name: a card hangs, which is told by itself
+  - name: a NIC hangs, which is reported separately
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2201]: (root) CMD (true)
@@ -126,7 +126,7 @@ examples:
         Mar 14 02:13:20 alpha pvestatd[1820]: status update time (7.123 seconds)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
-  - name: network settings applied in the web interface set up the card anew
+  - name: applying network settings in the web interface reinitializes the NIC
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2201]: (root) CMD (true)

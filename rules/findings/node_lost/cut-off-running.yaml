@@ -91,7 +91,7 @@ examples:
         top - 09:41:22 up 41 days,  3:04,  1 user,  load average: 0.42, 0.37, 0.32
         Tasks: 514 total,   1 running, 513 sleeping,   0 stopped,   0 zombie
     expect: {fires: {nodes: [alpha], cause: network}}
-  - name: it was started anew
+  - name: the node was restarted
     base: three-nodes
     lines:
       beta: |

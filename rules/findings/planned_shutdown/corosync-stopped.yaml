@@ -48,7 +48,7 @@ examples:
         Mar 14 02:12:01 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting normally
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
-  - name: another node told it to exit, as it was removed from the cluster
+  - name: another node requested the corosync shutdown because the node was removed from the cluster
     lines:
       alpha: |
         Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up

@@ -57,7 +57,7 @@ per: node
 merge: {within: 0s, on: any, edges: both}
 find:
   - {as: loss, state: node.inquorate, where: {opened_by: {not: start}}, on: same}
-  # a cluster that is taken down in good order loses its quorum before its last node has stopped
+  # During a clean cluster shutdown, quorum is lost before the last node stops.
   - as: outage
     any:
       - {absence: {state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}, coverage: best_effort}
@@ -189,7 +189,7 @@ examples:
         Mar 14 02:13:02 alpha corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down
         Mar 14 02:13:09 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
     expect: {fires: {nodes: [alpha], cause: node_removed}}
-  - name: the cluster is taken down in good order, and its last node is alone for a moment
+  - name: the cluster is shut down cleanly, and the last node is briefly the only member
     lines:
       alpha: |
         Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up

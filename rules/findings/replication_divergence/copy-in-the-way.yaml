@@ -63,7 +63,7 @@ examples:
         2026-03-14 01:00:04 100-0: cannot receive new filesystem stream: destination has snapshots (eg. rpool/data/vm-100-disk-0@__replicate_100-0_1773360000__)
         2026-03-14 01:00:05 100-0: end replication job with error: command 'set -o pipefail && pvesm export local-zfs:vm-100-disk-0 zfs - -with-snapshots 1' failed: exit code 1
     expect: {fires: {nodes: [alpha]}}
-  - name: a migration was refused, which is told by itself
+  - name: a migration was refused, which is reported separately
     files:
       alpha/migration.txt: |
         2026-03-14 01:00:03 full send of tank/vm-310-disk-1@__migration__ estimated size is 4.1G

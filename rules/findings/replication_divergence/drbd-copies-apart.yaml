@@ -23,7 +23,7 @@ look:
   - text: "Check the DRBD state on both nodes and where the guest is running"
     on: "{node}"
     command: "drbdadm status; qm list"
-    allow: {program: "whoever uses DRBD has its tools"}
+    allow: {program: "the DRBD tools are installed on every node that uses DRBD"}
     expect: "the resource is connected and `UpToDate`. `StandAlone` means that nothing is being replicated."
 hold:
   - text: "Do not start the guest that uses {split.fields.disk} on the other node or destroy either replica until you know which one is correct"

@@ -27,7 +27,7 @@ look:
     on: "{node}"
     command: "ps -eo pid,stat,etime,args | grep -E 'pvesr|pvesm export|zfs send' | grep -v grep; pvesr status"
     expect: "no replication process has been running for hours. State `D` means that the process is waiting for storage I/O."
-    allow: {hang: "`pvesr status` reads files only"}
+    allow: {hang: "`pvesr status` only reads files"}
 hold:
   - text: "Do not rely on the replicas of the guests on {node} until you have checked their last sync"
 press:

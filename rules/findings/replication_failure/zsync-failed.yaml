@@ -19,14 +19,14 @@ look:
   - text: "Check the state of all pve-zsync jobs"
     on: "{node}"
     command: "pve-zsync status; pve-zsync list"
-    allow: {program: "the node runs it"}
+    allow: {program: "pve-zsync is installed because the node runs its jobs"}
     expect: "every job shows `ok`. A job in the `error` state does not run until you enable it again."
 hold: []
 press:
   - text: "Fix the error that pve-zsync reported, then enable the job again"
     on: "{node}"
     command: "pve-zsync enable --source {job.fields.source} --name {job.fields.name}"
-    allow: {program: "the node runs it"}
+    allow: {program: "pve-zsync is installed because the node runs its jobs"}
 why: |
   pve-zsync sets a failed job to the `error` state. Cron still starts the job, but it transfers nothing until it is
   enabled again.

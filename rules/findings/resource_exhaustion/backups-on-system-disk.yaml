@@ -107,7 +107,7 @@ examples:
         /dev/mapper/pve-root ext4   94G   90G     0 100% /
         /dev/sdb1            ext4  3.6T  1.2T  2.4T  34% /mnt/backup
     expect: {fires: false}
-  - name: "`df` was asked for the root alone, which does not tell what else is mounted"
+  - name: "`df` was run only for the root file system, so other mounts are unknown"
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)

@@ -46,7 +46,7 @@ examples:
         Mar 14 02:00:05 alpha systemd[1]: local-fs.target: Job zfs-mount.service/start deleted to break ordering cycle starting with local-fs.target/start
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], criticality: high}}
-  - name: the web interface is not there, told without the circle's first unit
+  - name: the web interface is unavailable, and the log omits the first unit of the cycle
     lines:
       alpha: |
         Mar 14 02:00:05 alpha systemd[1]: ceph-mds@alpha.service: Found ordering cycle on pve-cluster.service/start

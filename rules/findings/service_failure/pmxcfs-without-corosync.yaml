@@ -56,7 +56,7 @@ examples:
         Mar 14 02:13:13 alpha pmxcfs[1411]: [quorum] crit: quorum_initialize failed: 2
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], count: 1}}
-  - name: the warnings of a boot, without the lines that tell of it
+  - name: the warnings occur during a boot, but the boot messages are missing
     lines:
       alpha: |
         Mar 14 02:13:04 alpha kernel: ACPI: PCC: Early warning
@@ -64,7 +64,7 @@ examples:
         Mar 14 02:13:14 alpha pmxcfs[1411]: [quorum] crit: can't initialize service
         Mar 14 02:40:00 alpha pvestatd[1820]: status update time (6.120 seconds)
     expect: {fires: false}
-  - name: corosync is started anew
+  - name: corosync is restarted
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)

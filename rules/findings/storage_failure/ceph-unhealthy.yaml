@@ -138,7 +138,7 @@ examples:
         Mar 14 02:13:15 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 12 slow ops, oldest one blocked for 33 sec, osd.2 has slow ops (SLOW_OPS)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], criticality: high, count: 1}}
-  - name: a node is shut down on purpose, and Ceph was told not to rebuild its data
+  - name: a node is shut down as planned, and Ceph is set not to rebalance its data
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)

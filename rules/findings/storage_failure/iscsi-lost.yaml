@@ -60,7 +60,7 @@ look:
     on: "{node}"
     command: "iscsiadm -m session -P 1; multipath -ll"
     expect: "every session shows `LOGGED_IN`, and every path shows `active ready`."
-    allow: {program: "both come with the storage that this is about"}
+    allow: {program: "both tools are installed on nodes that use this type of storage"}
 hold:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 press:

@@ -149,12 +149,12 @@ examples:
           server 192.0.2.9
           content images
       alpha/etc/pve/nodes/beta/qemu-server/131.conf: |
-        #Its disk lies on 192.0.2.9
+        #Its disk is stored on 192.0.2.9
         cores: 4
         memory: 8192
         scsi0: nas:131/vm-131-disk-0.qcow2,size=32G
     expect: {fires: {nodes: [alpha], cause: storage_stall}}
-  - name: guest disks lie on it
+  - name: guest disks are stored on the share
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)

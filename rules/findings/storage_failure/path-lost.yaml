@@ -31,7 +31,7 @@ look:
     on: "{node}"
     command: "multipath -ll"
     expect: "every path shows `active ready running`. A failed path shows `failed faulty`."
-    allow: {program: "it comes with the storage that this is about"}
+    allow: {program: "the tool is installed on nodes that use this type of storage"}
 hold: []
 press:
   - text: "Check the cable, switch port and storage controller of the failed path before another path fails"

@@ -93,7 +93,7 @@ examples:
         Mar 14 02:13:07 alpha zed[1200]: eid=12 class=statechange pool='tank' vdev=ata-DISK1-part3 vdev_state=FAULTED
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
-  - name: it is whole, and mends what two disks gave wrongly
+  - name: the pool is online and repairs corrupt data from two disks
     files:
       alpha/zpool.txt: |2
           pool: tank

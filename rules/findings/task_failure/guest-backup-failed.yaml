@@ -39,7 +39,7 @@ examples:
         Mar 14 02:13:07 alpha pvescheduler[1501]: ERROR: Backup of VM 101 failed - job failed with err -28 - No space left on device
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
-  - name: the reason stands in the next line
+  - name: the reason is logged on the next line
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)

@@ -169,7 +169,7 @@ examples:
 
         wtmp begins Thu Mar 12 08:00:09 2026
     expect: {fires: {nodes: [alpha], count: 1}}
-  - name: the power key ends a boot in good order
+  - name: the power button triggers a clean shutdown
     lines:
       alpha: |
         Mar 14 02:10:00 alpha CRON[2201]: (root) CMD (true)
