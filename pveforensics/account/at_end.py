@@ -35,10 +35,11 @@ def add_state_at_end(case: Case) -> Case:
 
 
 def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:
-    """Return the end of the logs, or a later boot that only the login records show."""
+    """Return the end of the logs, or a later time that only a list of boots shows."""
     if index.end is None:
         return None
-    return max((index.end, *filter(None, (node.since for node in nodes))))
+    boot_ends = (boot.end for node in index.nodes.values() for boot in node.boots)
+    return max((index.end, *filter(None, (*boot_ends, *(node.since for node in nodes)))))
 
 
 def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:

@@ -11,6 +11,9 @@ from pveforensics.timebase import MINUTE, SECOND, Instant
 CURRENT_US = 15 * MINUTE
 """A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
 
+_POLL_US = 15 * SECOND
+"""The status daemon has checked every storage within this time."""
+
 _SAME_TIME_US = 3 * SECOND // 2
 
 FINAL_EVENTS = ("kernel_panic", "softdog_reboot", "sysrq_reboot")
@@ -68,11 +71,11 @@ class CaseIndex:
         return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
 
     def is_at_log_start(self, finding: Finding) -> bool:
-        """Return whether a failure that is logged repeatedly already shows in the first line of its node's log."""
+        """Return whether a failure that is logged repeatedly already shows at the very start of its node's log."""
         if finding.start is None or finding.course is not Course.OUTAGE or finding.class_ not in DETECTED_LATE:
             return False
         spans = (self.nodes[name].coverage for name in finding.nodes if name in self.nodes)
-        return any(each and finding.start.us - min(start for start, _ in each).us < SECOND for each in spans)
+        return any(each and finding.start.us - min(start for start, _ in each).us < _POLL_US for each in spans)
 
     def time_of_output(self, finding: Finding) -> Instant | None:
         """Return when the command output behind an otherwise undated state was taken, if it says so."""

@@ -83,14 +83,15 @@ def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Inte
         return replace(row, start=down.start, start_bound="about")
     if not has_gaps and _went_down_near_last_sign(view, down):
         # The watchdog may have fired up to a minute after the last line of the log.
-        return replace(row, start=down.start, start_bound="about", bound="at_most")
+        start_bound = "detected" if _is_dated_by_peers(index, down) else "about"
+        return replace(row, start=down.start, start_bound=start_bound, bound="at_most")
     return _with_earliest_start(index, row, down)
 
 
 def _with_earliest_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
     """Start the downtime at the node's last sign of life, which is only approximate if its peers gave it."""
     if _is_dated_by_peers(index, down):
-        return replace(row, start=down.start, start_bound="about", bound="at_most")
+        return replace(row, start=down.start, start_bound="detected", bound="at_most")
     return replace(row, start=down.start, start_bound="earliest")
 
 

@@ -137,7 +137,9 @@ def duration_of(row: ImpactRow) -> str:
 def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
     """Return the words before a duration. A bound that rests on an approximate start is approximate too."""
     qualifier = _BOUNDS.get(bound, "")
-    is_approximate = any(row.start_bound == "about" for row in rows)
+    # The start of an upper bound is the node's own last line, which is strict, unless only its peers give the time.
+    vague_starts = ("detected",) if bound == "at_most" else ("detected", "about")
+    is_approximate = any(row.start_bound in vague_starts for row in rows)
     return f"{qualifier}about " if qualifier and is_approximate else qualifier
 
 

@@ -50,5 +50,5 @@ def _no_change(index: CaseIndex, period: str) -> KeyFact:
     kinds = " ".join({source.kind for source in index.case.sources})
     missing = [name for name, parts in _LOGS_OF_CHANGES.items() if not any(part in kinds for part in parts)]
     if missing:
-        return KeyFact("changes", "Unknown.", f"The bundle has no {' or '.join(missing)} logs.")
+        return KeyFact("changes", "Unknown.", f"No {' or '.join(missing)} logs were recognized in the bundle.")
     return KeyFact("changes", "None found.", f"No change in {period} was detected in the package and task logs.")

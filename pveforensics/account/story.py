@@ -141,7 +141,7 @@ def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding], *, 
     if has_only_task_start(first):
         return f"{text} in a task that began at this time", "The task failed at this time or later."
     if index.is_at_log_start(first):
-        return f"{text} by this time", "The log begins here, so this may have begun earlier."
+        return f"{text} by this time", "The log begins at about this time, so this may have begun earlier."
     return text, "" if has_line and not at.is_approximate else _APPROXIMATE
 
 

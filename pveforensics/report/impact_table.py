@@ -12,7 +12,7 @@ from pveforensics.wording import guest_label
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"
-_BOUND_WORDS = {"about": "About", "earliest": "Not before", "latest": "No later than"}
+_BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "Not before", "latest": "No later than"}
 
 
 class ImpactCells(NamedTuple):

@@ -218,7 +218,8 @@ def _of_hints(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> Nod
     # `2026-11-22 09:46:10 CET`; UTC there proves nothing: whoever asked may live in it
     columns = [row.get(key, "") for each in dumps for row in each.rows for key in ("since", "first", "last", "start")]
     printed += [(text[:19], text[20:]) for text in columns if text[19:20] == " " and text[20:] != "UTC"]
-    zones = [(parse_local(text), zone) for text, zone in printed if zone]
+    # A time that ends in `Z`, such as the name of a backup snapshot, is in UTC whatever the node's time zone is.
+    zones = [(parse_local(text), zone) for text, zone in printed if zone not in ("", "Z")]
     stamps = [run.first for scan in scans for run in scan.runs if run.first.zone and run.first.epoch_us is None]
     zones += [(local_us_in_year(stamp, stamp.year), stamp.zone) for stamp in stamps if stamp.year is not None]
     rules = Counter(rule for local, word in zones if local is not None and (rule := zone_of_abbreviation(word)))

@@ -4,7 +4,7 @@ title: "The HA agent (LRM)[[ on {node}]] is dead[[ (pve-ha-lrm is {dead.fields.s
 summary: "The status of the local resource manager (LRM)[[ on {node}]] is outdated.[[ The pve-ha-lrm service is {dead.fields.startup}.]] Without the LRM, HA does not start, stop or monitor guests on that node. If its watchdog is armed, the node resets."
 headline:
   subject: "The HA agent (LRM)[[ on {node}]]"
-  says: "was reported as dead"
+  says: "stopped updating its status"
   since: "has been down"
   now: "is down"
   because: "[[pve-ha-lrm is {dead.fields.startup}]]"
@@ -37,7 +37,7 @@ causes:
     asks_for: node_log
     decided_by: "the journal of pve-ha-lrm on the node"
   - name: switched-off
-    cause: planned
+    cause: operator
     prior: -1.0
     for:
       - {weight: 5.0, stated: true, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}

@@ -5,7 +5,7 @@ summary: "HA[[ on {node}]] reported that it could not stop {guests}.[[ This was 
 headline:
   subject: "{guests}"
   says: "could not be stopped by HA"
-  reason: "HA could not stop {guests}"
+  reason: "a stop by HA failed"
 check: "Failed HA guest stops"
 component: ha
 course: event

@@ -5,7 +5,7 @@ summary: 'A PCI passthrough device[[ ({part.fields.device})]] on {node} did not 
 headline:
   subject: "PCI passthrough device[[ {part.fields.device}]][[ on {node}]]"
   says: "stopped responding after a reset"
-  since: "has had at least one failed reset"
+  since: "has had failed resets"
   now: "does not respond after a reset"
   reason: "a passthrough device[[ on {elsewhere}]] stopped responding"
 course: fault

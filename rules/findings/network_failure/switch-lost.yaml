@@ -13,7 +13,7 @@ headline:
   now_many: "have no network link[[ on {lost.fields.interface}]]"
   recovered: "had a network link again"
   consequence: "A shared switch is the likely cause."
-  reason: "{lost.fields.count} nodes lost their network links simultaneously (likely a switch failure)"
+  reason: "{lost.fields.count} nodes lost their network links at once, which points to a switch"
 criticality: high
 severity_reason: "several nodes lost network links at the same time"
 confidence: 0.9

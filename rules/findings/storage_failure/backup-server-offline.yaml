@@ -4,7 +4,7 @@ title: "Backup server[[ {store.fields.ids}]] was unavailable[[ on {node}]]"
 summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]].[[ This was first detected at {store.start}.]][[ Message: “{store.quote}”.]][[ The storage holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
 course: outage
 headline:
-  subject: "Backup server[[ {store.fields.ids}]]"
+  subject: "The backup server[[ {store.fields.ids}]]"
   says: "became unavailable"
   since: "has been unavailable"
   now: "is unavailable"
