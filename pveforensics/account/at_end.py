@@ -35,11 +35,12 @@ def add_state_at_end(case: Case) -> Case:
 
 
 def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:
-    """Return the end of the logs, or a later time that only a list of boots shows."""
+    """Return the end of the logs, or a later time that only command output or a list of boots shows."""
     if index.end is None:
         return None
+    outputs = (index.time_of_output(each) for each in index.case.findings if is_failure(each))
     boot_ends = (boot.end for node in index.nodes.values() for boot in node.boots)
-    return max((index.end, *filter(None, (*boot_ends, *(node.since for node in nodes)))))
+    return max((index.end, *filter(None, (*boot_ends, *outputs, *(node.since for node in nodes)))))
 
 
 def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:

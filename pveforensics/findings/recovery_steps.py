@@ -61,7 +61,7 @@ def _corosync_steps(findings: Sequence[Finding], steps: Sequence[AdvisedStep], a
     if not stopped or not queries or is_started:
         return
     names = join_names(stopped)
-    text = f"Start corosync on {names}, unless it was stopped on purpose. The cluster checks need it to be running"
+    text = f"Start corosync on {names}, unless it was stopped for maintenance. The following cluster checks require it"
     remedy = Remedy(text, command="systemctl start corosync", node=names, restores="node")
     yield AdvisedStep(remedy, "off", tuple(dict.fromkeys(key for step in queries for key in step.findings)))
 

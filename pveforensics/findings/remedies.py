@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Mapping
 
 from pveforensics.findings.conditions import Passes, check_fields
-from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords, clock_time
+from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.model import NO_FIELDS, Remedy
 from pveforensics.rulepack.clauses import PLACEHOLDER, WORDS, RemedyTemplate
 from pveforensics.timebase import SECOND, Instant
@@ -55,11 +55,8 @@ def fill_command(template: str, wording: SentenceWords) -> str:
     command, placeholders = _split_command(template)
     for name, part, behind in placeholders:
         value = wording.value(f"{{{name}.{part}}}" if part else f"{{{name}}}")
-        moment = wording.moment(name, part)
-        if moment is not None and command.endswith(
-            "--until "
-        ):  # stamps have whole seconds here, and the line itself is wanted
-            value = clock_time(Instant(moment.us + SECOND), dated=True)
+        if moment := wording.moment(name, part):
+            value = _time_argument(moment, command)
         # A value that begins a word could be taken for an option.
         if not value or not value.isprintable() or (value.startswith("-") and (not command or command[-1].isspace())):
             return ""
@@ -69,6 +66,14 @@ def fill_command(template: str, wording: SentenceWords) -> str:
             value = shlex.quote(value)
         command += value + behind
     return command.strip()
+
+
+def _time_argument(moment: Instant, command: str) -> str:
+    """Return a time for a command. `--since` and `--until` are widened so that they include the line itself."""
+    margin_us = moment.error_us if moment.is_approximate else 0
+    if command.endswith("--until "):
+        return Instant(moment.us + margin_us + SECOND).utc_words()
+    return Instant(moment.us - (margin_us if command.endswith("--since ") else 0)).utc_words()
 
 
 @functools.cache

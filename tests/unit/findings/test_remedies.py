@@ -10,6 +10,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import fill_command, write_remedies
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.rulepack.clauses import RemedyTemplate
+from pveforensics.timebase import Instant
 
 
 def words(node="alpha", **fields):
@@ -53,3 +54,10 @@ def test_a_node_that_nothing_names_is_no_place_to_type():
         (RemedyTemplate("Look", "look", "uptime", node="{node}"),), words(node="unknown"), over=False
     )
     assert remedy.node == ""
+
+
+def test_an_approximate_time_widens_the_range_of_a_command():
+    moment = Instant(3_600_000_000, error_us=60_000_000)
+    wording = SentenceWords({"x": FactMatch("alpha", moment, moment)}, {}, dated=True)
+    command = fill_command("journalctl --since {x.start} --until {x.end}", wording)
+    assert command == "journalctl --since '1970-01-01 00:59:00 UTC' --until '1970-01-01 01:01:01 UTC'"
