@@ -1,4 +1,4 @@
-"""Where the shipped rules, templates and the collector are: in a wheel, or in a checkout."""
+"""Where the shipped rules, templates and the demo bundle are: in a wheel, or in a checkout."""
 
 import hashlib
 import tomllib
@@ -22,6 +22,11 @@ def rules_folder() -> Path:
 def templates_folder() -> Path:
     """The folder of the report's templates."""
     return _shipped_folder("templates", "reports/templates")
+
+
+def demo_bundle() -> Path:
+    """Return the sample bundle that `pveforensics demo` analyzes."""
+    return _shipped_folder("demo", "demo") / "demo-cluster.tgz"
 
 
 def read_table(module: str, name: str) -> dict[str, Any]:

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from pveforensics.bundle.names import is_archive_name, stem
-from pveforensics.cli import arguments, outputs
+from pveforensics.cli import arguments, notices, outputs
 from pveforensics.cli.bundle import collect, inventory, timeline
-from pveforensics.cli.guide import COMPLETES, answer_shell, completion, show_help
+from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, show_help
 from pveforensics.cli.rules import rules_app
 from pveforensics.errors import InputError, PveForensicsError, UsageError
 from pveforensics.version import __version__
@@ -28,20 +28,23 @@ if TYPE_CHECKING:
 EXIT_FOUND, EXIT_USAGE, EXIT_NOTHING, EXIT_INTERRUPTED = 1, 2, 3, 130
 LEVELS = ("info", "low", "medium", "high", "catastrophic")
 
-Ticket = Annotated[
-    str | None, typer.Option("--markdown", metavar="FILE", help="The ticket summary, at most 4,000 characters.")
-]
+_EPILOG = """\b
+Examples:
+  pveforensics demo
+  pveforensics analyze bundle.tgz --open
+"""
 
 app = typer.Typer(
-    help="Post-mortem of a Proxmox VE cluster from a support bundle: what happened, in which order, why, whom it hit, and what to do.",
+    help="Analyze the logs of a Proxmox VE node or cluster and write a post-mortem report "
+    "with the timeline, root cause, impact and recommended actions.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,
-    epilog="Example: pveforensics analyze bundle.tgz --open",
+    epilog=_EPILOG,
     add_completion=False,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
-app.add_typer(rules_app, name="rules")
+app.add_typer(rules_app, name="rules", short_help="List, show, check, test and create rules.")
 
 
 def _version(wanted: bool) -> None:
@@ -53,38 +56,37 @@ def _version(wanted: bool) -> None:
 @app.callback()
 def _root(
     _show_version: Annotated[
-        bool, typer.Option("--version", callback=_version, is_eager=True, help="Name, version and rule pack hash.")
+        bool,
+        typer.Option(
+            "--version", callback=_version, is_eager=True, help="Print the version and the rule pack hash, then exit."
+        ),
     ] = False,
     # two options, as they were released so
-    _briefly: Annotated[bool, typer.Option("-V", callback=_version, is_eager=True, help="The same.")] = False,
+    _briefly: Annotated[
+        bool, typer.Option("-V", callback=_version, is_eager=True, help="Short form of --version.")
+    ] = False,
 ) -> None:
     """Exist for --version alone; the help text is the program's."""
 
 
-@app.command()
 def version() -> None:
-    """Print name, version and rule pack hash."""
+    """Print the version and the rule pack hash."""
     from pveforensics.resources import hash_rule_files, rules_folder
 
     typer.echo(f"pveforensics {__version__} (rules {hash_rule_files([rules_folder()])[:16]})")
 
 
-@app.command()
 def analyze(
     bundles: arguments.Bundles,
-    output: Annotated[
+    output: arguments.Report = None,
+    json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="Write the JSON report to FILE.")] = None,
+    markdown: arguments.Ticket = None,
+    timeline: Annotated[
         str | None,
         typer.Option(
-            "-o",
-            "--output",
             metavar="FILE",
-            help="The HTML report, default <bundle>-postmortem.html; FILE.md gets the ticket summary.",
+            help="Write the events to FILE. The extension (.parquet, .csv or .jsonl) selects the format.",
         ),
-    ] = None,
-    json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="The case document.")] = None,
-    markdown: Ticket = None,
-    timeline: Annotated[
-        str | None, typer.Option(metavar="FILE", help="The events as .parquet, .csv or .jsonl, by the name's suffix.")
     ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
@@ -92,15 +94,28 @@ def analyze(
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     fail_on: Annotated[
-        str | None, typer.Option(metavar="LEVEL", help="Exit 1 if a finding is at or above: " + ", ".join(LEVELS) + ".")
+        str | None,
+        typer.Option(
+            metavar="LEVEL", help=f"Exit with status 1 if a finding has this severity or higher ({', '.join(LEVELS)})."
+        ),
     ] = None,
     jobs: arguments.Jobs = None,
-    show: Annotated[bool, typer.Option("--open", help="Show the report in the browser.")] = False,
+    show: arguments.Open = False,
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
-    verbose: Annotated[bool, typer.Option("-v", "--verbose", help="Say more on stderr.")] = False,
+    verbose: Annotated[
+        bool,
+        typer.Option(
+            "-v",
+            "--verbose",
+            help="Print the checksum of the report, statistics, skipped files and notes to standard error.",
+        ),
+    ] = False,
 ) -> None:
-    """Evidence in, post-mortem out: read bundles of logs and write one HTML file for the ticket."""
+    """Analyze log bundles and write an HTML report.
+
+    All bundles must belong to the same cluster. To write an output to standard output, use '-' as its file name.
+    """
     from pveforensics.case.document import document_pieces, drop_events, make_document
     from pveforensics.model import Options
     from pveforensics.pipeline import analyze as run
@@ -127,6 +142,9 @@ def analyze(
         _write_events(timeline, case.events)
     if not quiet and outputs.STDOUT not in (output, json, markdown, timeline):
         _print_summary(content, report)
+    if not quiet:
+        notices.warn_about_missing_year(case.nodes)
+        notices.warn_about_pdf_name(report)
     if show and report != outputs.STDOUT:
         _show(report)
     if verbose:
@@ -134,27 +152,46 @@ def analyze(
     raise typer.Exit(_exit_code(case, fail_on))
 
 
-@app.command()
-def render(
-    case: Annotated[
-        str,
-        typer.Argument(
-            metavar="CASE.json", help="A case document written by analyze --json, also gzipped.", show_default=False
-        ),
-    ],
+def demo(
     output: Annotated[
         str | None,
         typer.Option(
             "-o",
             "--output",
             metavar="FILE",
-            help="The HTML report, default <case>-postmortem.html; FILE.md gets the ticket summary.",
+            help="Write the HTML report to FILE (default: demo-cluster-postmortem.html).",
         ),
     ] = None,
-    markdown: Ticket = None,
+    show: arguments.Open = False,
+    now: arguments.Now = None,
     quiet: arguments.Quiet = False,
 ) -> None:
-    """Draw the report again from the case document, without the bundle."""
+    """Analyze the included demo bundle and write a sample report.
+
+    The bundle contains synthetic logs of a cluster outage. By default, the report is written to the current directory.
+    """
+    from pveforensics.resources import demo_bundle
+
+    analyze([str(demo_bundle())], output=output, show=show, now=now, quiet=quiet)
+
+
+def render(
+    case: Annotated[
+        str,
+        typer.Argument(
+            metavar="CASE.json",
+            help="A JSON report written by 'analyze --json'. It can be compressed with gzip.",
+            show_default=False,
+        ),
+    ],
+    output: arguments.Report = None,
+    markdown: arguments.Ticket = None,
+    quiet: arguments.Quiet = False,
+) -> None:
+    """Create the HTML report from a saved JSON report.
+
+    The original bundle is not required.
+    """
     from pveforensics.case.document import load_document
     from pveforensics.report.content import ReportContent
 
@@ -162,15 +199,19 @@ def render(
     try:
         data = Path(case).read_bytes()
     except OSError as error:
-        raise InputError(f"{case}: cannot be read: {error.strerror or error}") from error
+        raise InputError(f"Cannot read {case}: {error.strerror or error}") from error
     if is_archive_name(case) and not case.lower().endswith(".json.gz"):
-        raise UsageError(f"{case}: is a bundle, no case document; for its report: pveforensics analyze {case}")
+        raise UsageError(
+            f"{case} is a bundle, not a JSON report. To analyze it, run: pveforensics analyze {shlex.quote(case)}"
+        )
     report = output or default_output(case.removesuffix(".gz").removesuffix(".json"))
     outputs.check_outputs([output, markdown], [case], default=None if output else report)
     content = ReportContent(load_document(data, case))
     _draw(content, report, markdown, follow=output is not None)
     if not quiet and outputs.STDOUT not in (output, markdown):
         _print_summary(content, report)
+    if not quiet:
+        notices.warn_about_pdf_name(report)
 
 
 def _print_summary(content: "ReportContent", report: str) -> None:
@@ -188,7 +229,7 @@ def _show(report: str) -> None:
     import webbrowser
 
     if not webbrowser.open(Path(report).resolve().as_uri()):
-        outputs.print_notices([f"pveforensics: no browser here to open {report}"])
+        notices.warn(f"No web browser could be started. Open {report} manually.")
 
 
 def _draw(content: "ReportContent", report: str, markdown: str | None, *, follow: bool) -> bytes:
@@ -203,11 +244,20 @@ def _draw(content: "ReportContent", report: str, markdown: str | None, *, follow
     return html
 
 
-app.command()(timeline)
-app.command()(inventory)
-app.command()(collect)
-app.command()(completion)
-app.command("help")(show_help)
+add_commands(
+    app,
+    {
+        "analyze": analyze,
+        "demo": demo,
+        "collect": collect,
+        "inventory": inventory,
+        "timeline": timeline,
+        "render": render,
+        "completion": completion,
+        "version": version,
+        "help": show_help,
+    },
+)
 
 
 def _write_events(path: str, events: Sequence["Event"]) -> None:
@@ -239,10 +289,10 @@ def _check_words(output: str | None, fail_on: str | None, timeline: str | None) 
     """Raise UsageError for what can be known to fail before the long work."""
     if output is not None and output.lower().endswith(".json"):
         raise UsageError(
-            f"-o {output}: is the name of a document, and -o writes the page; for the document: --json {output}"
+            f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
         )
     if fail_on is not None and fail_on not in LEVELS:
-        raise UsageError(f"--fail-on {fail_on}: expected one of {', '.join(LEVELS)}")
+        raise UsageError(f"--fail-on {fail_on}: The severity is not valid. Use one of {', '.join(LEVELS)}.")
     if timeline:
         from pveforensics.timeline.files import writer_for
 
@@ -260,6 +310,7 @@ def _exit_code(case: "Case", fail_on: str | None) -> int:
 def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> None:
     import hashlib
 
+    from pveforensics.report.inventory import describe_skipped
     from pveforensics.sources.logs.scan import matcher_name
 
     counts = (
@@ -269,8 +320,8 @@ def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> 
         [
             # In the form of sha256sum, so that whoever gets the report can check it: its own hash cannot stand in it.
             f"{hashlib.sha256(html).hexdigest()}  {report}",
-            f"{counts}, {len(pack.signatures)} signatures, {len(pack.rules)} rules; searched by {matcher_name()}",
-            *(f"not read: {skipped.path}: {skipped.reason}" for skipped in case.not_read),
+            f"{counts}, {len(pack.signatures)} signatures, {len(pack.rules)} rules (search engine: {matcher_name()})",
+            *describe_skipped(case.not_read, case.sources),
             *(f"note: {note}" for note in case.notes),
         ]
     )
@@ -308,7 +359,8 @@ def _guarded(run: Callable[[], Any]) -> int:
         )
     except Exception as error:  # noqa: BLE001 - the last fence: a bug of ours is told in one line, with its place
         return _print_error(
-            f"a bug in pveforensics: {_place_of_error(error)}: {type(error).__name__}: {error}; please report it with this line",
+            f"Internal error in {_place_of_error(error)} ({type(error).__name__}: {error}). "
+            "Please report this bug and include this message.",
             EXIT_USAGE,
         )
     if code == EXIT_INTERRUPTED:  # typer's word for Ctrl-C
@@ -325,10 +377,13 @@ def _wrong_call(error: Any) -> int:
     forgotten = re.fullmatch(r"No such command '(.+?)'.*", error.format_message(), re.DOTALL)
     if forgotten and (Path(forgotten[1]).exists() or is_archive_name(forgotten[1])):
         return _print_error(
-            f"{forgotten[1]} is no command; to analyze it: pveforensics analyze {shlex.quote(forgotten[1])}", EXIT_USAGE
+            f"{forgotten[1]} is not a command. To analyze it, run: pveforensics analyze {shlex.quote(forgotten[1])}",
+            EXIT_USAGE,
         )
     command = context.command_path if context else "pveforensics"
-    return _print_error(f"{error.format_message().rstrip('.')}; see: {command} --help", EXIT_USAGE)
+    message = error.format_message().rstrip(".")
+    problem = message if message.endswith(("?", "?)")) else f"{message}."
+    return _print_error(f"{problem} Run `{command} --help` for usage information.", EXIT_USAGE)
 
 
 def _place_of_error(error: BaseException) -> str:

@@ -18,7 +18,7 @@ def run_stamp(now: str | None) -> str:
             else datetime.datetime.now(datetime.UTC).replace(microsecond=0)
         )
     except ValueError as error:
-        raise UsageError(f"--now {now}: expected a time such as 2026-11-22T09:00:00Z") from error
+        raise UsageError(f"--now {now}: The time is not valid. Use a format such as 2026-11-22T09:00:00Z.") from error
     moment = moment.replace(tzinfo=datetime.UTC) if moment.tzinfo is None else moment.astimezone(datetime.UTC)
     return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
@@ -30,14 +30,14 @@ def check_zone(name: str | None) -> str | None:
     try:
         return ZoneInfo(name).key if name is not None else None
     except (ZoneInfoNotFoundError, ValueError, OSError) as error:
-        raise UsageError(f"--timezone {name}: no such time zone; expected a name such as Europe/Berlin") from error
+        raise UsageError(f"--timezone {name}: The time zone is unknown. Use a name such as Europe/Berlin.") from error
 
 
 def check_inputs(bundles: list[str]) -> list[str]:
     """Raise InputError for a bundle that is not there: one that is misspelt among several must not be missing from the report."""
     for path in bundles:
         if path != "-" and not os.path.lexists(path):
-            raise InputError(f"{path}: does not exist")
+            raise InputError(f"{path} does not exist.")
     return bundles
 
 
@@ -45,7 +45,7 @@ Bundles = Annotated[
     list[str],
     typer.Argument(
         metavar="BUNDLE...",
-        help="An archive, a folder or one file; '-' reads an archive from stdin.",
+        help="An archive, a directory or a single file. Use '-' to read an archive or a log file from standard input.",
         show_default=False,
         callback=check_inputs,
     ),
@@ -54,14 +54,18 @@ Timezone = Annotated[
     str | None,
     typer.Option(
         metavar="NAME",
-        help="Time zone for timestamps without one, if the bundle does not show it.",
+        help="Time zone for timestamps without one, used if it cannot be detected from the bundle (default: UTC).",
         callback=check_zone,
     ),
 ]
 Jobs = Annotated[
     int | None,
     typer.Option(
-        "--jobs", metavar="N", min=1, max=256, help="Worker processes for long files; default: the machine's cores."
+        "--jobs",
+        metavar="N",
+        min=1,
+        max=256,
+        help="Number of worker processes for large files (default: the number of CPU cores).",
     ),
 ]
 Year = Annotated[
@@ -70,22 +74,48 @@ Year = Annotated[
         metavar="N",
         min=1990,
         max=2200,
-        help="Year of the newest timestamp without one, if the bundle does not show it.",
+        help="Year of the newest log line, used if the timestamps have no year and it cannot be detected from the bundle.",
     ),
 ]
 Since = Annotated[
-    str | None, typer.Option(metavar="T", help="Look only from here: -2h, 'yesterday 22:00', 09:00, 2026-11-22T09:00Z.")
+    str | None,
+    typer.Option(
+        metavar="T",
+        help="Start of the time range, for example -2h, 'yesterday 22:00', 09:00 or 2026-11-22T09:00Z. "
+        "Relative times are counted from the last log line.",
+    ),
 ]
-Until = Annotated[str | None, typer.Option(metavar="T", help="Look only up to here.")]
+Until = Annotated[str | None, typer.Option(metavar="T", help="End of the time range, in the same formats as --since.")]
 Now = Annotated[
     str | None,
     typer.Option(
-        metavar="T", help="The run stamp to print; with it, two runs give the same bytes.", callback=run_stamp
+        metavar="T",
+        help="Creation time to record in the output. Set this option to make the output reproducible.",
+        callback=run_stamp,
     ),
 ]
 Quiet = Annotated[
-    bool, typer.Option("-q", "--quiet", help="Print nothing but errors, and what was asked for on stdout.")
+    bool,
+    typer.Option("-q", "--quiet", help="Print only errors and any output that is explicitly sent to standard output."),
 ]
+Report = Annotated[
+    str | None,
+    typer.Option(
+        "-o",
+        "--output",
+        metavar="FILE",
+        help="Write the HTML report to FILE (default: <input name>-postmortem.html). "
+        "If FILE ends in .md, it receives the ticket summary instead.",
+    ),
+]
+Ticket = Annotated[
+    str | None,
+    typer.Option(
+        "--markdown", metavar="FILE", help="Write a Markdown ticket summary of up to 4,000 characters to FILE."
+    ),
+]
+Open = Annotated[bool, typer.Option("--open", help="Open the report in a web browser.")]
 RuleFolders = Annotated[
-    list[str] | None, typer.Option("--rules", metavar="DIR", help="One more rule pack (repeatable).")
+    list[str] | None,
+    typer.Option("--rules", metavar="DIR", help="Load an additional rule pack. This option can be repeated."),
 ]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from pveforensics.cli import arguments, outputs
+from pveforensics.cli import arguments, notices, outputs
 
 if TYPE_CHECKING:
     from pveforensics.rulepack import RulePack
@@ -16,22 +16,28 @@ if TYPE_CHECKING:
 
 def inventory(
     bundles: arguments.Bundles,
-    json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="The inventory as a document.")] = None,
+    json: Annotated[
+        str | None, typer.Option("--json", metavar="FILE", help="Write the inventory to FILE as JSON.")
+    ] = None,
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
     verbose: Annotated[
-        bool, typer.Option("-v", "--verbose", help="Name every file that was read or not read, on stderr.")
+        bool, typer.Option("-v", "--verbose", help="List every file that was read or skipped on standard error.")
     ] = False,
 ) -> None:
-    """Say what a bundle holds: nodes, kinds, spans, gaps, what was not read and why, what to collect next time."""
+    """Show what a bundle contains and what is missing.
+
+    The inventory lists the nodes, file types, time ranges, gaps in the logs and skipped files.
+    It also shows the commands that collect the missing evidence.
+    """
     from pveforensics.case import document
     from pveforensics.inventory.stock import inventory_document
     from pveforensics.model import Options
     from pveforensics.pipeline import make_inventory_of as run
-    from pveforensics.report.inventory import inventory_text
+    from pveforensics.report.inventory import describe_skipped, inventory_text
     from pveforensics.rulepack import load_pack
 
     json = outputs.home_of(json)
@@ -46,9 +52,9 @@ def inventory(
         outputs.print_text(inventory_text(found, colour=outputs.wants_colour()))
     if verbose:
         outputs.print_notices(
-            f"read: {source.path}: {source.kind} of {source.node}, {source.lines} lines" for source in found.sources
+            f"read: {source.path}: {source.kind} from {source.node}, {source.lines} lines" for source in found.sources
         )
-        outputs.print_notices(f"not read: {skipped.path}: {skipped.reason}" for skipped in found.not_read)
+        outputs.print_notices(describe_skipped(found.not_read, found.sources))
     raise typer.Exit(0 if found.complete else outputs.EXIT_PARTIAL)
 
 
@@ -56,15 +62,23 @@ def collect(
     output: Annotated[
         str | None,
         typer.Option(
-            "-o", "--output", metavar="FILE", help="The script as a file; default is to print it.", show_default=False
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Write the script to FILE instead of standard output.",
+            show_default=False,
         ),
     ] = None,
 ) -> None:
-    """Print a read-only shell script that gathers one node's evidence into one archive.
+    """Print a shell script that collects a bundle from a node.
 
-    It runs on Proxmox VE 6 to 9 as root, needs nothing, and leaves secrets out:
-    pveforensics collect | ssh root@NODE sh -s -- -o - > NODE.tgz
-    """
+    Run the script as root on Proxmox VE 6 to 9. It does not change the node and needs no additional packages.
+    Secrets in configuration files are masked or omitted. Logs are copied unchanged.
+
+    \b
+    Example:
+      pveforensics collect | ssh root@NODE sh -s -- -o - > NODE.tgz
+    """  # noqa: D301 - the backspace character keeps typer from wrapping the example
     from pveforensics.inventory.wanted import collect_script
 
     if output is None or output == "-":
@@ -77,7 +91,7 @@ def collect(
 def timeline(
     bundles: arguments.Bundles,
     every_line: Annotated[
-        bool, typer.Option("--all", help="Every line of every log, not only those that are known events.")
+        bool, typer.Option("--all", help="Include all log lines, not only recognized events.")
     ] = False,
     output: Annotated[
         str | None,
@@ -85,26 +99,41 @@ def timeline(
             "-o",
             "--output",
             metavar="FILE",
-            help="Write .parquet, .csv or .jsonl (for Timesketch), not text to stdout.",
+            help="Write the timeline to FILE. The extension selects the format: .parquet, .csv or .jsonl (for Timesketch).",
         ),
     ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
-    node: Annotated[list[str] | None, typer.Option(metavar="NAME", help="Only of this node (repeatable).")] = None,
+    node: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME", help="Show only entries from this node. This option can be repeated."),
+    ] = None,
     kind: Annotated[
-        list[str] | None, typer.Option(metavar="PATTERN", help="Only events of this kind, such as 'ha_*' (repeatable).")
+        list[str] | None,
+        typer.Option(
+            metavar="PATTERN", help="Show only events of this kind, for example 'ha_*'. This option can be repeated."
+        ),
     ] = None,
     grep: Annotated[
         str,
-        typer.Option(metavar="REGEX", help="Only where the message matches; (?i) ignores case.", show_default=False),
+        typer.Option(
+            metavar="REGEX",
+            help="Show only messages that match this regular expression. Prefix it with (?i) to ignore case.",
+            show_default=False,
+        ),
     ] = "",
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     quiet: arguments.Quiet = False,
-    verbose: Annotated[bool, typer.Option("-v", "--verbose", help="Say on stderr what was not read.")] = False,
+    verbose: Annotated[
+        bool, typer.Option("-v", "--verbose", help="List skipped files and notes on standard error.")
+    ] = False,
 ) -> None:
-    """Merge what all nodes logged into one timeline on one clock: events, or with --all every line."""
+    """Merge the logs of all nodes into one timeline.
+
+    Known clock offsets between the nodes are corrected. By default, the timeline contains only recognized events.
+    """
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack
     from pveforensics.timeline.files import writer_for
@@ -133,8 +162,12 @@ def timeline(
         else:
             with outputs.open_output(output) as file:
                 write_rows(file, stream.schema, stream.batches)
+    if not quiet:
+        notices.warn_about_missing_year(stream.clocks)
     if verbose:
-        outputs.print_notices(f"not read: {skipped.path}: {skipped.reason}" for skipped in stream.intake.not_read)
+        from pveforensics.report.inventory import describe_skipped
+
+        outputs.print_notices(describe_skipped(stream.intake.not_read, stream.sources))
     raise typer.Exit(0 if stream.complete else outputs.EXIT_PARTIAL)
 
 
@@ -146,5 +179,6 @@ def _tell_unknown_kinds(patterns: Iterable[str], pack: "RulePack") -> None:
     kinds = sorted({signature.kind for signature in pack.signatures})
     for pattern in patterns:
         if not any(fnmatchcase(kind, pattern) for kind in kinds):
-            near = ", ".join(get_close_matches(pattern, kinds, 4, 0.5)) or "those of `pveforensics rules list`"
-            outputs.print_notices([f"pveforensics: --kind {pattern}: no message has this kind; there are: {near}"])
+            near = ", ".join(get_close_matches(pattern, kinds, 4, 0.5))
+            advice = f"Did you mean {near}?" if near else "Run `pveforensics rules list` to list the event kinds."
+            notices.warn(f"No event kind matches {pattern}. {advice}")

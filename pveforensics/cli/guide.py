@@ -1,6 +1,7 @@
 """The command line's own guide: `help COMMAND`, and the script that completes words on Tab."""
 
 import os
+from collections.abc import Callable
 from typing import Annotated
 
 import typer
@@ -12,31 +13,44 @@ COMPLETES = "_PVEFORENSICS_COMPLETE"
 _SHELLS = ("bash", "zsh", "fish")
 
 
+def add_commands(app: typer.Typer, commands: dict[str, Callable[..., None]]) -> None:
+    """Register commands in the order of the help. An explicit summary is wrapped, whereas typer truncates its own."""
+    for name, command in commands.items():
+        summary = (command.__doc__ or "").partition("\n")[0]
+        app.command(name, short_help=summary)(command)
+
+
 def show_help(
     context: typer.Context,
     command: Annotated[
-        list[str] | None, typer.Argument(metavar="[COMMAND]", help="Such as analyze.", show_default=False)
+        list[str] | None,
+        typer.Argument(metavar="[COMMAND]", help="The name of a command, for example analyze.", show_default=False),
     ] = None,
 ) -> None:
-    """Show what the program, or one command, can do."""
+    """Show the help for the program or for one command."""
     root = context.find_root()
     shown, parent = root.command, root
     for name in command or ():
         found = getattr(shown, "commands", {}).get(name)
         if found is None:
-            raise UsageError(f"no such command {name!r}; see: pveforensics --help")
+            raise UsageError(f"No such command {name!r}. Run `pveforensics --help` to list the commands.")
         shown, parent = found, typer.Context(found, info_name=name, parent=parent)
     typer.echo(shown.get_help(parent))
 
 
 def completion(
-    shell: Annotated[str, typer.Argument(metavar="SHELL", help=", ".join(_SHELLS), show_default=False)] = "bash",
+    shell: Annotated[
+        str, typer.Argument(metavar="SHELL", help="The shell: bash (default), zsh or fish.", show_default=False)
+    ] = "bash",
 ) -> None:
-    """Print the script that completes words on Tab: eval "$(pveforensics completion bash)"."""
+    """Print the shell completion script.
+
+    To enable tab completion in bash, run: eval "$(pveforensics completion bash)"
+    """
     from typer.completion import get_completion_script  # type: ignore[attr-defined]
 
     if shell not in _SHELLS:
-        raise UsageError(f"completion {shell}: expected one of {', '.join(_SHELLS)}")
+        raise UsageError(f"The shell {shell} is not supported. Use one of {', '.join(_SHELLS)}.")
     typer.echo(get_completion_script(prog_name="pveforensics", complete_var=COMPLETES, shell=shell))
 
 

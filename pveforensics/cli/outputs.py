@@ -24,7 +24,9 @@ STDOUT = "-"
 def check_outputs(outputs: Sequence[str | None], inputs: Sequence[str], default: str | None = None) -> None:
     """Raise UsageError before the long work for what must not be written after it. `default` is the output whose name nobody typed."""
     if list(outputs).count(STDOUT) > 1:
-        raise UsageError("only one output can go to stdout ('-'); give the others a name")
+        raise UsageError(
+            "Only one output can be written to standard output ('-'). Specify file names for the other outputs."
+        )
     seen = {os.path.realpath(path): path for path in inputs if path != "-"}
     for path in filter(None, (default, *outputs)):
         if path == STDOUT:
@@ -32,19 +34,17 @@ def check_outputs(outputs: Sequence[str | None], inputs: Sequence[str], default:
         follow = path is not default
         target = _target(path, follow=follow)
         if target.is_dir() and (follow or not target.is_symlink()):
-            raise UsageError(f"{path}: cannot be written: is a folder; give the name of a file")
+            raise UsageError(f"Cannot write {path} because it is a directory. Specify a file name.")
         if not target.parent.is_dir() and not Path(path).exists():
-            raise UsageError(f"{path}: cannot be written: there is no folder {target.parent}")
+            raise UsageError(f"Cannot write {path} because the directory {target.parent} does not exist.")
         if _is_special(path, follow=follow):
             continue
         if not os.access(target.parent, os.W_OK):
-            raise UsageError(f"{path}: cannot be written: no permission to write in {target.parent}")
+            raise UsageError(f"Cannot write {path} because you have no write permission for {target.parent}.")
         if str(target) in seen:
-            raise UsageError(f"{path}: would overwrite {seen[str(target)]}; give each output a name of its own")
+            raise UsageError(f"Writing {path} would overwrite {seen[str(target)]}. Choose a different file name.")
         if not target.is_symlink() and _is_evidence(target, seen):
-            raise UsageError(
-                f"{path}: would overwrite evidence, not an earlier output; give the output a name of its own"
-            )
+            raise UsageError(f"Writing {path} would overwrite evidence. Choose a different file name.")
         seen[str(target)] = path
 
 
@@ -108,7 +108,7 @@ def open_output(path: str, *, follow: bool = True) -> Iterator[BinaryIO]:
             Path(temporary).unlink(missing_ok=True)
             raise
     except OSError as error:
-        raise UsageError(f"{path}: cannot be written: {error.strerror or error}") from error
+        raise UsageError(f"Cannot write {path}: {error.strerror or error}") from error
 
 
 def home_of(path: str | None) -> str | None:

@@ -6,19 +6,24 @@ from typing import Annotated
 import typer
 
 from pveforensics.cli import arguments
+from pveforensics.cli.guide import add_commands
 from pveforensics.errors import UsageError
 
 EXIT_FAILED = 1
 
 rules_app = typer.Typer(
-    help="The rule pack: see it, check it, run the examples that every rule carries.",
+    help="List, show, check, test and create rules.",
     rich_markup_mode=None,
     no_args_is_help=True,
 )
 
 Folders = Annotated[
     list[str] | None,
-    typer.Argument(metavar="[DIR]...", help="Look at these packs alone, with the shipped words.", show_default=False),
+    typer.Argument(
+        metavar="[DIR]...",
+        help="Limit the command to these rule packs. They can refer to the built-in definitions.",
+        show_default=False,
+    ),
 ]
 
 
@@ -32,9 +37,8 @@ def _packs(*folders: list[str] | None) -> list[str]:
     ]
 
 
-@rules_app.command("list")
 def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> None:
-    """List finding rules, questions, benign lines and signatures, one a line."""
+    """List the rules, questions, benign messages and signatures."""
     from pveforensics.rulepack import load_pack
 
     pack = load_pack(_packs(rules, folders), examples=False).only_from(folders or ())
@@ -42,25 +46,31 @@ def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
     rows += [f"question   {question.id:34} {len(question.hypotheses)} hypotheses" for question in pack.questions]
     rows += [f"benign     {benign.id:34} {benign.text}" for benign in pack.benign]
     rows += [f"signature  {signature.id:34} {signature.kind:34} {signature.says}" for signature in pack.signatures]
-    typer.echo("\n".join(rows) if rows else "nothing")
+    typer.echo("\n".join(rows) if rows else "No rules were found.")
 
 
-@rules_app.command("show")
 def rules_show(
     identity: Annotated[
         str, typer.Argument(metavar="ID", help="The ID of a rule, question or signature.", show_default=False)
     ],
     rules: arguments.RuleFolders = None,
 ) -> None:
-    """Say what a rule means, how it is proven and what to do, and print its text, or that of a signature, with its place."""
+    """Describe a rule, question or signature.
+
+    The output explains what a rule detects, which evidence it requires and which actions it recommends.
+    It also includes the definition and its location in the rule pack.
+    """
     from pveforensics.authoring.rule_page import show_entry
 
     typer.echo(show_entry(identity, _packs(rules)))
 
 
-@rules_app.command("lint")
 def rules_lint(folders: Folders = None, rules: arguments.RuleFolders = None) -> None:
-    """Check a rule pack: samples, examples, names, words, cautions, steps and signatures that nothing can reach. Exit 1 if something is wrong."""
+    """Check a rule pack for errors.
+
+    The check covers samples, examples, names, wording and cautions. It also reports unreachable steps and signatures.
+    The exit status is 1 if a problem is found.
+    """
     from pveforensics.authoring.lint import lint_pack
     from pveforensics.rulepack import rule_folders
 
@@ -76,31 +86,34 @@ def rules_lint(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
     raise typer.Exit(EXIT_FAILED if problems else 0)
 
 
-@rules_app.command("test")
 def rules_test(
     folders: Folders = None,
     rules: arguments.RuleFolders = None,
     why: Annotated[
         str | None,
-        typer.Option(metavar="ID", help="Tell which steps of this rule held, and what was in the way of the others."),
+        typer.Option(metavar="ID", help="Show which steps of this rule matched and why the remaining steps did not."),
     ] = None,
     example: Annotated[
-        str | None, typer.Option(metavar="NAME", help="With --why: this example; default all of the rule's.")
+        str | None,
+        typer.Option(metavar="NAME", help="Use this example with --why (default: all examples of the rule)."),
     ] = None,
     bundle: Annotated[
-        list[str] | None, typer.Option(metavar="PATH", help="With --why: this bundle (repeatable).")
+        list[str] | None, typer.Option(metavar="PATH", help="Use this bundle with --why. This option can be repeated.")
     ] = None,
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
 ) -> None:
-    """Run every sample and example through the real pipeline. Exit 1 if one fails."""
+    """Test the rules against their samples and examples.
+
+    The tests run the same analysis as the analyze command. The exit status is 1 if a test fails.
+    """
     from pveforensics.authoring.run_examples import run_examples
     from pveforensics.rulepack import load_pack, rule_folders
 
     if why is None and (example or bundle or timezone or year):
-        raise UsageError("--example, --bundle, --timezone and --year go with --why ID")
+        raise UsageError("The options --example, --bundle, --timezone and --year require --why ID.")
     if example and bundle:
-        raise UsageError("--why ID: expected --example NAME or --bundle PATH, not both")
+        raise UsageError("Use either --example NAME or --bundle PATH with --why, but not both.")
     packs = _packs(rules, folders)
     pack = load_pack(packs)
     if why is not None:
@@ -117,32 +130,43 @@ def rules_test(
     for result in failed:
         typer.echo(f"FAILED {result.rule}: {result.name}: {result.message}")
     typer.echo(
-        f"{len(results) - len(failed)} of {len(results)} examples hold in {', '.join(folders or map(str, rule_folders(packs)))}"
+        f"{len(results) - len(failed)} of {len(results)} examples passed in {', '.join(folders or map(str, rule_folders(packs)))}"
     )
     raise typer.Exit(EXIT_FAILED if failed else 0)
 
 
-@rules_app.command("new")
 def rules_new(
     identity: Annotated[
         str,
-        typer.Argument(metavar="ID", help="The rule's name: lower-case letters, digits, hyphens.", show_default=False),
+        typer.Argument(
+            metavar="ID", help="The ID of the new rule. Use lowercase letters, digits and hyphens.", show_default=False
+        ),
     ],
     class_: Annotated[
-        str, typer.Option("--class", metavar="CLASS", help="The class of its findings.")
+        str, typer.Option("--class", metavar="CLASS", help="The class of the findings that the rule reports.")
     ] = "misconfiguration",
     to: Annotated[
-        str, typer.Option("--to", metavar="DIR", help="The pack's folder; made if it is not there.")
+        str,
+        typer.Option("--to", metavar="DIR", help="The directory of the rule pack. It is created if it does not exist."),
     ] = "rules",
     event: Annotated[
-        str, typer.Option(metavar="KIND", help="The event that its first step looks for.")
+        str, typer.Option(metavar="KIND", help="The event kind that the first step of the rule matches.")
     ] = "corosync_quorum_lost",
 ) -> None:
-    """Write the skeleton of a finding rule: it loads, and `rules lint` says what is still missing."""
+    """Create a rule from a template.
+
+    The new rule can be loaded immediately. Run 'pveforensics rules lint' to list the parts that are still missing.
+    """
     from pveforensics.authoring.new_rule import write_skeleton
     from pveforensics.rulepack import load_pack
 
     path = write_skeleton(identity, class_, to, event, load_pack(_packs()))
     typer.echo(
-        f"{path}\nnext: pveforensics rules lint {to}; pveforensics rules test {to}; pveforensics rules test {to} --why {identity}"
+        f"{path}\nEdit this file, then check it with these commands:\n"
+        f"  pveforensics rules lint {to}\n  pveforensics rules test {to}\n  pveforensics rules test {to} --why {identity}"
     )
+
+
+add_commands(
+    rules_app, {"list": rules_list, "show": rules_show, "lint": rules_lint, "test": rules_test, "new": rules_new}
+)

@@ -1,11 +1,11 @@
 """The inventory as text for a terminal: 80 columns, calm, what is missing last."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 
 from pveforensics.inventory.stock import Inventory, NodeInventory
 from pveforensics.inventory.wanted import ALL_OF_A_NODE, collect_command
-from pveforensics.model import join_names
+from pveforensics.model import REMARK, NotRead, SourceInfo, join_names
 from pveforensics.report.phrases import stamp_words
 from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.timebase import Instant, duration_words
@@ -18,26 +18,47 @@ MOST_FILES = 8  # gaps of a node and files that are not read which are named one
 
 def inventory_text(inventory: Inventory, *, colour: bool = False) -> str:
     """What is there, node by node; what was not read; what to collect next time."""
-    damaged = [f"{each.path}: {each.reason}" for each in inventory.not_read if each.damage]
-    unknown = [f"{each.path} ({each.reason})" for each in inventory.not_read if not each.damage]
     failed = [f"{node.name}: {each.why or each.what}" for node in inventory.nodes for each in node.failed]
     parts = [
         _summary(inventory),
         *(_of_node(node) for node in inventory.nodes if node.files),
-        [
-            *_listed(
-                _alert(f"Damaged, unsafe or beyond a limit: {count_words(len(damaged), 'file')}"), damaged, MOST_FILES
-            ),
-            *_listed(
-                _bold(f"Not read, empty or of no known kind: {count_words(len(unknown), 'file')}"), unknown, MOST_FILES
-            ),
-        ],
+        _skipped_files(inventory),
         _listed(_bold("Could not be collected"), failed),
         _collect(inventory),
         _listed(_bold("Notes"), list(dict.fromkeys(inventory.notes)), hanging=""),
     ]
     text = "\n\n".join("\n".join(part) for part in parts if part)
     return text if colour else re.sub(r"\x1b\[\d*m", "", text)
+
+
+def _skipped_files(inventory: Inventory) -> list[str]:
+    used = {source.path for source in inventory.sources}
+    damaged = [_with_reason(each) for each in inventory.not_read if each.damage]
+    notes = [_with_reason(each) for each in inventory.not_read if _is_note(each, used)]
+    unread = [
+        f"{each.path} ({each.reason})" for each in inventory.not_read if not (each.damage or _is_note(each, used))
+    ]
+    return [
+        *_listed(_alert(f"Damaged, unsafe or over a limit: {count_words(len(damaged), 'file')}"), damaged, MOST_FILES),
+        *_listed(_bold(f"Not read (empty or unrecognized): {count_words(len(unread), 'file')}"), unread, MOST_FILES),
+        *_listed(_bold("Notes on individual files"), notes, MOST_FILES),
+    ]
+
+
+def describe_skipped(entries: Iterable[NotRead], sources: Iterable[SourceInfo]) -> Iterator[str]:
+    """Yield one line for each entry, labeled as a note, a problem with a file that was used, or an unread file."""
+    used = {source.path for source in sources}
+    for entry in entries:
+        label = "reading problem" if entry.path in used else "not read"
+        yield f"{'note' if _is_note(entry, used) else label}: {_with_reason(entry)}"
+
+
+def _is_note(entry: NotRead, used: Container[str]) -> bool:
+    return not entry.damage and (entry.reason.startswith(REMARK) or entry.path in used)
+
+
+def _with_reason(entry: NotRead) -> str:
+    return f"{entry.path}: {entry.reason.removeprefix(REMARK)}"
 
 
 def _bold(text: str) -> str:

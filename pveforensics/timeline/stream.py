@@ -10,7 +10,7 @@ from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.clocks import date_events
 from pveforensics.clocks.dating.window import zone_of_cluster
-from pveforensics.model import Options
+from pveforensics.model import NodeClock, Options, SourceInfo
 from pveforensics.rulepack import RulePack
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
@@ -29,6 +29,8 @@ class TimelineStream(NamedTuple):
     batches: Iterator[pa.RecordBatch]
     nodes: tuple[str, ...]
     intake: Sources
+    sources: tuple[SourceInfo, ...] = ()
+    clocks: tuple[NodeClock, ...] = ()
 
     @property
     def complete(self) -> bool:
@@ -65,10 +67,13 @@ def open_timeline(
             *(event.at for event in known.common.events if event.at is not None),
         )
         chosen = make_selection(request, max(moments, default=None), names.nodes, zone_of_cluster(known.common.clocks))
+        sources, clocks = known.common.sources, tuple(known.common.clocks.values())
         if request.every_line:
             calendar = LineCalendar(known.clocks, names, known.shifts, known.own.events)
             merger = LineMerger(collector, keys, calendar, known.common.events, chosen)
-            yield TimelineStream(LINES, merger.batches(), names.nodes, intake)
+            yield TimelineStream(LINES, merger.batches(), names.nodes, intake, sources, clocks)
         else:
             events = [event for event in known.common.events if chosen.has_event(event)]
-            yield TimelineStream(EVENTS, map(chosen.matching, event_batches(events)), names.nodes, intake)
+            yield TimelineStream(
+                EVENTS, map(chosen.matching, event_batches(events)), names.nodes, intake, sources, clocks
+            )

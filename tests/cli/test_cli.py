@@ -221,7 +221,7 @@ def test_help_has_a_short_name_and_no_command_at_all_shows_it(tmp_path):
     ("outputs", "says"),
     [
         (["-o", "nowhere/a.html"], "nowhere/a.html"),
-        (["-o", "."], "folder"),
+        (["-o", "."], "directory"),
         (["-o", "a.html", "--json", "nowhere/a.json"], "nowhere/a.json"),
         (["-o", "same", "--json", "same"], "same"),
         (["-o", "bundle.tgz"], "overwrite"),
@@ -266,7 +266,7 @@ def test_evidence_is_never_written_over(tmp_path, name, content):
     done = run("analyze", "bundle", "--json", name, cwd=tmp_path)
     assert done.returncode == 2, done.stderr
     assert len(done.stderr.splitlines()) == 1
-    assert f"{name}: would overwrite evidence" in done.stderr
+    assert f"{name} would overwrite evidence" in done.stderr
     assert (tmp_path / name).read_bytes() == content
 
 

@@ -1,5 +1,6 @@
 """What a new user types without reading: each line works, or one line says what to type."""
 
+import gzip
 import json
 import os
 import re
@@ -11,10 +12,11 @@ import pytest
 import pveforensics
 
 
-def run(*arguments, cwd, **variables):
+def run(*arguments, cwd, stdin=None, **variables):
     return subprocess.run(
         [sys.executable, "-P", "-m", "pveforensics", *map(str, arguments)],
         cwd=cwd,
+        input=stdin,
         check=False,
         capture_output=True,
         text=True,
@@ -34,14 +36,14 @@ def desk(scenarios, tmp_path_factory):
 @pytest.mark.parametrize(
     ("arguments", "says"),
     [
-        (["bundle"], "to analyze it: pveforensics analyze bundle"),
-        (["other.tgz"], "to analyze it: pveforensics analyze other.tgz"),
-        (["analyze", "bundle", "bnudle"], "bnudle: does not exist"),
-        (["analyze", "bundle", "-o", "case.json"], "for the document: --json case.json"),
-        (["analyze", "bundle", "-o", "-", "--json", "-"], "only one output can go to stdout"),
-        (["render", "bundle.tgz"], "for its report: pveforensics analyze bundle.tgz"),
-        (["help", "analyse"], "no such command 'analyse'"),
-        (["completion", "csh"], "expected one of bash, zsh, fish"),
+        (["bundle"], "To analyze it, run: pveforensics analyze bundle"),
+        (["other.tgz"], "To analyze it, run: pveforensics analyze other.tgz"),
+        (["analyze", "bundle", "bnudle"], "bnudle does not exist"),
+        (["analyze", "bundle", "-o", "case.json"], "To write the JSON report, use --json case.json"),
+        (["analyze", "bundle", "-o", "-", "--json", "-"], "Only one output can be written to standard output"),
+        (["render", "bundle.tgz"], "To analyze it, run: pveforensics analyze bundle.tgz"),
+        (["help", "analyse"], "No such command 'analyse'"),
+        (["completion", "csh"], "Use one of bash, zsh, fish"),
     ],
 )
 def test_a_wrong_guess_is_one_line_with_what_to_type(desk, arguments, says):
@@ -56,6 +58,54 @@ def test_help_shows_a_line_to_copy_and_each_command(desk):
     assert "pveforensics analyze bundle.tgz" in run("--help", cwd=desk).stdout
     assert "--json FILE" in run("help", "analyze", cwd=desk).stdout
     assert "--example" in run("help", "rules", "test", cwd=desk).stdout
+
+
+@pytest.mark.parametrize("columns", ["50", "100"])
+@pytest.mark.parametrize("group", [[], ["rules"]])
+def test_help_truncates_no_description(desk, group, columns):
+    commands = run(*group, "--help", cwd=desk, COLUMNS=columns).stdout.partition("Commands:")[2]
+    assert commands.split()[0] == ("list" if group else "analyze")
+    assert "..." not in commands
+
+
+def test_help_explains_the_short_version_option(desk):
+    assert re.search(r"-V +Short form of --version", run("--help", cwd=desk).stdout)
+
+
+@pytest.mark.parametrize(("options", "name"), [([], "demo-cluster-postmortem.html"), (["-o", "x.html"], "x.html")])
+def test_demo_writes_a_report_and_prints_its_summary(tmp_path, options, name):
+    done = run("demo", *options, cwd=tmp_path)
+    assert (done.returncode, done.stderr) == (0, "")
+    assert "IMMEDIATE ACTIONS" in done.stdout
+    assert done.stdout.endswith(f"report: {name}\n")
+    assert [file.name for file in tmp_path.iterdir()] == [name]
+
+
+def test_a_report_named_pdf_gets_a_warning(desk, tmp_path):
+    analyzed = run("analyze", desk / "bundle", "-o", "a.pdf", "--json", "a.json", cwd=tmp_path)
+    for done in (analyzed, run("render", "a.json", "-o", "b.PDF", cwd=tmp_path)):
+        assert done.returncode == 0
+        assert "is an HTML file" in done.stderr
+        assert "print it to PDF" in done.stderr
+
+
+@pytest.mark.parametrize("command", ["analyze", "timeline"])
+def test_an_undated_log_on_stdin_gets_its_times_from_the_suggested_option(tmp_path, command):
+    log = "Nov 22 09:00:05 pve1 pmxcfs[2]: [status] notice: node lost quorum\n"
+    assert "--year" in run(command, "-", cwd=tmp_path, stdin=log).stderr
+    dated = run(command, "-", "--year", "2025", cwd=tmp_path, stdin=log)
+    assert dated.stderr == ""
+    assert "2025" in dated.stdout
+    assert "09:00" in dated.stdout
+
+
+@pytest.mark.parametrize("command", ["analyze", "timeline", "inventory"])
+def test_a_note_on_a_file_that_was_used_is_not_listed_as_unread(tmp_path, command):
+    log = b"2025-11-22T09:00:05Z pve1 pmxcfs[2]: [status] notice: node lost quorum\n"
+    (tmp_path / "syslog.gz").write_bytes(gzip.compress(log) + b"trailing bytes")
+    done = run(command, "syslog.gz", "-v", cwd=tmp_path)
+    assert re.search(r"^note: syslog\S*: bytes after the end", done.stderr, re.MULTILINE)
+    assert "not read" not in (done.stdout + done.stderr).lower()
 
 
 def test_a_dash_is_stdout_and_nothing_else_goes_there(desk):

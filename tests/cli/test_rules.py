@@ -39,7 +39,7 @@ def mine(run, tmp_path):
 
 def test_a_skeleton_loads_and_holds_and_lint_says_what_is_missing(mine, run):
     tested = run("test", mine)
-    assert (tested.returncode, tested.stdout) == (0, f"3 of 3 examples hold in {mine}\n")
+    assert (tested.returncode, tested.stdout) == (0, f"3 of 3 examples passed in {mine}\n")
     linted = run("lint", mine)
     assert linted.returncode == 1
     problems = linted.stdout.splitlines()[:-1]
@@ -95,7 +95,7 @@ def test_nothing_is_overwritten(mine, run):
             ("test", "--why", "self-fence", "--example", "none such"),
             "self-fence has no example called 'none such'; it has: ",
         ),
-        (("test", "--example", "x"), "go with --why"),
+        (("test", "--example", "x"), "require --why"),
         (("show", "no-rule"), "no rule, question or signature is called 'no-rule'"),
     ],
 )

@@ -68,7 +68,7 @@ def test_analyze_writes_its_events_as_a_table(tmp_path, bundle):
     ("arguments", "word"),
     [
         (["-o", "x.xlsx"], "expected a name that ends in .parquet"),
-        (["-o", "no/such/x.csv"], "there is no folder"),
+        (["-o", "no/such/x.csv"], "does not exist"),
         (["--grep", "("], "--grep ("),
         (["--since", "some day"], "--since some day"),
         (["--node", "delta"], "no such node here; expected one of alpha, beta, gamma"),
@@ -95,7 +95,7 @@ def test_nothing_to_read_is_three_and_damage_four(tmp_path):
     done = run("timeline", "--all", "syslog.gz", "-v", cwd=tmp_path)
     assert done.returncode == 4
     assert len(done.stdout.splitlines()) > 100
-    assert "not read: syslog.gz" in done.stderr
+    assert "reading problem: syslog.gz" in done.stderr
 
 
 def test_a_reader_that_leaves_is_no_error(tmp_path):

@@ -7,13 +7,14 @@ import pytest
 
 import pveforensics
 from pveforensics.inventory.wanted import collect_script
-from pveforensics.resources import rules_folder, templates_folder
+from pveforensics.resources import demo_bundle, rules_folder, templates_folder
 
 
 def test_rules_and_templates_are_found_wherever_the_package_is():
     assert list(rules_folder().glob("events/*.yaml"))
     assert list(rules_folder().glob("findings/*/*.yaml"))
     assert (templates_folder() / "report.html.j2").is_file()
+    assert demo_bundle().is_file()
     assert collect_script().startswith(b"#!/bin/sh\n")
 
 

@@ -200,8 +200,8 @@ def test_damage_and_unknown_files_are_told_apart(take):
     )
     assert not found.complete
     text = inventory_text(found)
-    assert "Damaged, unsafe or beyond a limit: 1 file" in text
-    assert "Not read, empty or of no known kind: 2 files" in text
+    assert "Damaged, unsafe or over a limit: 1 file" in text
+    assert "Not read (empty or unrecognized): 2 files" in text
 
 
 def test_hostile_names_reach_neither_the_terminal_nor_a_command(take):

@@ -1,0 +1,34 @@
+"""Warnings and notes that the commands print to standard error."""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from pveforensics.cli import outputs
+
+if TYPE_CHECKING:
+    from pveforensics.model import NodeClock, NodeInfo
+
+
+def warn(text: str) -> None:
+    """Print a warning, which does not change the exit code."""
+    outputs.print_notices([f"pveforensics: warning: {text}"])
+
+
+def warn_about_pdf_name(report: str) -> None:
+    """Warn if the name of the HTML report promises a PDF file."""
+    if report.lower().endswith(".pdf"):
+        warn(
+            f"{report} is an HTML file, not a PDF. To create a PDF, change the extension to .html, "
+            "open the file in a web browser and print it to PDF."
+        )
+
+
+def warn_about_missing_year(clocks: Iterable["NodeClock | NodeInfo"]) -> None:
+    """Suggest `--year` if log lines are undated because their year is unknown."""
+    from pveforensics.model import YearSource
+
+    if any(YearSource.UNKNOWN in clock.year_sources for clock in clocks):
+        warn(
+            "Some log lines are undated because their timestamps have no year. "
+            "Run the command again with --year YYYY, where YYYY is the year of the newest log line."
+        )
