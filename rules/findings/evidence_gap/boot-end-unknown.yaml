@@ -12,7 +12,7 @@ check: "Boots whose end is not in the logs"
 per: node
 find:
   - {as: end, state: node.ended, where: {manner: unknown}, on: same}
-  - {as: untold, absence: {event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.start + 1m]}, coverage: best_effort}
+  - {as: unexplained, absence: {event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.start + 1m]}, coverage: best_effort}
 start: end.start
 end: end.end
 look:

@@ -13,7 +13,7 @@ per: node
 merge: {within: 10m, on: any}
 find:
   - {as: run, state: node.up_since, where: {logged: "no"}, max: 1d, on: same}
-  - {as: untold, absence: {state: node.ended, on: same, between: [run.start - 1h, run.start + 10m]}, coverage: best_effort}
+  - {as: unexplained, absence: {state: node.ended, on: same, between: [run.start - 1h, run.start + 10m]}, coverage: best_effort}
   - {as: unheard, absence: {state: node.unreachable, where: {meanwhile: restarted}, on: same, between: [run.start, run.start]}, coverage: best_effort}
 end: run.start
 look:

@@ -15,7 +15,7 @@ check: "Watchdog expiry in lines without a timestamp"
 per: node
 find:
   - {as: expiry, state: node.watchdog_expiring, where: {outcome: quoted}, on: same}
-  - {as: told, absence: {state: node.expired_undated, on: same}, coverage: best_effort}
+  - {as: unexplained, absence: {state: node.expired_undated, on: same}, coverage: best_effort}
 causes: lock-loss
 look:
   - text: "List the boots of {node} to find the time of the reset"

@@ -1,16 +1,16 @@
 id: expected-votes-override
 class: misconfiguration
 title: "The expected votes[[ on {node}]] were lowered manually"
-summary: "The quorum status[[ of {node}]] shows {told.fields.shown} as expected votes, but corosync.conf of the same version results in {told.fields.computed}. The value was lowered at run time, as `pvecm expected` does. It stays lowered until the missing nodes return or corosync restarts."
+summary: "The quorum status[[ of {node}]] shows {status.fields.shown} as expected votes, but corosync.conf of the same version results in {status.fields.computed}. The value was lowered at run time, as `pvecm expected` does. It stays lowered until the missing nodes return or corosync restarts."
 check: "Manual override of expected votes"
 component: cluster
 course: fault
 headline:
-  says: "had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
-  since: "has had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
-  since_many: "have had expected votes lowered from {told.fields.computed} to {told.fields.shown}"
-  now: "has expected votes lowered from {told.fields.computed} to {told.fields.shown}"
-  now_many: "have expected votes lowered from {told.fields.computed} to {told.fields.shown}"
+  says: "had expected votes lowered from {status.fields.computed} to {status.fields.shown}"
+  since: "has had expected votes lowered from {status.fields.computed} to {status.fields.shown}"
+  since_many: "have had expected votes lowered from {status.fields.computed} to {status.fields.shown}"
+  now: "has expected votes lowered from {status.fields.computed} to {status.fields.shown}"
+  now_many: "have expected votes lowered from {status.fields.computed} to {status.fields.shown}"
   consequence: "A minority of the nodes can be quorate, which risks a split-brain."
 proof: [lowered]
 criticality: medium
@@ -19,8 +19,8 @@ confidence: 0.85
 per: node
 merge: 1h
 find:
-  - {as: told, state: node.quorum_contradiction, where: {by: corosync.conf}, on: same}
-  - {as: lowered, state: config.expected, where: {shown: "{told.fields.shown}"}, on: same, optional: true}
+  - {as: status, state: node.quorum_contradiction, where: {by: corosync.conf}, on: same}
+  - {as: lowered, state: config.expected, where: {shown: "{status.fields.shown}"}, on: same, optional: true}
 look:
   - text: "Check the expected votes and the members on {node}"
     on: "{node}"

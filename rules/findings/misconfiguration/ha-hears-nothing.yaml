@@ -19,7 +19,7 @@ per: node
 merge: 1d
 find:
   - {as: silent, state: ha.silent, on: same}
-  - {as: told, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.missed, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
+  - {as: unexplained, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.missed, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
 look:
   - text: "Check that {node} is online and that pve-ha-lrm is running"
     on: "{node}"

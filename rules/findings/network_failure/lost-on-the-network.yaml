@@ -33,7 +33,7 @@ per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: ""}, on: same}
   - {as: blind, absence: {state: node.running, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
-  - {as: untold, absence: {state: node.unreachable, where: {meanwhile: [ran_on, restarted]}, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
+  - {as: unexplained, absence: {state: node.unreachable, where: {meanwhile: [ran_on, restarted]}, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
   - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
 start: lost.start
 proof: [lost, trouble]

@@ -19,7 +19,7 @@ per: node
 merge: {within: 1d, on: any}
 find:
   - {as: seen, state: node.short_of_votes, on: same}
-  - {as: told, absence: {any: [{state: node.unreachable, on: any}, {state: node.ended, on: any}, {state: node.fence_claimed, on: any}]}, coverage: best_effort}
+  - {as: unexplained, absence: {any: [{state: node.unreachable, on: any}, {state: node.ended, on: any}, {state: node.fence_claimed, on: any}]}, coverage: best_effort}
 look:
   - text: "Compare the cluster members with the nodes in corosync.conf"
     on: "{node}"

@@ -18,7 +18,7 @@ per: node
 merge: 1d
 find:
   - {as: seen, state: node.missed, on: same}
-  - {as: told, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
+  - {as: unexplained, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
 look:
   - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"

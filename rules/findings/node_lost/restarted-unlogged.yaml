@@ -33,7 +33,7 @@ per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], meanwhile: restarted}, on: same}
   - {as: blind, absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
-  - {as: untold, absence: {state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [gone.start - 2m, gone.start + 30s]}, coverage: best_effort}
+  - {as: unexplained, absence: {state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [gone.start - 2m, gone.start + 30s]}, coverage: best_effort}
   - {as: unclaimed, absence: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [gone.start - 2m, gone.start + 10m]}, coverage: best_effort}
   - {as: run, state: node.up_since, on: same, between: [gone.start, gone.end + 10m], optional: true}
   - {as: bmc, state: node.bmc_record, on: same, between: [gone.start - 2m, gone.start + 2m], optional: true}

@@ -16,7 +16,7 @@ component: cluster
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: clean}, on: same}
-  - {as: untold, absence: {any: [{state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [gone.start - 2m, gone.start + 10m]}, {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [gone.start - 30s, gone.start + 30s]}]}, coverage: best_effort}
+  - {as: unexplained, absence: {any: [{state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [gone.start - 2m, gone.start + 10m]}, {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [gone.start - 30s, gone.start + 30s]}]}, coverage: best_effort}
   - {as: maintained, event: crm_node_state_changed, where: {node: "{node}", to: maintenance}, on: any, between: [gone.start - 12h, gone.start], pick: last, optional: true}
   - {as: run, state: node.up_since, on: same, between: [gone.start + 1s, gone.end], pick: last, optional: true}
   - {as: removed, event: change.node_removed, where: {node: "{node}"}, on: any, between: [gone.start - 1d, gone.start + 30d], pick: last, optional: true}

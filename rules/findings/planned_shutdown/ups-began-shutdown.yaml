@@ -17,7 +17,7 @@ per: node
 merge: 10m
 find:
   - {as: asked, event: ups_shutdown_started, on: same}
-  - {as: told, absence: {state: node.ended, where: {manner: [clean, unclean], trigger: ups}, on: same, between: [asked.start - 10m, asked.end + 30m]}, coverage: best_effort}
+  - {as: unexplained, absence: {state: node.ended, where: {manner: [clean, unclean], trigger: ups}, on: same, between: [asked.start - 10m, asked.end + 30m]}, coverage: best_effort}
   - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], pick: last, optional: true}
 proof: [asked, battery]
 look:
