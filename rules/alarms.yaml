@@ -1,4 +1,5 @@
-# How lines sound that tell of trouble, for those that no message in events/ knows. Words are in lower case and found in any case; a blank counts.
+# Keywords that indicate an error in log lines that match no signature in events/.
+# Write keywords in lowercase. Matching is case-insensitive, and spaces are significant.
 broken:
   ["panic", "kernel bug", "bug: ", "oops", "general protection", "segfault", "core dump", "dumped core", "dumping core", "assertion", "corrupt",
    "i/o error", "input/output error", "read-only file", "filesystem read-only", "data loss", "potential data", "out of memory", "oom-kill",
@@ -16,62 +17,62 @@ failed:
    "exceeded", "conflict", "mismatch", "no valid", "stale", "broken", "unexpected", "not active", "not running", "problem", " has no ",
    "without quorum", "not allowed", "not permitted", "no longer", "left the cluster", "taking a long", "does not exist", "doesn't exist",
    "no quorum", "overflow", "violation", "exhausted", "is down", "exited with status", "while expected"]
-# Phrases that hold such a word and tell no trouble: they are taken out before a line is judged.
+# These phrases contain a keyword but do not indicate an error. They are removed before a line is evaluated.
 harmless:
-  - because: it counts none
+  - because: the message reports that there were no errors
     match: '\b(?:0|no|without|zero)(?: \w+)? (?:error|failure|problem|conflict|crash|timeout)s?\b|\b(?:errors?|failed|failures?|aborted|missing|lost|dropped)(?:[=:]| is) ?(?:0\b|no\b|none\b)|no known data errors'
-  - because: it is the name of a feature, a counter or a setting
+  - because: the keyword is part of the name of a feature, counter or setting
     match: '\berror[ -](?:correction|recovery|rate|log|report\w*|detection|injection|source|handl\w*|record)\b|errors=[\w-]+|lossless|fail-?(?:over|back|2ban|safe)\w*|deadline|dead peer detection|lost\+found|hangcheck|crash ?kernel|kdump|kexec-crash|\w*timeout(?:s| is| of|_\w+)?\s*[=:(]?\s*\d+\s*\w*|[\w.]+\+0x[0-9a-f]+/0x[0-9a-f]+|panic(?:_on_\w+|=\S+| notifier)|softlockup|error_\w+|\w+_(?:errors?|failed|timeout)\b|hung_task_timeout_secs|broken_parity|correctable errors collector|low memory corruption|max timeout of|collision detected'
-  - because: it is a statistic of a live migration
+  - because: the value is a live migration statistic
     match: 'xbzrle.*\boverflow:? \d+'
-  - because: a guest that is off answers nobody
+  - because: a stopped VM cannot respond to QMP commands
     match: '(?:VM|vm) \d+ qmp command failed - (?:VM|vm) \d+ not running'
-  - because: the program says itself that it does not matter
+  - because: the message states that the condition is not a problem
     match: '.*\bignor(?:ing|ed)\b.*|non-?fatal|mostly harmless|but continuing|this is not a bug|to avoid .*|please wait|not fatal|(?:is )?no problem'
-  - because: systemd names a unit
+  - because: the keyword is part of the name or description of a systemd unit
     match: '^(?:Starting|Started|Finished|Stopping|Stopped|Listening on|Reached target|Mounting|Mounted|Created slice|Condition check resulted in) .*|skipped because .*|was skipped .*'
-# Everyday messages that sound like trouble: whole lines, told by nobody.
+# These routine messages resemble errors. A line that matches one of them is not reported.
 everyday:
-  - because: commands of cron stand there as they are typed
+  - because: cron logs its commands verbatim
     program: [cron, crond, anacron]
     match: '(?i)cmd|job|mail'
-  - because: AppArmor keeps a program to what it may do
+  - because: AppArmor routinely logs the enforcement of its profiles
     match: 'apparmor="(?:DENIED|STATUS|ALLOWED|AUDIT)"|^audit:|\baudit\('
-  - because: a graph lacks a point
+  - because: an RRD error affects only the statistics graphs
     match: '(?i)\brrd(?:c|_update|tool|cached)?\b'
-  - because: a value that a disk reports moved
+  - because: smartd routinely logs attribute changes and device detection
     program: [smartd]
     match: 'SMART (?:Usage|Prefailure) Attribute: .* changed|opened|Monitoring|state read|is SMART capable|found in smartd database|unable to autodetect|not found in'
-  - because: anybody may knock at the door
+  - because: failed logins and mail delivery errors are routine
     program: [sshd, sshd-session, login, su, sudo, postfix, fail2ban-server, 'postfix/smtpd', 'postfix/smtp', 'postfix/qmgr', 'postfix/bounce', 'postfix/cleanup']
     match: ''
-  - because: somebody mistyped a password
+  - because: a failed authentication is usually a mistyped password
     match: 'pam_unix\(.*authentication failure|^authentication failure; rhost'
-  - because: a disk that is gone cannot be stopped
+  - because: a disk that has been removed cannot be stopped
     program: [kernel]
     match: 'Start/Stop Unit failed: Result: hostbyte=(?:DID_BAD_TARGET|DID_NO_CONNECT)'
-  - because: corosync and pmxcfs say so at each start or stop
+  - because: corosync and pmxcfs log these messages at every start or stop
     match: 'missing a recovery key|finalize failed|track_delete .*failed|_initialize failed|can''t initialize service'
-  - because: the firmware tells the kernel less than it could, which it does on most machines
+  - because: the kernel logs such firmware and driver notices on most systems
     program: [kernel]
     match: '(?i)\b(?:acpi|tsc|pnp|pci|mtrr|efi|tpm|ima|spectre|mds|mmio|taa|retbleed|srso|rfds|its|l1tf|gds|tsa|vmscape|x86/|platform|firmware bug|regulatory|cfg80211|bluetooth|snd_\w+|integrity|dmar|amd-vi|ipmi_si|device-tree|microcode|clocksource|hpet|i8042|usb \d|usbhid|hid-generic|nouveau|amdgpu|i915|ast |mgag200)\b|split.?lock|failed to resume link|link resume|retry #1|taints? kernel|out-of-tree|module verification|systemd-journald|ahci .*flags|megasas.*(?:cmd|firmware)|perf: interrupt took|scsi.*(?:asking for cache|caching mode)|process accounting|ASPM'
-  - because: the tools of the boot loader look at all disks, also at those that they do not know
+  - because: the GRUB tools scan all disks, including those with unsupported file systems
     program: [grub-probe, grub-mount, os-prober]
     match: 'unknown filesystem'
-  - because: modules that this kernel has built in, or no more
+  - because: the module is built into this kernel or is no longer shipped
     program: [systemd-modules-load]
     match: 'Failed to find module'
-  - because: the target does not tell which blocks are in use, which costs nothing
+  - because: the iSCSI target does not report which blocks are allocated, which is harmless
     match: 'GET_LBA_STATUS'
-  - because: it goes on trying
+  - because: the operation is being retried
     match: '(?i)retry #1\b|reconnecting|will retry|retrying'
-  - because: the line calls itself information
+  - because: the message is logged at the info or debug level
     match: '\[INFO\]|\blevel=info\b|\bINFO:|\b(?:info|debug):'
-  - because: a guest's agent did not answer, as it does in any guest that starts, stops or has none
+  - because: the guest agent does not respond while a guest is starting or stopping, or if it is not installed
     match: 'guest-ping|guest agent|guest-fsfreeze'
-  - because: one OSD of Ceph misses another; if enough of them do, its monitors say so
+  - because: the Ceph monitors mark an OSD as down if enough of its peers report it as failed
     match: 'osd\.\d+ reported failed by osd'
-  - because: the journal explains the line before
+  - because: the line is an explanation that journalctl adds to the preceding message
     match: '░'
 weighty: [kernel, pmxcfs, corosync, watchdog-mux, pve, vzdump, qm, kvm, lxc, lvm, dmeventd, multipathd, iscsi, smartd, zed, zfs, mdadm, systemd, ceph, mount,
   proxmox-backup]

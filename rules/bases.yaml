@@ -1,4 +1,5 @@
-# Configurations that examples of rules begin with: `base: NAME` in an example. Files of the example replace those of the same path.
+# Base configurations for rule examples. An example selects one with `base: NAME`.
+# A file in the example replaces the base file that has the same path.
 - name: three-nodes
   files:
     alpha/etc/pve/corosync.conf: |

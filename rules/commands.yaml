@@ -11,21 +11,21 @@ programs: >-
   true umount uname uniq update-initramfs uptime vgs vzdump wc xargs zfs zpool
 
 dangerous:  # These commands need a `caution` that explains the risk.
-  - {match: '\bpvecm\s+(expected|delnode|add|qdevice)\b', why: it changes the votes or the members of the cluster}
+  - {match: '\bpvecm\s+(expected|delnode|add|qdevice)\b', why: it changes the cluster votes or membership}
   - {match: '\brm\s', why: it deletes files}
   - {match: '\bdd\s', why: it overwrites its target}
   - {match: '\b(mkfs|wipefs|sgdisk|blkdiscard)', why: it destroys the data on the disk}
-  - {match: '\b(qm|pct)\s+(unlock|destroy|stop|rollback)\b', why: it acts on a guest that may be in use}
+  - {match: '\b(qm|pct)\s+(unlock|destroy|stop|rollback)\b', why: it affects a guest that may be in use}
   - {match: '\bha-manager\b.*\b(remove|disarm-ha)\b', why: HA no longer monitors the guest}
   - {match: '\b(zfs|zpool)\s+(destroy|rollback|clear|labelclear|remove|export)\b', why: data can be lost}
   - {match: '\b(lvremove|vgremove|pvremove|lvconvert\s+--repair)\b', why: data can be lost}
   - {match: '\bsystemctl\s+(stop|kill|restart|mask|disable)\s+\S*(corosync|pve-cluster|pve-ha-lrm|pve-ha-crm|watchdog)', why: it can fence the node on which it runs}
-  - {match: '\b(corosync-cfgtool\s+-[HkR]|pmxcfs\s+-l)', why: it acts on the whole cluster stack}
+  - {match: '\b(corosync-cfgtool\s+-[HkR]|pmxcfs\s+-l)', why: it affects the entire cluster stack}
   - {match: '/dev/watchdog|\bwdctl\b|nowayout', why: it can reset the node}
   - {match: '\b(reboot|poweroff|shutdown)\b|sysrq', why: it takes the node down}
-  - {match: '\bzfs\s+(rename|receive|recv)\b|\bzpool\s+(replace|offline|detach)\b', why: on the wrong node or disk it destroys the only good copy}
+  - {match: '\bzfs\s+(rename|receive|recv)\b|\bzpool\s+(replace|offline|detach)\b', why: it can destroy the only intact data if it is run on the wrong node or disk}
   - {match: '\bumount\b(?!\s+/run/)', why: pending writes can be lost}
-  - {match: '\b(full-upgrade|dist-upgrade|autoremove)\b|\bdpkg\s+--configure\b', why: it restarts the cluster's services or removes packages}
+  - {match: '\b(full-upgrade|dist-upgrade|autoremove)\b|\bdpkg\s+--configure\b', why: it restarts cluster services or removes packages}
   - {match: '--vacuum', why: it deletes the logs of the incident}
   - {match: '>\s*/(etc|sys|proc)/', why: it overwrites a setting}
   - {match: '\bethtool\s+-[KGLCs]\b|\bip\s+link\s+set\b|\bif(up|down|reload)\b', why: the connection may drop}
@@ -40,20 +40,20 @@ dangerous:  # These commands need a `caution` that explains the risk.
 refused:
   - name: example
     match: '\b192\.0\.2\.|\b198\.51\.100\.|\b203\.0\.113\.|\b2001:db8:|\beno1\b|\beth0\b|\bNODE\b|''\.\.\.''|<[A-Za-z][^<>|]*>'
-    why: 'it contains an example name: use a placeholder, or omit the command and describe the step'
+    why: 'it contains an example name. Use a placeholder, or omit the command and describe the step'
   - name: time
     match: '--since[ =][''"]?-|--until[ =][''"]?-|\B-b ?-\d|\bjournalctl\b[^|;&]* -k\b|\bjournalctl\b[^|;&]*--dmesg|\$\(date\b'
-    why: 'it does not cover the time of the incident: use --since and --until with placeholders, and _TRANSPORT=kernel for the kernel'
+    why: 'it does not cover the time of the incident. Use --since and --until with placeholders, and _TRANSPORT=kernel for kernel messages'
   - name: hang
     match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
-    why: 'it can hang indefinitely on an unreachable storage: prefix it with `timeout -k 5 20`'
+    why: 'it can hang indefinitely on an unreachable storage. Prefix it with `timeout -k 5 20`'
     steps: [look]
     in_quotes: false
   - name: aside
     match: '\b(?:vm|subvol|base)-[^\s/-]+-(?:disk|state)-?[^\s/-]*-(?:old|bak|backup|save)\w*|-disk-\d+-\w+|\.volume\}-\w+'
-    why: 'Proxmox VE treats a name that begins like a guest disk as one and may destroy it: prefix the name with `old-`'
+    why: 'Proxmox VE treats any volume whose name begins like a guest disk name as a guest disk and may destroy it. Prefix the name with `old-`'
   - name: sequence
     match: ';'
-    why: 'the second step must not run if the first fails: use `&&`'
+    why: 'the second step must not run if the first fails. Use `&&` instead'
     steps: [press]
     in_quotes: false

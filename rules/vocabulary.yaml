@@ -1,17 +1,17 @@
-# All words that rules may use.
+# This file defines the classes, causes, files and states that rules may refer to.
 
-classes: [  # of findings
+classes: [  # The classes of findings.
   fencing, unclean_boot, planned_shutdown, quorum_loss, network_failure, node_lost, service_failure, storage_failure, stuck_lock,
   replication_failure, replication_divergence, ha_replication_mismatch, ha_failure, kernel_crash, hardware_error, resource_exhaustion,
   clock_jump, task_failure, misconfiguration, near_miss, evidence_gap,
 ]
 
-causes: [  # of findings, and of the answers to questions
+causes: [  # The causes of findings, which are also used in the answers to questions.
   network, storage_stall, starved_host, kernel_panic, hardware, power_loss, reset_button_or_bmc, hypervisor_reset, thermal, out_of_memory,
   daemon_crash, clock_step, operator, planned, configuration, node_removed, others_down, disk_full, server_off, fencing, unknown,
 ]
 
-files:  # by the kind of dump, or the section of settings, that is read from them
+files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.
   totem: corosync.conf
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest
@@ -41,11 +41,13 @@ files:  # by the kind of dump, or the section of settings, that is read from the
   dpkg_log: dpkg.log
   interface_counters: 'output of `ip -s link`'
 
-# Spans that the program reconstructs from many lines. Rules ask for them as `state: node.inquorate`, and may ask for their `fields` or show them.
-# The trackers in pveforensics/history make them. In those of `config` is `what` it is and whether it is `present` (yes or unknown, then with the `why`).
+# States are time spans that are reconstructed from multiple log lines by the trackers in pveforensics/history.
+# A rule refers to a state as `state: node.inquorate` and can test or display its `fields`.
+# In a `config` state, `what` names the condition and `present` is yes or unknown. If it is unknown, `why` gives the reason.
 #
-# seen_by: any    one node's log is enough to show it; else only the node's own does
-# shown_by        the `files` that show a state of the configuration: its absence is known if one of them is in the bundle, whatever the logs cover
+# seen_by: any    The log of any node can show the state. By default, only the log of the affected node can.
+# shown_by        Lists the `files` that show a configuration state. If the bundle contains one of them,
+#                 the absence of the state can be confirmed regardless of the period that the logs cover.
 states:
   node:
     running: {fields: boot_id kernel}

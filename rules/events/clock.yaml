@@ -1,7 +1,7 @@
-# What chrony, ntpd, systemd-timesyncd and the kernel say of the clock, for Proxmox VE 5 to 9.
+# Messages about the system clock from chrony, systemd-timesyncd and the kernel in Proxmox VE 5 to 9.
 - id: chrony.step
   kind: clock_stepped
-  says: The time service set the clock by a jump.
+  says: The chrony service stepped the system clock instead of adjusting it gradually.
   program: [chronyd]
   match: 'System clock was stepped by (?P<seconds>-?[\d.]+) seconds'
   versions: PVE 7+ (chrony default)
@@ -16,7 +16,7 @@
 - id: chrony.wrong
   kind: clock_wrong
   timeline: true
-  says: The time service found the clock to be wrong.
+  says: The chrony service detected a large offset between the system clock and its time source.
   program: [chronyd]
   match: 'System clock wrong by (?P<seconds>-?[\d.]+) seconds(?P<adj>, adjustment started)?'
   versions: PVE 7+
@@ -30,10 +30,10 @@
     - 'Mar 14 02:21:41 alpha chronyd[1102]: System clock was stepped by 3601.482913 seconds'
 - id: timesyncd.sync
   kind: clock_synchronized
-  says: The time service reached its server and set or confirmed the clock.
+  says: The systemd-timesyncd service reached its NTP server and set or confirmed the system time.
   program: [systemd-timesyncd]
   match: '(?P<what>Initial clock synchronization to|Initial synchronization to time server|Contacted time server|Synchronized to time server(?: for the first time)?) (?P<rest>.+)\.'
-  versions: 'PVE 5-6 default daemon: Synchronized (<= v241), Initial synchronization (v247), Contacted + Initial clock synchronization (v252+)'
+  versions: default daemon on PVE 5-6; "Synchronized" up to v241, "Initial synchronization" in v247, "Contacted" and "Initial clock synchronization" since v252
   source: 'systemd/systemd-stable:src/timesync/timesyncd-manager.c'
   severity: info
   samples:
@@ -45,7 +45,7 @@
     - 'Mar  4 02:14:31 alpha systemd-timesyncd[640]: System clock time unset or jumped backwards, restoring from recorded timestamp: Mon 2024-03-04 02:10:00 CET'
 - id: chrony-jump
   kind: time.jump_detected
-  says: The time service found that the clock jumped or that the host was frozen.
+  says: The chrony service detected an unexpected time jump. Either the clock was changed or the host was paused.
   program: [chronyd]
   match: '(?P<direction>Forward|Backward) time jump detected!'
   versions: chrony 3.x-4.x
@@ -59,7 +59,7 @@
     - 'Mar  4 02:14:31 alpha pve-firewall[1430]: firewall update time (11.402 seconds)'
 - id: chrony-nosource
   kind: time.unsynchronised
-  says: The time service has no usable server, often because the network is gone.
+  says: The chrony service has no usable time source, often because the network is down.
   program: [chronyd]
   match: 'Can''t synchronise: (?P<reason>.+)'
   versions: chrony 2.x-4.x
@@ -74,7 +74,7 @@
 - id: chrony-source
   kind: time.source
   timeline: true
-  says: The time service changed its server.
+  says: The chrony service selected a time source, or the state of a source changed.
   program: [chronyd]
   match: '(?:Selected source (?P<source>\S+)|Detected falseticker (?P<false>\S+)|Source (?P<source2>\S+) (?P<state>offline|online|replaced with \S+))'
   storm: true
@@ -89,7 +89,7 @@
     - 'Mar  4 02:14:31 alpha systemd-timesyncd[640]: Timed out waiting for reply from 192.0.2.123:123 (2.debian.pool.ntp.org).'
 - id: timesyncd-timeout
   kind: time.unsynchronised
-  says: The time service got no answer from its server.
+  says: A request from systemd-timesyncd to its NTP server timed out.
   program: [systemd-timesyncd]
   match: 'Timed out waiting for reply from (?P<server>\S+) \((?P<name>[^)]*)\)'
   versions: Debian 9-13
@@ -104,7 +104,7 @@
     - 'Mar  4 02:14:31 alpha chronyd[701]: Selected source 192.0.2.123 (0.pool.example.net)'
 - id: timesyncd-restore
   kind: time.stepped
-  says: The hardware clock was wrong at boot and the last known time was taken instead.
+  says: The clock was unset or too far in the past at boot, so systemd-timesyncd restored the last recorded time.
   program: [systemd-timesyncd]
   match: 'System clock time unset or jumped backwards, restor(?:ing|ed) from recorded timestamp: (?P<time>.+)'
   versions: Debian 9-13
@@ -119,7 +119,7 @@
 - id: rsyslog-drop
   kind: logloss.rate_limited
   timeline: true
-  says: The system logger dropped messages of a program that logged too much.
+  says: The rsyslog service dropped messages because a process exceeded the rate limit.
   program: [rsyslogd]
   match: '(?:begin to drop messages due to rate-limiting|(?P<count>\d+) messages lost due to rate-limiting)'
   versions: rsyslog 7-8
@@ -133,7 +133,7 @@
 - id: rtc-read
   kind: time.rtc_read
   timeline: true
-  says: The kernel set its clock by the hardware clock, which keeps UTC; the line states the moment.
+  says: The kernel set the system clock from the hardware clock (RTC). The message contains the time in UTC.
   program: [kernel]
   match: 'rtc[\w-]* [\w:.-]+: setting system clock to \d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d UTC \((?P<epoch>\d{1,10})\)'
   versions: Linux 2.6-6.x

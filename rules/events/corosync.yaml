@@ -1,10 +1,10 @@
-# What corosync and corosync-qdevice say, for Proxmox VE 5 to 9.
+# Messages from corosync, corosync-qdevice and corosync-qnetd in Proxmox VE 5 to 9.
 - id: totem.token_warning
   kind: totem_token_warning
-  says: Corosync has waited for three quarters of its token timeout without seeing the token, an early sign of network or scheduling trouble.
+  says: Corosync has not received the token for three quarters of the token timeout. This is an early sign of network problems or scheduling delays.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?Token has not been received in (?P<ms>\d+) ms'
-  versions: 'corosync >= 3.0.0 (PVE 6+); 3.0-3.1.x end with a trailing blank'
+  versions: corosync >= 3.0.0 (PVE 6+); 3.0-3.1.x append a trailing space
   source: 'corosync/corosync:exec/totemsrp.c (timer_function_orf_token_warning)'
   severity: notice
   samples:
@@ -15,7 +15,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Automatically recovered ring 1'
 - id: totem.token_lost_v3
   kind: totem_token_lost
-  says: 'Corosync''s token timed out, so some node (possibly this one) stopped passing it and a new membership is being formed.'
+  says: The corosync token timed out because a node, possibly this one, stopped passing it. Corosync is forming a new membership.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?A processor failed, forming new configuration: token(?: timed out \((?P<token_ms>\d+)ms\), waiting (?P<consensus_ms>\d+)ms)?'
   versions: 'corosync >= 3.1.0'
@@ -32,7 +32,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] A processor failed, forming new configuration.'
 - id: totem.token_lost_v2
   kind: totem_token_lost
-  says: 'Corosync''s token timed out, so some node (possibly this one) stopped passing it and a new membership is being formed.'
+  says: The corosync token timed out because a node, possibly this one, stopped passing it. Corosync is forming a new membership.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?A processor failed[ ,\w]*\.? *$'
   versions: corosync 2.x - 3.0.x (PVE 5, early PVE 6)
@@ -47,7 +47,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus.'
 - id: totem.membership_v3
   kind: totem_membership_changed
-  says: 'Corosync formed a new membership; the ring id is the same on every member.'
+  says: Corosync formed a new membership. The ring ID is the same on every member.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?A new membership \((?P<ring_rep>[0-9a-f]+)\.(?P<ring_seq>[0-9a-f]+)\) was formed\. Members(?: joined: (?P<joined>\d+(?: \d+)*))?(?: left: (?P<left>\d+(?: \d+)*))?'
   versions: 'corosync >= 3.0.3'
@@ -73,7 +73,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] A new membership (1:419) was formed. Members joined: 3'
 - id: totem.membership_v30
   kind: totem_membership_changed
-  says: 'Corosync formed a new membership; the ring id is the same on every member.'
+  says: Corosync formed a new membership. The ring ID is the same on every member.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?A new membership \((?P<ring_rep>\d+):(?P<ring_seq>\d+)\) was formed\. Members(?: joined: (?P<joined>\d+(?: \d+)*))?(?: left: (?P<left>\d+(?: \d+)*))?'
   versions: corosync 3.0.0 - 3.0.2 (PVE 6.0)
@@ -89,7 +89,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] A new membership (1.1a3) was formed. Members left: 3'
 - id: totem.membership_v2
   kind: totem_membership_changed
-  says: 'Corosync formed a new membership; the ring id is the same on every member.'
+  says: Corosync formed a new membership. The ring ID is the same on every member.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?A new membership \((?P<ring_rep>(?:\d{1,3}\.){3}\d{1,3}|[0-9a-f:]*:[0-9a-f]*):(?P<ring_seq>\d+)\) was formed\. Members(?: joined: (?P<joined>\d+(?: \d+)*))?(?: left: (?P<left>\d+(?: \d+)*))?'
   versions: corosync 2.x (PVE 4-5)
@@ -105,7 +105,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] A new membership (1.1a3) was formed. Members left: 3'
 - id: totem.leave_not_received
   kind: totem_leave_not_received
-  says: The listed nodes went away without announcing it, as in a crash, a reset, a power loss or a lost connection.
+  says: The listed nodes left the cluster without sending a leave message. Typical causes are a crash, a reset, a power loss or a network failure.
   program: [corosync]
   match: '\[TOTEM *\] (?:\w+ )?Failed to receive the leave(?: message\. failed: (?P<failed>\d+(?: \d+)*))?'
   versions: corosync 2.x - 3.x
@@ -124,7 +124,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Received memb_join message is too short...  ignoring.'
 - id: totem.retransmit
   kind: totem_retransmit
-  says: 'Corosync missed messages and asks for them again; many of these lines mean loss, a wrong MTU or overload.'
+  says: Corosync requested the retransmission of missing messages. Frequent retransmits indicate packet loss, an MTU mismatch or overload.
   program: [corosync]
   everyday: true
   match: '\[TOTEM *\] (?:orf_token_rtr )?Retransmit List: (?P<seqs>[0-9a-f]+(?: [0-9a-f]+)*)'
@@ -140,7 +140,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Digest does not match'
 - id: totem.failed_to_receive
   kind: totem_failed_to_receive
-  says: This node got the token but no payload for thousands of rotations and therefore puts itself out of the ring.
+  says: This node received the token but no messages for thousands of token rotations, so it left the ring.
   program: [corosync]
   match: '\[TOTEM *\] FAILED TO RECEIVE'
   versions: 'corosync 2.x - 3.x; threshold totem.fail_recv_const = 2500 token rotations'
@@ -153,7 +153,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Digest does not match'
 - id: totem.process_pause
   kind: totem_process_pause
-  says: The corosync process itself did not run for a while, so the host was starved or paused rather than the network broken.
+  says: The corosync process did not run for the reported time. This indicates an overloaded or paused host rather than a network failure.
   program: [corosync]
   match: '\[TOTEM *\] Process pause detected for (?P<ms>\d+) ms, flushing membership messages\.'
   versions: corosync 2.x - 3.x
@@ -168,7 +168,7 @@
 - id: totem.discard_join
   kind: totem_flush_discard
   timeline: true
-  says: Corosync threw away a membership message while it recovered from a pause.
+  says: Corosync discarded a join or leave message while it was flushing its receive queue.
   program: [corosync]
   match: '\[TOTEM *\] Discarding (?P<kind>JOIN|LEAVE) message during flush, nodeid=(?P<nodeid>\d+)'
   storm: true
@@ -184,7 +184,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Digest does not match'
 - id: totem.cannot_form
   kind: totem_cannot_form_cluster
-  says: Corosync cannot form a ring at all, usually because traffic is blocked, one-way or wrongly keyed.
+  says: Corosync cannot form a cluster. Common causes are a firewall that blocks its traffic, one-way connectivity or mismatched authentication keys.
   program: [corosync]
   match: '\[MAIN *\] Totem is unable to form a cluster because of an operating system or network fault(?: \(reason: (?P<reason>[^)]+)\))?\. The most common cause'
   storm: true
@@ -200,11 +200,11 @@
 - id: totem.bad_message
   kind: totem_message_malformed
   timeline: true
-  says: Corosync dropped a malformed packet, which points at mixed versions, a wrong key or foreign traffic.
+  says: Corosync dropped a malformed packet. Possible causes are incompatible versions, a wrong authentication key or unrelated traffic on its port.
   program: [corosync]
   match: '\[TOTEM *\] Received (?P<kind>orf_token|mcast|memb_merge_detect|memb_join|memb_commit_token|token_hold_cancel) message (?:is too (?P<what>short|long)|rtr_entries is corrupted|list_entries exceeds the maximum allowed value)\.\.\.  ?ignoring\.'
   storm: true
-  versions: 'corosync >= 2.4.4 / 3.x; list_entries text from 3.1.10-pve2'
+  versions: corosync >= 2.4.4 / 3.x; the list_entries message since 3.1.10-pve2
   source: 'corosync/corosync:exec/totemsrp.c (check_*_sanity)'
   severity: warning
   samples:
@@ -216,10 +216,10 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Received message has invalid digest... ignoring.'
 - id: totem.transport_init
   kind: corosync_transport_initialized
-  says: Corosync is starting and sets up its transport.
+  says: Corosync is initializing its network transport during startup.
   program: [corosync]
   match: '\[TOTEM *\] Initializing transport \((?P<transport>[^)]+)\)\.'
-  versions: 'names: ''Kronosnet'' (default 3.x), ''UDP/IP Multicast'' (default 2.x), ''UDP/IP Unicast'''
+  versions: the transport is "Kronosnet" (default in 3.x), "UDP/IP Multicast" (default in 2.x) or "UDP/IP Unicast"
   source: 'corosync/corosync:exec/totemnet.c (totemnet_instance_initialize)'
   severity: notice
   samples:
@@ -230,7 +230,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] Digest does not match'
 - id: totem.link_configured
   kind: knet_link_configured
-  says: Corosync set up one of its links with this local address.
+  says: Corosync configured a link with the reported local address.
   program: [corosync]
   match: '\[TOTEM *\] Configured link number (?P<link>\d+): local addr: (?P<addr>\S+), port=(?P<port>\d+)'
   versions: 'corosync >= 3.0.4'
@@ -246,7 +246,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] The network interface [192.0.2.11] is now up.'
 - id: totem.netif_down_v2
   kind: network_interface_down
-  says: The interface that corosync is bound to lost its address.
+  says: The network interface that corosync is bound to went down or lost its address.
   program: [corosync]
   match: '\[TOTEM *\] The network interface is down\.'
   versions: corosync 2.x and udp/udpu transports
@@ -260,7 +260,7 @@
 - id: totem.netif_up_v2
   kind: network_interface_up
   timeline: true
-  says: The interface that corosync is bound to is usable.
+  says: The network interface that corosync is bound to is up.
   program: [corosync]
   match: '\[TOTEM *\] The network interface \[(?P<addr>[^\]]+)\] is now up\.'
   versions: corosync 2.x and udp/udpu transports
@@ -274,7 +274,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] The network interface is down.'
 - id: totem.ring_faulty
   kind: ring_faulty
-  says: Corosync declared one of its redundant rings broken.
+  says: Corosync marked one of its redundant rings as faulty.
   program: [corosync]
   match: '\[TOTEM *\] Marking (?:seqid \d+ )?ringid (?P<ring>\d+) interface (?P<addr>\S+) FAULTY'
   versions: corosync 2.x RRP only
@@ -290,7 +290,7 @@
 - id: totem.ring_recovered
   kind: ring_recovered
   timeline: true
-  says: A redundant ring of corosync is usable again.
+  says: A redundant corosync ring has recovered.
   program: [corosync]
   match: '\[TOTEM *\] Automatically recovered ring (?P<ring>\d+)'
   versions: corosync 2.x RRP only
@@ -304,7 +304,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Token has not been received in 2737 ms'
 - id: totem.invalid_digest_udp
   kind: corosync_auth_failure
-  says: Corosync received a packet signed with another key.
+  says: Corosync received a packet that failed authentication, usually because the sender uses a different key.
   program: [corosync]
   match: '\[TOTEM *\] Received message has invalid digest\.\.\. ignoring\.'
   storm: true
@@ -318,7 +318,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Received memb_join message is too short...  ignoring.'
 - id: totem.digest_v2
   kind: corosync_auth_failure
-  says: The signature of a packet that corosync received does not match its key.
+  says: Corosync received a packet that failed authentication, usually because the sender uses a different key.
   program: [corosync]
   match: '\[TOTEM *\] Digest does not match'
   storm: true
@@ -332,7 +332,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Initializing transport (Kronosnet).'
 - id: knet.link_down
   kind: knet_link_down
-  says: This node no longer gets answers from a peer on one link.
+  says: A corosync link to a peer went down because the peer stopped responding on it.
   program: [corosync]
   match: '\[KNET *\] link: host: (?P<node>\d+) link: (?P<link>\d+) is down'
   versions: libknet 1.x (corosync 3, PVE 6+)
@@ -347,10 +347,10 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: host: 3 link: 0 is up'
 - id: knet.link_up
   kind: knet_link_up
-  says: This node gets answers from a peer on one link again.
+  says: A corosync link to a peer came up.
   program: [corosync]
   match: '\[KNET *\] (?:rx|link): host: (?P<node>\d+) link: (?P<link>\d+) is up'
-  versions: 'libknet 1.x; knet_pong_count (default 2 in corosync) pongs needed'
+  versions: libknet 1.x; logged after knet_pong_count replies (default 2 in corosync)
   source: 'kronosnet/kronosnet:libknet/threads_rx.c (process_pong)'
   severity: info
   samples:
@@ -366,7 +366,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down'
 - id: knet.no_active_links
   kind: knet_no_active_links
-  says: All links from this node to a peer are unusable, or not yet up right after a start.
+  says: This node has no active corosync link to a peer. This is normal immediately after corosync starts.
   program: [corosync]
   match: '\[KNET *\] host: host: (?P<node>\d+) has no active links'
   versions: libknet 1.x
@@ -380,7 +380,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 3 has 2 active links'
 - id: knet.active_links
   kind: knet_active_links
-  says: The number of usable links to a peer changed.
+  says: The number of active corosync links to a peer changed.
   program: [corosync]
   match: '\[KNET *\] host: host: (?P<node>\d+) has (?P<n>\d+) active links'
   versions: info since libknet 1.6-1.8 (debug before), link_mode active
@@ -395,7 +395,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 3 has no active links'
 - id: knet.best_link
   kind: knet_best_link
-  says: Corosync chose the link that it uses for a peer.
+  says: Corosync selected the link to use for traffic to a peer.
   program: [corosync]
   match: '\[KNET *\] host: host: (?P<node>\d+) \(passive\) best link: (?P<link>\d+) \(pri: (?P<prio>\d+)\)'
   versions: info since libknet 1.6-1.8 (debug before), link_mode passive (the PVE default)
@@ -411,7 +411,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 3 has 2 active links'
 - id: knet.pmtud_link
   kind: knet_pmtud_link_change
-  says: The packet size that fits through a link to a peer changed.
+  says: The path MTU of a corosync link to a peer changed.
   program: [corosync]
   storm: true
   everyday: true
@@ -431,7 +431,7 @@
 - id: knet.pmtud_global
   kind: knet_mtu_changed
   timeline: true
-  says: The packet size that fits through all links changed.
+  says: The data MTU that corosync uses across all links changed.
   program: [corosync]
   match: '\[KNET *\] pmtud: Global data MTU changed to: (?P<mtu>\d+)'
   versions: libknet 1.x
@@ -446,7 +446,7 @@
 - id: knet.mtu_reset
   kind: knet_mtu_reset
   timeline: true
-  says: The packet size of a link starts anew because a peer appeared on it.
+  says: Corosync reset the MTU of a link because a peer joined on that link.
   program: [corosync]
   match: '\[KNET *\] link: Resetting MTU for link (?P<link>\d+) because host (?P<node>\d+) joined'
   storm: true
@@ -462,7 +462,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down'
 - id: knet.mtu_misconfig
   kind: knet_mtu_misconfigured
-  says: 'The node''s interface allows larger packets than the path to the peer lets through.'
+  says: The MTU of the local interface is larger than the network path to the peer supports.
   program: [corosync]
   match: '\[KNET *\] pmtud: possible MTU misconfiguration detected\. kernel is reporting MTU: (?P<kernel_mtu>\d+) bytes for host (?P<node>\d+) link (?P<link>\d+)'
   versions: libknet 1.x
@@ -478,7 +478,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] pmtud: PMTUD link change for host: 3 link: 0 from 469 to 1397'
 - id: knet.pmtud_abort
   kind: knet_pmtud_aborted
-  says: Corosync could not find out which packet size fits, because of loss or a changing MTU.
+  says: Corosync aborted path MTU discovery after too many attempts. Possible causes are packet loss or an MTU change during discovery.
   program: [corosync]
   match: '\[KNET *\] pmtud: Aborting PMTUD process: Too many attempts'
   storm: true
@@ -492,7 +492,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] pmtud: Global data MTU changed to: 1397'
 - id: knet.digest
   kind: corosync_auth_failure
-  says: A packet from a peer is signed with another cluster key.
+  says: Corosync received a packet that failed authentication, usually because the sender uses a different key.
   program: [corosync]
   match: '\[KNET *\] (?P<mod>nsscrypto|opensslcrypto|gcryptcrypto): Digest does not match'
   storm: true
@@ -507,7 +507,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [WD    ] Watchdog not enabled by configuration'
 - id: knet.decrypt
   kind: corosync_auth_failure
-  says: 'A packet from a peer could not be decrypted with this node''s cluster key.'
+  says: Corosync could not decrypt a packet from a peer with the authentication key of this node.
   program: [corosync]
   match: '\[KNET *\] rx: Unable to decrypt packet from (?P<peer>[^ !]+)(?: \(size (?P<size>\d+)\))?!'
   versions: 'libknet >= 1.23'
@@ -523,7 +523,7 @@
 - id: knet.rejected
   kind: knet_packet_rejected
   timeline: true
-  says: Corosync refused traffic from an address that is not in its node list.
+  says: Corosync rejected a packet from an address that is not in its node list.
   program: [corosync]
   match: '\[KNET *\] rx: Packet rejected from (?P<ip>\S+?):(?P<port>\d+)'
   versions: 'libknet >= 1.10 with access lists (corosync block_unlisted_ips, default on in 3.1)'
@@ -539,7 +539,7 @@
 - id: knet.not_reachable_yet
   kind: knet_source_not_reachable
   timeline: true
-  says: A packet came from a host that corosync does not hold to be reachable yet.
+  says: Corosync received a packet from a node that it has not yet marked as reachable.
   program: [corosync]
   match: '\[KNET *\] rx: Source host (?P<node>\d+) not reachable yet'
   storm: true
@@ -554,7 +554,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: host: 3 link: 0 is up'
 - id: quorum.gained
   kind: corosync_quorum_gained
-  says: This node became part of a quorate partition.
+  says: This node is now part of a quorate partition.
   program: [corosync]
   match: '\[QUORUM\] This node is within the pri.*'
   versions: '2.x - 3.x'
@@ -567,7 +567,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.'
 - id: quorum.lost
   kind: corosync_quorum_lost
-  says: 'This node''s partition lost quorum.'
+  says: This node is in a partition that does not have quorum.
   program: [corosync]
   match: '\[QUORUM\] This node is within the non.*'
   versions: '2.x - 3.x'
@@ -582,7 +582,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.'
 - id: quorum.members
   kind: corosync_members
-  says: 'The nodes that corosync''s quorum service counts as members now.'
+  says: Corosync listed the current cluster members by node ID.
   program: [corosync]
   match: '\[QUORUM\] Members\[(?P<n>\d+)\]:(?: (?P<ids>\d+(?: \d+)*))? *(?P<more>\\)?$'
   versions: '2.x - 3.x'
@@ -605,7 +605,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Sync members[2]: 1 2'
 - id: quorum.sync_members
   kind: corosync_sync_members
-  says: The nodes that take part in the new membership.
+  says: Corosync listed the nodes in the new membership.
   program: [corosync]
   match: '\[QUORUM\] Sync members\[(?P<n>\d+)\]:(?: (?P<ids>\d+(?: \d+)*))? *(?P<more>\\)?$'
   versions: 'corosync >= 3.1.0'
@@ -620,7 +620,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Members[2]: 1 2'
 - id: quorum.sync_joined
   kind: corosync_sync_joined
-  says: The nodes that are new in the membership.
+  says: Corosync listed the nodes that joined the membership.
   program: [corosync]
   match: '\[QUORUM\] Sync joined\[(?P<n>\d+)\]:(?: (?P<ids>\d+(?: \d+)*))? *(?P<more>\\)?$'
   versions: 'corosync >= 3.1.0'
@@ -635,7 +635,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Sync left[1]: 3'
 - id: quorum.sync_left
   kind: corosync_sync_left
-  says: The nodes that are gone from the membership.
+  says: Corosync listed the nodes that left the membership.
   program: [corosync]
   match: '\[QUORUM\] Sync left\[(?P<n>\d+)\]:(?: (?P<ids>\d+(?: \d+)*))? *(?P<more>\\)?$'
   versions: 'corosync >= 3.1.0'
@@ -650,7 +650,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Sync joined[1]: 3'
 - id: quorum.provider
   kind: corosync_quorum_provider
-  says: Corosync starts and names its quorum provider.
+  says: Corosync reported its quorum provider during startup.
   program: [corosync]
   match: '\[QUORUM\] Using quorum provider (?P<name>\S+)'
   versions: '2.x - 3.x'
@@ -664,7 +664,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Quorum provider: corosync_votequorum failed to initialize.'
 - id: totem.address_kept
   kind: corosync_address_kept
-  says: The new configuration has another address for a link, which corosync takes only when it starts anew.
+  says: The new configuration changes the address of a link. Corosync keeps the old address until it is restarted.
   program: [corosync]
   match: '\[TOTEM *\] new config has different address for link (?P<link>\d+) \(addr changed from (?P<before>\S+) to (?P<after>[^\s)]+)\)'
   versions: '3.x'
@@ -677,7 +677,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Configured link number 0: local addr: 192.0.2.12, port=5405'
 - id: quorum.provider_failed
   kind: corosync_config_error
-  says: The quorum provider could not start, so corosync will exit.
+  says: The quorum provider failed to initialize, so corosync will exit.
   program: [corosync]
   match: '\[QUORUM\] Quorum provider: (?P<name>\S+) failed to initialize\.'
   versions: '2.x - 3.x'
@@ -691,7 +691,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QUORUM] Using quorum provider corosync_votequorum'
 - id: voteq.wait_for_all
   kind: quorum_wait_for_all
-  says: After a cold start corosync gives no quorum until every node has been seen once.
+  says: Corosync is waiting for all cluster members. With `wait_for_all` enabled, the cluster becomes quorate after a cold start only once all nodes are online.
   program: [corosync]
   match: '\[VOTEQ *\] Waiting for all cluster members\. Current votes: (?P<votes>\d+) expected_votes: (?P<expected>\d+)'
   versions: '2.x - 3.x with wait_for_all (implied by two_node)'
@@ -706,7 +706,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Process pause detected for 5120 ms, flushing membership messages.'
 - id: voteq.two_node_qdevice
   kind: corosync_config_error
-  says: The quorum section of corosync.conf contradicts itself.
+  says: The quorum settings in corosync.conf are invalid or conflict with each other.
   program: [corosync]
   match: '\[VOTEQ *\] configuration error: (?P<error>.+)'
   versions: '2.x - 3.x'
@@ -721,7 +721,7 @@
 - id: voteq.qdevice_wait
   kind: qdevice_waiting
   timeline: true
-  says: Corosync holds its quorum decision until the quorum device has answered.
+  says: Corosync is waiting for the QDevice to respond before it determines quorum.
   program: [corosync]
   match: '\[VOTEQ *\] waiting for quorum device (?P<name>\S+) poll \(but maximum for (?P<ms>\d+) ms\)'
   versions: '2.x - 3.x'
@@ -736,7 +736,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [VOTEQ ] lost contact with quorum device Qdevice'
 - id: voteq.qdevice_lost
   kind: qdevice_lost
-  says: The quorum device did not answer in time, so this node loses its vote.
+  says: The QDevice did not respond in time, so this node no longer counts the QDevice vote.
   program: [corosync]
   match: '\[VOTEQ *\] lost contact with quorum device (?P<name>\S+)'
   versions: '2.x - 3.x'
@@ -750,7 +750,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 30000 ms)'
 - id: main.sched_miss_v304
   kind: corosync_sched_miss
-  says: The corosync process did not get the CPU in time, so the node itself was starved or paused.
+  says: The corosync process was not scheduled in time. This indicates that the node was overloaded or paused.
   program: [corosync]
   match: '\[MAIN *\] Corosync main process was not scheduled (?:\(@(?P<epoch_ms>\d+)\) )?for (?P<ms>[\d.]+) ms \(threshold is (?P<limit>[\d.]+) ms\)\. Consider token timeout increase\.'
   versions: '''(@epoch)'' since corosync 3.0.4'
@@ -798,7 +798,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up'
 - id: main.features
   kind: corosync_features
-  says: Corosync lists its built-in features while it starts.
+  says: Corosync listed its built-in features during startup.
   program: [corosync]
   match: '\[MAIN *\] Corosync built-in features:(?P<features>.*)'
   versions: all
@@ -813,7 +813,7 @@
 - id: main.sync_done
   kind: corosync_sync_completed
   timeline: true
-  says: Corosync finished the change of membership and serves its clients again.
+  says: Corosync completed synchronization after a membership change and is ready to provide service.
   program: [corosync]
   match: '\[MAIN *\] Completed service synchronization, ready to provide service\.'
   versions: all
@@ -826,7 +826,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [MAIN  ] Corosync Cluster Engine (''2.4.4''): started and ready to provide service.'
 - id: main.signal
   kind: corosync_shutdown
-  says: Corosync was asked to stop by a signal, an orderly stop.
+  says: Corosync received a signal and is shutting down cleanly.
   program: [corosync]
   match: '\[MAIN *\] Node was shut down by a signal'
   versions: 'all; the normal stop path before corosync 3.1.1'
@@ -839,10 +839,10 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Node 3 was shut'
 - id: cfg.sysadmin
   kind: corosync_node_shutdown_announced
-  says: 'A node''s corosync announced that it stops on purpose.'
+  says: Corosync on the reported node announced a planned stop.
   program: [corosync]
   match: '\[CFG *\] Node (?P<node>\d+) was shut down by sysadmin'
-  versions: unit uses it since corosync 3.1.1 (PVE 6.3+ late, 7, 8, 9)
+  versions: logged at every service stop since corosync 3.1.1 (late PVE 6.3, PVE 7-9)
   source: 'corosync/corosync:exec/cfg.c (message_handler_req_exec_cfg_shutdown); corosync/corosync:init/systemd/corosync.service.in (ExecStop=corosync-cfgtool -H --force)'
   severity: notice
   samples:
@@ -853,7 +853,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Node was shut down by a signal'
 - id: cfg.killed
   kind: corosync_killed_by_peer
-  says: Another node told this corosync to exit, as when a node is removed from the cluster.
+  says: Another node instructed corosync on this node to exit. This happens, for example, when a node is removed from the cluster.
   program: [corosync]
   match: '\[CFG *\] Killed by node (?P<node>\d+) : (?P<reason>.*)'
   versions: all
@@ -868,7 +868,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [WD    ] Watchdog not enabled by configuration'
 - id: cfg.reload
   kind: corosync_config_reload
-  says: A new corosync.conf is being activated on all nodes.
+  says: A node requested that all nodes reload corosync.conf.
   program: [corosync]
   match: '\[CFG *\] Config reload requested by node (?P<node>\d+)'
   versions: all
@@ -882,10 +882,10 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Killed by node 1 : Killed by corosync-cfgtool'
 - id: cfg.reload_failed
   kind: corosync_config_error
-  says: Corosync refused to load its new configuration and keeps the old one.
+  says: Corosync could not load the new configuration and continues to use the previous one.
   program: [corosync]
   match: '\[CFG *\] (?:Unable to reload config file: (?P<error>.+)|(?:Cannot configure new interface definitions|Crypto configuration is not valid|Configuration is not valid): (?P<error2>.+))'
-  versions: corosync 2.x - 3.x (the last three texts since 3.1.0)
+  versions: corosync 2.x - 3.x (the last three messages since 3.1.0)
   source: 'corosync/corosync:exec/cfg.c'
   severity: err
   samples:
@@ -897,7 +897,7 @@
 - id: cfg.not_runtime
   kind: corosync_config_warning
   timeline: true
-  says: A changed key of corosync.conf takes effect only after a restart.
+  says: A modified setting in corosync.conf takes effect only after corosync is restarted.
   program: [corosync]
   match: '\[CFG *\] Modified entry ''(?P<key>[^'']+)'' in corosync\.conf cannot be changed at run-time'
   versions: all 3.x
@@ -911,7 +911,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Killed by node 1 : Killed by corosync-cfgtool'
 - id: cmap.version
   kind: corosync_config_version_mismatch
-  says: 'This node''s corosync.conf has another version than the cluster''s, so its corosync exits.'
+  says: Corosync is exiting because the version of corosync.conf on this node differs from the version in the cluster.
   program: [corosync]
   match: '(?:\[CMAP *\] )?Received config version \((?P<theirs>\d+)\) is different than my config version \((?P<mine>\d+)\)!'
   versions: all
@@ -926,7 +926,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Received memb_join message is too short...  ignoring.'
 - id: main.config_error
   kind: corosync_config_error
-  says: Corosync cannot read its configuration and refuses to start.
+  says: Corosync cannot start because its configuration is invalid.
   program: [corosync]
   match: '\[MAIN *\] (?:parse error in config: |parser error: )(?P<error>.+)'
   versions: all
@@ -940,10 +940,10 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] The network interface is down.'
 - id: main.already_running
   kind: corosync_already_running
-  says: A second corosync was started and gave up, since one runs already.
+  says: A second corosync instance exited because corosync was already running.
   program: [corosync]
   match: '\[MAIN *\] (?:Another Corosync instance is already running|Corosync Cluster Engine exiting with status 18 at )'
-  versions: corosync 2.4 on
+  versions: corosync 2.4 and later
   source: 'corosync/corosync:exec/main.c (corosync_flock), exec/util.h (COROSYNC_DONE_ALREADY_RUNNING)'
   severity: err
   samples:
@@ -955,7 +955,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting with status 8 at main.c:1439.'
 - id: main.fatal_exit
   kind: corosync_fatal_exit
-  says: Corosync exits because of an error.
+  says: Corosync exited with an error.
   program: [corosync]
   match: '\[MAIN *\] Corosync Cluster Engine exiting with status (?P<status>[2-9]|1[0-79]?|[2-9]\d) at (?P<file>\S+):(?P<line>\d+)\.'
   versions: all
@@ -972,7 +972,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting with status 0 at main.c:1920.'
 - id: main.exit_normal
   kind: corosync_stopped
-  says: Corosync ended in an orderly way.
+  says: Corosync exited cleanly.
   program: [corosync]
   match: '\[MAIN *\] Corosync Cluster Engine exiting (?:n.*|with status 0 at )'
   versions: all
@@ -987,7 +987,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up'
 - id: main.ringid_store
   kind: corosync_storage_failure
-  says: Corosync cannot write its ring id to disk, which ends it at the next change of membership.
+  says: Corosync could not write its ring ID to disk. This error is fatal, and corosync writes the ring ID at every membership change.
   program: [corosync]
   match: '\[MAIN *\] Couldn''t (?:store new ring id (?P<seq>[0-9a-f.]+) to stable storage|create ringid file ''[^'']+''|write ringid file ''[^'']+'')'
   versions: all
@@ -1002,7 +1002,7 @@
 - id: main.mlock_rr
   kind: corosync_realtime_unavailable
   timeline: true
-  says: Corosync runs without real-time priority or locked memory and is more sensitive to load.
+  says: Corosync is running without real-time priority or locked memory, which makes it more sensitive to high load.
   program: [corosync]
   match: '\[MAIN *\] Could not (?:set SCHED_RR at priority -?\d+|set priority -?\d+|lock memory of service to avoid page faults|increase RLIMIT_MEMLOCK)'
   versions: all
@@ -1015,7 +1015,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Completed service synchronization, ready to provide service.'
 - id: serv.loaded
   kind: corosync_service_loaded
-  says: Corosync loaded one of its services while starting.
+  says: Corosync loaded a service engine during startup.
   program: [corosync]
   match: '\[SERV *\] Service engine loaded: (?P<name>.+) \[(?P<id>\d+)\]'
   versions: all
@@ -1030,7 +1030,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [SERV  ] Service engine unloaded: corosync vote quorum service v1.0'
 - id: serv.unload_all
   kind: corosync_stopping
-  says: Corosync is stopping in an orderly way.
+  says: Corosync is unloading its service engines as part of a clean stop.
   program: [corosync]
   match: '\[SERV *\] Unloading all.*'
   versions: all
@@ -1044,7 +1044,7 @@
 - id: serv.unloaded
   kind: corosync_service_unloaded
   timeline: true
-  says: Corosync unloaded one of its services while stopping.
+  says: Corosync unloaded a service engine while stopping.
   program: [corosync]
   match: '\[SERV *\] Service engine unloaded: (?P<name>.+)'
   versions: all
@@ -1058,7 +1058,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [SERV  ] Service engine loaded: corosync vote quorum service v1.0 [5]'
 - id: serv.load_failed
   kind: corosync_config_error
-  says: A service of corosync could not be loaded, so corosync exits.
+  says: Corosync is exiting because a service engine failed to load.
   program: [corosync]
   match: '\[SERV *\] Service engine ''(?P<name>[^'']+)'' failed to load for reason ''(?P<reason>.+)'''
   versions: all
@@ -1073,7 +1073,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [VOTEQ ] configuration error: two_node and quorum device cannot be configured at the same time!'
 - id: qb.withdraw
   kind: corosync_stopping
-  says: Corosync closes its client sockets while stopping.
+  says: Corosync is closing its client sockets while stopping.
   program: [corosync]
   match: '\[QB *\] withdrawing server sockets'
   storm: true
@@ -1087,7 +1087,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [WD    ] NOT tickling the watchdog!'
 - id: qb.denied
   kind: corosync_ipc_denied
-  says: Corosync refused a client that lacks permission.
+  says: Corosync denied a connection from a local client that lacks the required permissions.
   program: [corosync]
   match: '\[MAIN *\] Denied connection attempt from (?P<uid>\d+):(?P<gid>\d+)'
   storm: true
@@ -1104,10 +1104,10 @@
 - id: cpg.downlist
   kind: corosync_cpg_downlist
   timeline: true
-  says: Corosync exchanged lists of lost nodes during a change of membership.
+  says: Corosync exchanged the lists of departed nodes during a membership change.
   program: [corosync]
   match: '\[CPG *\] downlist left_list: (?P<n>\d+) received(?: in state (?P<state>\d+))?'
-  versions: 'corosync 3.0.x at warning; ''in state'' variant 2.x; debug only since 3.0.4'
+  versions: warning level in early corosync 3.0.x, debug level since 3.0.4; the "in state" variant in 2.x
   source: 'corosync/corosync:exec/cpg.c (message_handler_req_exec_cpg_downlist)'
   severity: warning
   samples:
@@ -1118,7 +1118,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Token has not been received in 2737 ms'
 - id: wd.no_tickle
   kind: corosync_watchdog_stopped
-  says: 'Corosync''s own watchdog service stopped feeding its device.'
+  says: The watchdog service built into corosync stopped updating its watchdog device.
   program: [corosync]
   match: '\[WD *\] NOT tickling the watchdog!'
   versions: only when resources.watchdog_device is configured (not the PVE default)
@@ -1131,7 +1131,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [WD    ] Watchdog not enabled by configuration'
 - id: wd.disabled
   kind: corosync_watchdog_disabled
-  says: 'Corosync''s own watchdog service is off, as is normal on Proxmox VE.'
+  says: The watchdog service built into corosync is disabled, which is the default on Proxmox VE.
   program: [corosync]
   match: '\[WD *\] Watchdog (?:not enabled|disabled) by configuration'
   versions: '2.4+/3.x'
@@ -1144,7 +1144,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Killed by node 1 : Killed by corosync-cfgtool'
 - id: qdevice.echo_timeout
   kind: qdevice_server_timeout
-  says: 'The quorum device''s server stopped answering heartbeats.'
+  says: The QDevice server (corosync-qnetd) did not respond to a heartbeat in time.
   program: [corosync-qdevice]
   match: 'Server didn''t send echo reply message on time'
   storm: true
@@ -1158,7 +1158,7 @@
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Can''t dispatch votequorum messages'
 - id: qdevice.connect_timeout
   kind: qdevice_connect_failed
-  says: 'The connection to the quorum device''s server could not be opened in time.'
+  says: An attempt to connect to the QDevice server (corosync-qnetd) timed out.
   program: [corosync-qdevice]
   match: '^Connect timeout'
   storm: true
@@ -1172,7 +1172,7 @@
     - 'Mar  4 02:14:31 alpha pveproxy[1501]: 595 Connection timed out'
 - id: qdevice.cant_connect
   kind: qdevice_connect_failed
-  says: 'The connection to the quorum device''s server could not be opened.'
+  says: An attempt to connect to the QDevice server (corosync-qnetd) failed.
   program: [corosync-qdevice]
   match: 'Can''t connect to qnetd host\.? \((?P<code>-?\d+)\): (?P<text>.*)'
   storm: true
@@ -1188,7 +1188,7 @@
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Unhandled error when reading from server. Disconnecting from server'
 - id: qdevice.disconnected
   kind: qdevice_disconnected
-  says: 'The connection to the quorum device''s server was dropped.'
+  says: The connection to the QDevice server (corosync-qnetd) was closed after an error.
   program: [corosync-qdevice]
   match: '(?P<cause>Unhandled error when reading from server|Can''t store message(?: header)? from server|Received (?:unexpected|server error|init reply)[^.]*)\.? ?Disconnecting from server'
   storm: true
@@ -1203,7 +1203,7 @@
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Can''t connect to qnetd host (-5961): TCP connection reset by peer'
 - id: qdevice.cert
   kind: qdevice_tls_failure
-  says: 'The certificate of the quorum device''s server is not accepted.'
+  says: The certificate of the QDevice server (corosync-qnetd) has expired or could not be verified.
   program: [corosync-qdevice]
   match: 'Server certificate (?P<what>is expired|verification failure)'
   versions: all
@@ -1217,7 +1217,7 @@
     - 'Mar  4 02:14:31 alpha pveupdate[99121]: PVE certificate expires soon, renewing...'
 - id: qdevice.votequorum_gone
   kind: qdevice_corosync_lost
-  says: The quorum device daemon lost corosync and exits.
+  says: The QDevice daemon lost its connection to corosync and is exiting.
   program: [corosync-qdevice]
   match: 'Can''t dispatch (?P<what>cmap|votequorum) messages'
   versions: all
@@ -1231,7 +1231,7 @@
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Server didn''t send echo reply message on time'
 - id: qnetd.dpd
   kind: qnetd_client_timeout
-  says: The quorum server has not heard from this client and drops it.
+  says: The QDevice server (corosync-qnetd) disconnected a client that sent no messages within the timeout.
   program: [corosync-qnetd]
   match: 'Client (?P<client>\S+) doesn''t sent any message during (?P<ms>\d+)ms\. Disconnecting'
   storm: true
@@ -1247,7 +1247,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, still trying'
 - id: totem.bound_to_localhost
   kind: network_interface_down
-  says: Corosync lost the address of one of its links.
+  says: The address of a corosync link is no longer available, so corosync bound the link to localhost.
   program: [corosync]
   match: '\[TOTEM *\] One of your ip addresses are now bound to localhost'
   versions: '2.x - 3.x'
@@ -1260,7 +1260,7 @@
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] The network interface [192.0.2.11] is now up.'
 - id: knet.insane_packets
   kind: corosync_auth_failure
-  says: Corosync received very many packets that are damaged or made with another key.
+  says: Corosync received many packets that are corrupted or were created with a different authentication key.
   program: [corosync]
   match: '\[KNET *\] rx: This node has received more than \d+ packets that have failed basic sanity checks'
   versions: 'libknet >= 1.26'
@@ -1273,7 +1273,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up'
 - id: main.no_key
   kind: corosync_config_error
-  says: Corosync does not start, because the cluster's key is missing.
+  says: Corosync cannot start because its authentication key (/etc/corosync/authkey) is missing or unreadable.
   program: [corosync]
   match: '\[MAIN *\] Could not open /etc/corosync/authkey: (?P<error>.+)'
   versions: '2.x - 3.x'
@@ -1287,7 +1287,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up'
 - id: qb.no_space
   kind: host.disk_full
-  says: The file system in memory is full, so no program can talk to corosync.
+  says: The shared memory file system (/dev/shm) is full, so clients cannot connect to corosync.
   program: [corosync]
   match: '\[QB *\] couldn''t allocate file /dev/shm/.+: No space left on device'
   versions: 'libqb 1.x - 2.x'
@@ -1300,7 +1300,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [QB    ] server name: cpg'
 - id: knet.other_interface
   kind: knet_other_interface
-  says: A packet of the cluster came in on another interface than knet expects; in a full mesh that is as it should be.
+  says: Corosync received a packet on a different interface than expected. This is normal in a full mesh network.
   program: [corosync]
   match: '\[KNET *\] (?:udp: )?Received packet from (?P<from>\S+) to (?P<to>\S+) on i/f (?P<iface>\S+) when expected (?P<expected>\S+)'
   storm: true
@@ -1318,7 +1318,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down'
 - id: qb.no_file
   kind: corosync_storage_failure
-  says: Corosync could not make a file in memory through which programs talk to it.
+  says: Corosync could not create a shared memory file that it needs to communicate with a client.
   program: [corosync]
   match: '\[QB *\] (?:couldn''t (?:create file for mmap|truncate file)|request returned error) \((?P<path>/dev/shm/[^)]+)\)'
   versions: all
@@ -1332,7 +1332,7 @@
     - 'Mar 14 02:14:06 alpha corosync[1532]:   [QB    ] server name: cmap'
 - id: qdevice.not_configured
   kind: corosync_config_error
-  says: The quorum device is configured wrongly, so its daemon ends.
+  says: The QDevice daemon is exiting because its configuration is invalid or incomplete.
   program: [corosync-qdevice]
   match: '(?P<error>Can''t register votequorum device\. Error \S+|Qdevice net daemon address is not defined.*|Can''t read quorum\.device\.model.*)'
   versions: all
@@ -1346,7 +1346,7 @@
     - 'Mar 14 02:14:06 alpha corosync-qdevice[1655]: Server closed connection'
 - id: qnetd.not_running
   kind: qnetd_not_running
-  says: The server of the quorum device does not run on the host that was asked.
+  says: The QDevice server (corosync-qnetd) is not running on the host where the command was run.
   match: 'Can''t connect to (?P<server>qnetd) socket \(is QNetd running\?\)'
   versions: all
   source: 'corosync/corosync-qdevice:qdevices/corosync-qnetd-tool.c'

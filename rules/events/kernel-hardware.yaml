@@ -1,7 +1,7 @@
-# What the kernel says of buses, interrupts, passed devices, memory and processors that fail, for Proxmox VE 5 to 9.
+# Kernel messages about buses, interrupts, passthrough devices, memory and CPUs in Proxmox VE 5 to 9.
 - id: pcie-corrected
   kind: hardware.pcie_corrected
-  says: 'An error on the bus of a card was corrected; many of them mean a bad slot, riser or power saving.'
+  says: A PCIe error was corrected. Frequent corrected errors indicate a faulty slot or riser, or a problem with PCIe power management.
   program: [kernel]
   match: '(?P<port>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): (?:AER: (?:Multiple )?Correct(?:ed|able) error (?:message )?received(?: from)?:? (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7])|PCIe Bus Error: severity=Correct(?:ed|able))'
   storm: true
@@ -24,7 +24,7 @@
     - 'Mar  4 02:14:31 alpha kernel: pcieport 0000:00:1d.0: AER: enabled with IRQ 122'
 - id: pcie-uncorrected
   kind: hardware.pcie_error
-  says: 'An error on the bus of a card could not be corrected: the card may be down.'
+  says: An uncorrectable PCIe error occurred. The affected device may have stopped working.
   program: [kernel]
   match: '(?P<port>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): (?:AER: (?:Multiple )?Uncorrect(?:ed|able) \((?:Non-)?Fatal\) error (?:message )?received(?: from)?:? (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7])|PCIe Bus Error: severity=Uncorrect(?:ed|able)|AER: device recovery failed|DPC: containment event|pciehp: Slot\([\w-]+\): Link Down)'
   versions: all
@@ -49,7 +49,7 @@
     - 'Mar  4 02:14:31 alpha kernel: pcieport 0000:00:1d.0: AER: Corrected error received: 0000:04:00.0'
 - id: irq-nobody-cared
   kind: hardware.irq_disabled
-  says: 'Nothing answered an interrupt, so the kernel switched it off; the devices behind it work slowly or not at all.'
+  says: The kernel disabled an interrupt that no driver handled. Devices that use this interrupt may be slow or stop working.
   program: [kernel]
   match: '(?:irq (?P<irq>\d+): nobody cared|Disabling IRQ #(?P<irq2>\d+))'
   versions: all
@@ -66,7 +66,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ahci 0000:00:17.0: AHCI 0001.0301 32 slots 6 ports 6 Gbps 0x3f impl SATA mode'
 - id: passed-device-gone
   kind: hardware.device_stuck
-  says: A device that is passed through to a guest does not come back after a reset.
+  says: A PCI device that is passed through to a guest did not become ready after a reset or a power state change.
   program: [kernel, QEMU, kvm, qm, pvedaemon]
   match: '(?:vfio-pci (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): (?:not ready \d+ms after [\w ]+; giving up|Unable to change power state from D3\w* to D0|invalid power transition)|vfio: Unable to power on device, stuck in D3)'
   versions: all
@@ -82,7 +82,7 @@
     - 'Mar  4 02:14:31 alpha kernel: vfio-pci 0000:0a:00.0: not ready 4095ms after FLR; waiting'
 - id: iommu-fault
   kind: hardware.iommu_fault
-  says: A device accessed memory that is not its own.
+  says: The IOMMU blocked an attempt by a device to access memory that is not assigned to it.
   program: [kernel]
   match: '(?:DMAR: \[DMA (?:Read|Write)[^\]]*\] Request device \[(?P<device>(?:[0-9a-f]{4}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7])\]|(?:(?P<device2>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): )?AMD-Vi: Event logged \[IO_PAGE_FAULT (?:device=(?P<device3>\S+) )?)'
   storm: true
@@ -99,7 +99,7 @@
     - 'Mar  4 02:14:31 alpha kernel: DMAR: IOMMU enabled'
 - id: driver-refused
   kind: hardware.driver_refused
-  says: 'The driver of a disk controller or network card does not accept its device, which stays unused.'
+  says: A driver failed to initialize a device, such as a disk controller or NIC. The device is unavailable.
   program: [kernel]
   match: '(?:(?P<driver>[a-z]\w+): probe of (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|\d+-[\d.]+:\d+\.\d+) failed with error (?P<code>-\d+)|(?P<device2>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): probe with driver (?P<driver2>\S+) failed with error (?P<code2>-\d+))'
   versions: all
@@ -125,7 +125,7 @@
     - 'Mar  4 02:14:31 alpha kernel: i8042: probe of i8042 failed with error -5'
 - id: memory-page-failed
   kind: hardware.memory_failure
-  says: A broken place in memory was met; whoever used it may have been ended.
+  says: The kernel detected a hardware error in a memory page. The process that used the page may have been killed.
   program: [kernel]
   match: '(?:Memory failure: (?P<page>0x[0-9a-f]+): (?P<what>recovery action for .+|Sending SIGBUS to .+|unhandlable page.*)|Uncorrected hardware memory error in user-access at (?P<page2>[0-9a-f]+))'
   storm: true
@@ -144,7 +144,7 @@
     - 'Mar  4 02:14:31 alpha kernel: EDAC MC0: Giving out device to module skx_edac'
 - id: memory-test-failed
   kind: hardware.memory_failure
-  says: A test of the memory read something else than it had written.
+  says: A memory test read back a value that differs from the value it had written.
   match: 'FAILURE: (?P<page>0x[0-9a-f]{16}) != 0x[0-9a-f]{16} at offset 0x[0-9a-f]+'
   storm: true
   versions: 'memtester 4'
@@ -158,7 +158,7 @@
     - 'Mar  4 02:14:31 alpha kernel: Memory failure: 0x2f1c40: recovery action for dirty LRU page: Recovered'
 - id: mce-decoded
   kind: hardware.machine_check
-  says: 'The processor reported a hardware error, in the words of the decoder.'
+  says: The kernel decoded a hardware error that the CPU reported (machine check).
   program: [kernel]
   match: '\[Hardware Error\]: (?P<detail>System Fatal error|CPU:\d+ \([0-9a-f:]+\) MC\d+_STATUS\[.*\]: 0x[0-9a-f]+)'
   storm: true
@@ -176,7 +176,7 @@
     - 'Mar  4 02:14:31 alpha kernel: [Hardware Error]: cache level: L3/GEN, tx: INSN, mem-tx: IRD'
 - id: machine-check-corrected
   kind: hardware.error_corrected
-  says: A hardware error was corrected; nothing failed by it.
+  says: A hardware error was corrected and did not cause a failure.
   program: [kernel]
   match: '\[Hardware Error\]: (?:It has been corrected by h/w|event severity: corrected|Corrected error, no action required)'
   storm: true
@@ -192,7 +192,7 @@
     - 'Mar  4 02:14:31 alpha kernel: {7}[Hardware Error]: event severity: recoverable'
 - id: machine-check-part
   kind: hardware.error_part
-  says: The firmware names the part that an error came from.
+  says: The firmware identified the component that reported a hardware error.
   program: [kernel]
   match: '\[Hardware Error\]:\s+(?:fru_text: (?P<part>\S.*)|DIMM location: (?P<part2>\S.*?)\s*$)'
   versions: all
@@ -206,7 +206,7 @@
     - 'Mar  4 02:14:31 alpha kernel: {7}[Hardware Error]:   section_type: memory error'
 - id: kernel-firmware
   kind: kernel_firmware
-  says: The machine and the version of its firmware, as the kernel finds them when it starts.
+  says: The kernel reported the system model and the BIOS version at boot.
   program: [kernel]
   match: '\bDMI: (?P<machine>\S.*), BIOS (?P<version>\S+)(?: \d\d/\d\d/\d{4})?\s*$'
   versions: all
@@ -221,7 +221,7 @@
     - 'Mar  4 02:14:31 alpha kernel: DMI: Memory slots populated: 4/8'
 - id: sata-controller
   kind: hardware.sata_controller
-  says: The kernel found a SATA controller.
+  says: The kernel detected a SATA controller.
   program: [kernel]
   match: 'ahci (?P<pci>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): AHCI (?:vers )?[0-9a-f.]+,? \d+ (?:slots|command slots)'
   versions: all PVE kernels
@@ -235,7 +235,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ahci 0000:03:00.0: flags: 64bit ncq sntf ilck pm led clo only pio slum part'
 - id: scsi-host
   kind: hardware.scsi_host
-  says: The kernel gives a disk controller, or a port of one, its number.
+  says: The kernel assigned a SCSI host number to a disk controller or to one of its ports.
   program: [kernel]
   match: 'scsi host(?P<host>\d+): (?P<driver>ahci|Avago|LSI|Fusion|smartpqi|hpsa|aacraid|Areca)'
   versions: all PVE kernels
@@ -250,7 +250,7 @@
     - 'Mar  4 02:14:31 alpha kernel: scsi 4:0:0:0: Direct-Access     ATA      WDC WD40EFRX-68N 0A82 PQ: 0 ANSI: 5'
 - id: sata-port
   kind: hardware.sata_port
-  says: The kernel found a port of a SATA controller.
+  says: The kernel detected a port on a SATA controller.
   program: [kernel]
   match: '(?P<port>ata\d+): SATA max \S+ abar m\d+@(?P<abar>0x[0-9a-f]+) port 0x[0-9a-f]+'
   versions: all PVE kernels

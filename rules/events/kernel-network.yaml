@@ -1,11 +1,11 @@
-# What the kernel says of network cards, bonds and bridges, for Proxmox VE 5 to 9.
+# Kernel messages about NICs, bonds and bridges in Proxmox VE 5 to 9.
 - id: kernel.nic_link_down
   kind: nic_link_down
-  says: A network card lost its carrier.
+  says: The link of a NIC went down.
   program: [kernel]
   match: '(?P<driver>\S+) (?P<pci>[0-9a-f:.]+) (?P<ifname>[\w.@-]+): (?:igb: \S+ )?(?:NIC )?(?:\w+ )?[Ll]ink (?:is )?[Dd]own'
   versions: all
-  source: 'intel/ethernet-linux-ixgbe, -igb, -i40e, -ice:src/*_main.c (igb repeats ''igb: {ifname}'' inside the text); tg3 ''Link is down'' and mlx5 ''Link down'' matched too, those two not verified in source'
+  source: 'intel/ethernet-linux-ixgbe, -igb, -i40e, -ice:src/*_main.c (igb repeats ''igb: {ifname}'' inside the text); tg3 ''Link is down'' and mlx5 ''Link down'' also match, but were not verified in the source'
   severity: info
   samples:
     - line: 'Mar 14 02:13:01 alpha kernel: ixgbe 0000:3b:00.0 enp59s0f0: NIC Link is Down'
@@ -38,7 +38,7 @@
     - 'Mar 14 02:13:19 alpha kernel: ixgbe 0000:3b:00.0 enp59s0f0: NIC Link is Up 10 Gbps, Flow Control: RX/TX'
 - id: kernel.nic_link_up
   kind: nic_link_up
-  says: A network card has its carrier again.
+  says: The link of a NIC came up.
   program: [kernel]
   match: '(?P<driver>\S+) (?P<pci>[0-9a-f:.]+) (?P<ifname>[\w.@-]+): (?:igb: \S+ )?(?:NIC )?(?:\w+ )?[Ll]ink (?:is )?[Uu]p,? ?(?:at )?(?P<speed>[\w .]*)'
   versions: all
@@ -67,7 +67,7 @@
     - 'Mar 14 02:13:01 alpha kernel: ixgbe 0000:3b:00.0 enp59s0f0: NIC Link is Down'
 - id: kernel.nic_link_down_bare
   kind: nic_link_down
-  says: A network card lost its carrier.
+  says: The link of a NIC went down.
   program: [kernel]
   match: '(?P<driver>e1000e|e1000|igb|igc|ixgbe|i40e|ice|bnx2x?|bnxt_en|mlx4_en|mlx5_core|r8169|r8168|r8125|r8126|atlantic|tg3): (?P<ifname>[\w.@-]+):? (?:NIC )?(?:\w+ )?[Ll]ink (?:is )?[Dd]own'
   versions: all
@@ -83,7 +83,7 @@
     - 'Mar 14 02:13:19 alpha kernel: mlx4_en: enp33s0: Link Up'
 - id: kernel.nic_link_down_own_words
   kind: nic_link_down
-  says: A network card lost its carrier.
+  says: The link of a NIC went down.
   program: [kernel]
   match: '(?:(?P<driver>\S+) (?P<pci>[0-9a-f:.-]+) (?P<ifname>[\w.@-]+): (?:atlantic: link change old \d+ new 0\b|network connection: disconnected)|\[(?:qede|bnx2x)_\w+:\d+\((?P<ifname2>[\w.@-]+)\)\](?:NIC )?Link is [Dd]own)'
   versions: all
@@ -102,7 +102,7 @@
     - 'Mar 14 02:13:01 alpha kernel: atlantic 0000:06:00.0 enp6s0: atlantic: link change old 0 new 5000'
 - id: kernel.nic_link_up_bare
   kind: nic_link_up
-  says: A network card has its carrier again.
+  says: The link of a NIC came up.
   program: [kernel]
   match: '(?P<driver>e1000e|e1000|igb|igc|ixgbe|i40e|ice|bnx2x?|bnxt_en|mlx4_en|mlx5_core|r8169|r8168|r8125|r8126|atlantic|tg3): (?P<ifname>[\w.@-]+):? (?:NIC )?(?:\w+ )?[Ll]ink (?:is )?[Uu]p,? ?(?:at )?(?P<speed>[\w .]*)'
   versions: all
@@ -118,7 +118,7 @@
     - 'Mar 14 02:13:01 alpha kernel: mlx4_en: enp33s0: Link Down'
 - id: kernel.bond_down
   kind: bond_slave_down
-  says: A member of a network bond went down or came up.
+  says: The link of a bond member went down or came up.
   program: [kernel]
   match: '(?:bonding: )?(?P<bond>\w+): (?:\(slave (?P<slave>\w+)\): )?link status definitely (?P<state>down|up)(?: for interface (?P<slave2>\w+))?'
   versions: all
@@ -144,7 +144,7 @@
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 1(enp59s0f0) entered disabled state'
 - id: kernel.bond_none
   kind: bond_all_slaves_down
-  says: A network bond lost all its members, or has one again.
+  says: A bond lost its last active interface or regained an active interface.
   program: [kernel]
   match: '(?P<bond>[\w.-]+): (?P<state>now running without any active interface!|active interface up!)'
   versions: all
@@ -159,7 +159,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bond0: (slave eno2): making interface the new active one'
 - id: kernel.bridge_port_down
   kind: bridge_port_down
-  says: A network card that is a port of a bridge carries nothing any more.
+  says: A bridge port that belongs to a NIC or bond was disabled and no longer forwards traffic.
   program: [kernel]
   match: '(?P<bridge>[\w-]+): port [0-9]\((?P<ifname>(?:en[opsx]|eth|nic|bond)\w+)\)\s+entered\s+disabled\s+state'
   versions: all
@@ -177,7 +177,7 @@
 - id: kernel.bridge_stp
   kind: bridge_port_state
   timeline: true
-  says: A port of a network bridge changed its state.
+  says: The state of a bridge port changed.
   program: [kernel]
   match: '(?P<bridge>\w+): port (?P<n>\d+)\((?P<ifname>[^)]+)\) entered (?P<state>disabled|blocking|listening|learning|forwarding) state'
   versions: all
@@ -194,11 +194,11 @@
     - 'Mar 14 02:13:01 alpha kernel: bond0: (slave enp59s0f0): link status definitely down, disabling slave'
 - id: kernel.netdev_watchdog
   kind: nic_tx_hang
-  says: A network card stopped sending.
+  says: A transmit queue timed out because the NIC stopped sending packets.
   program: [kernel]
   match: '(?:(?P<driver2>[\w-]+) (?P<pci>[\w:.-]+) (?P<ifname2>[^\s:]+): )?NETDEV WATCHDOG: (?:CPU: \d+: )?(?:(?P<ifname>\S+) \((?P<driver>[^)]*)\): )?transmit queue (?P<queue>\d+) timed out(?: (?P<ms>\d+) ms)?'
   storm: true
-  versions: 'first form PVE 5-8 (ms since ~6.4), second form newer kernels (interface then stands in the device prefix before the text)'
+  versions: first form in PVE 5-8 (with ms since about kernel 6.4); second form in newer kernels, with the interface name in the device prefix
   source: 'torvalds/linux:net/sched/sch_generic.c (dev_watchdog)'
   severity: err
   samples:
@@ -225,7 +225,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
 - id: kernel.e1000e_hang
   kind: nic_tx_hang
-  says: An Intel network card hangs.
+  says: The driver detected a hardware hang on an Intel NIC.
   program: [kernel]
   match: '(?P<driver>e1000e|e1000|igb|ixgbe|i40e|igc) (?P<pci>[0-9a-f:.]+)(?: (?P<ifname>[^\s:]+))?: Detected (?:Hardware|Tx) Unit Hang'
   storm: true
@@ -243,10 +243,10 @@
 - id: bond-active
   kind: net.bond_failover
   timeline: true
-  says: A network bond changed its active member.
+  says: A bond switched to a different active interface.
   program: [kernel]
   match: '(?P<bond>\S+): (?:\(slave (?P<iface>[^)]+)\): making interface the new active one|making interface (?P<iface2>\S+) the new active one|(?:first )?active interface up!)'
-  versions: both wordings around kernel 5.3
+  versions: the wording changed around kernel 5.3; both forms are matched
   source: 'torvalds/linux:drivers/net/bonding/bond_main.c'
   severity: warning
   samples:
@@ -258,7 +258,7 @@
     - 'Mar 14 02:13:01 alpha kernel: bond0: now running without any active interface!'
 - id: bond-lacp-warn
   kind: net.bond_lacp
-  says: 'The switch does not answer the bond''s LACP.'
+  says: A bond received no LACP (802.3ad) response from the switch.
   program: [kernel]
   match: '(?P<bond>\S+): (?:\(slave [^)]+\): )?(?:[Ww]arning: )?No 802\.3ad response from the link partner'
   versions: all PVE kernels
@@ -272,11 +272,11 @@
     - 'Mar  4 02:14:31 alpha kernel: bond0: (slave eno2): making interface the new active one'
 - id: bridge-own-address
   kind: net.loop
-  says: A bridge received its own packets back, as in a loop.
+  says: A bridge received a packet with its own MAC address as the source. This can indicate a network loop.
   program: [kernel]
   match: '(?P<bridge>\S+): received packet on (?P<iface>\S+) with own address as source address(?: \(addr:(?P<mac>[0-9a-f:]{17}), vlan:(?P<vlan>\d+)\))?'
   storm: true
-  versions: all PVE kernels (details in brackets kernel 4.x+)
+  versions: all PVE kernels (details in parentheses since kernel 4.x)
   source: 'torvalds/linux:net/bridge/br_fdb.c'
   severity: err
   samples:
@@ -291,11 +291,11 @@
 - id: bridge-topology
   kind: net.stp_change
   timeline: true
-  says: The spanning tree changed.
+  says: A bridge detected a change in the spanning tree (STP) topology.
   program: [kernel]
   match: '(?P<bridge>\S+): (?:topology change detected, (?P<what>propagating|sending tcn bpdu)|port \d+\((?P<iface>[^)]+)\) (?:neighbor \S+ lost|received tcn bpdu))'
   storm: true
-  versions: only when bridge STP is on (not default in PVE)
+  versions: only when STP is enabled on the bridge (disabled by default in PVE)
   source: 'torvalds/linux:net/bridge/br_stp.c'
   severity: warning
   samples:
@@ -307,7 +307,7 @@
     - 'Mar 14 02:14:07 alpha kernel: rcu: INFO: rcu_sched self-detected stall on CPU'
 - id: ipv6-dad
   kind: net.duplicate_ip
-  says: Another machine uses the same IPv6 address, or there is a loop.
+  says: The kernel detected a duplicate IPv6 address. Either another host uses the same address or the network has a loop.
   program: [kernel]
   match: 'IPv6: (?P<iface>\S+): IPv6 duplicate address (?P<addr>\S+) used by (?P<mac>\S+) detected!'
   versions: 'kernel >= 4.x'
@@ -323,10 +323,10 @@
     - 'Mar  4 02:14:31 alpha kernel: vmbr0: received packet on bond0 with own address as source address (addr:3c:ec:ef:00:00:01, vlan:0)'
 - id: address-conflict
   kind: net.duplicate_ip
-  says: Another machine uses the same address, so this one gave it up.
+  says: This host dropped or did not configure an IP address because another host is using it.
   program: [systemd-networkd]
   match: '(?P<iface>\S+): (?:Dropping|Cannot configure requested) address (?P<addr>[0-9.]+), as an address conflict was detected'
-  versions: 'systemd 250 and later, where systemd-networkd sets up the network'
+  versions: systemd 250 and later, if systemd-networkd manages the network
   source: 'systemd/systemd:src/network/networkd-ipv4acd.c'
   severity: warning
   samples:
@@ -338,7 +338,7 @@
     - 'Mar  4 02:14:31 alpha systemd-networkd[512]: eno1: Gained carrier'
 - id: arpwatch-change
   kind: net.address_moved
-  says: An address in the network is used by another network card than before.
+  says: The arpwatch service detected that an IP address moved to a different MAC address.
   program: [arpwatch]
   match: '(?P<how>flip flop|changed ethernet address) (?P<addr>[0-9.]+) (?P<mac>[0-9a-fA-F:]+) \((?P<before>[0-9a-fA-F:]+)\)'
   versions: all
@@ -361,7 +361,7 @@
     - 'Mar  4 02:14:31 beta arpwatch[750]: new station 192.0.2.50 0:11:32:9b:4e:71 vmbr0'
 - id: intel-reset
   kind: net.nic_reset
-  says: The driver resets a network card.
+  says: The driver reset an Intel NIC.
   program: [kernel]
   match: '(?P<driver>e1000e|igb|ixgbe|igc|i40e|ice) (?P<pci>[0-9a-f:.]+) (?P<iface>[^\s:]+): (?P<what>Reset adapter(?: unexpectedly)?|initiating reset due to tx timeout)'
   versions: all PVE kernels
@@ -378,7 +378,7 @@
     - 'Mar 14 02:14:07 alpha kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:'
 - id: intel-pf-reset
   kind: net.nic_reset
-  says: The driver resets a network card, as its sending stopped.
+  says: The driver of an Intel NIC detected a transmit problem or an invalid request, which usually triggers a reset of the NIC.
   program: [kernel]
   match: '(?P<driver>i40e|ice) (?P<pci>[0-9a-f:.]+)(?: (?P<iface>[^\s:]+))?: (?P<what>TX driver issue detected, PF reset issued|Malicious Driver Detection event .*)'
   versions: all PVE kernels
@@ -394,7 +394,7 @@
     - 'Mar 14 02:13:19 alpha kernel: i40e 0000:65:00.0 enp101s0f0np0: NIC Link is Up, 25 Gbps Full Duplex, Requested FEC: None, Negotiated FEC: None, Autoneg: False, Flow Control: None'
 - id: bnxt-error
   kind: net.nic_error
-  says: A network card's firmware refused a command, as it may at every start.
+  says: The firmware of a Broadcom NIC rejected a command. On some systems, this happens at every boot.
   program: [kernel]
   match: 'bnxt_en (?P<pci>[0-9a-f:.]+)(?: (?P<iface>[^\s:]+))?: (?P<what>hwrm .*)'
   storm: true
@@ -413,7 +413,7 @@
 - id: ipv6-link-ready
   kind: net.link_ready
   timeline: true
-  says: A network interface is ready, or not yet.
+  says: The kernel reported whether the link of a network interface is ready.
   program: [kernel]
   match: '(?:IPv6: )?ADDRCONF\(NETDEV_(?:CHANGE|UP)\): (?P<iface>\S+): link (?P<state>becomes ready|is not ready)'
   storm: true
@@ -429,7 +429,7 @@
     - 'Mar 14 02:14:07 alpha kernel: NETDEV WATCHDOG: eno1 (e1000e): transmit queue 0 timed out'
 - id: nic-mtu
   kind: change.mtu
-  says: The MTU of an interface was changed.
+  says: The MTU of a network interface was changed.
   program: [kernel]
   match: '(?P<driver>\S+) (?P<pci>\S+) (?P<iface>[^\s:]+): changing MTU from (?P<old>\d+) to (?P<new>\d+)'
   versions: 'Intel drivers; debug level in newer ones'
@@ -447,7 +447,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ixgbe 0000:41:00.0 enp65s0f0np0: renamed from eth2'
 - id: conntrack-full
   kind: net.conntrack_full
-  says: The connection table is full and new connections are dropped.
+  says: The connection tracking (conntrack) table is full, so the kernel is dropping new connections.
   program: [kernel]
   match: 'nf_conntrack: (?:nf_conntrack: )?table full, dropping packet'
   storm: true
@@ -461,7 +461,7 @@
     - 'Mar  4 02:14:31 alpha kernel: neighbour: arp_cache: neighbor table overflow!'
 - id: neigh-overflow
   kind: net.arp_overflow
-  says: The table of neighbours is full and some are unreachable.
+  says: The neighbor table (ARP or NDP cache) is full, so some hosts may be unreachable.
   program: [kernel]
   match: 'neighbour: (?P<table>\w+): neighbor table overflow!'
   storm: true
@@ -477,7 +477,7 @@
 - id: renamed-iface
   kind: change.iface_renamed
   timeline: true
-  says: A network interface got its name.
+  says: A network interface was renamed.
   program: [kernel]
   match: '(?P<driver>\S+) (?P<pci>\S+) (?P<new>[^\s:]+): renamed from (?P<old>\S+)'
   versions: all PVE kernels
@@ -494,11 +494,11 @@
     - 'Mar 14 02:13:01 alpha kernel: ixgbe 0000:3b:00.0 enp59s0f0: NIC Link is Down'
 - id: ifupdown-error
   kind: net.ifreload_error
-  says: The network configuration could not be applied.
+  says: An error or warning occurred while ifupdown2 was applying the network configuration.
   program: [networking, ifup, ifreload]
   match: '^(?P<level>error|warning): (?P<iface>[a-z][\w.-]*): (?P<detail>.+)'
-  versions: PVE 7-9 default ifupdown2 (earlier optional)
-  source: CumulusNetworks/ifupdown2 (text list not enumerated)
+  versions: ifupdown2 (default in PVE 7-9, optional in earlier versions)
+  source: CumulusNetworks/ifupdown2 (the messages are not listed individually)
   severity: err
   samples:
     - line: 'Mar  4 02:14:31 alpha networking[811]: error: vmbr0: bridge port eno1 does not exist'
@@ -510,7 +510,7 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: bridge ''vmbr2'' does not exist'
 - id: kern-iptables-drop
   kind: net.firewall_drops_corosync
-  says: 'A firewall logged traffic of corosync, as most do only for what they drop.'
+  says: A firewall logged a corosync packet. Most firewalls log only the packets that they drop.
   program: [kernel]
   match: 'IN=(?P<iface>\S*) OUT=\S* (?:MAC=\S* )?SRC=(?P<src>\S+) DST=(?P<dst>\S+) .*PROTO=UDP SPT=(?P<spt>\d+) DPT=(?P<dpt>540[4-9]|541[0-2])\b'
   storm: true
@@ -529,7 +529,7 @@
     - 'Mar  4 02:14:31 alpha kernel: IPv6: vmbr0: IPv6 duplicate address fd00:10::2 used by 3c:ec:ef:00:00:02 detected!'
 - id: nic-send-timeout
   kind: nic_tx_hang
-  says: A network card stopped sending, and its driver resets it.
+  says: A NIC stopped sending packets. The driver usually resets the NIC after such a transmit timeout.
   program: [kernel]
   match: '(?P<driver>[\w-]+)(?: (?P<pci>[\w:.-]+)|:) (?P<ifname>[^\s:]+): (?:tx_timeout: |[Tt]ransmit timed out|[Tt]ransmit timeout|TX timeout|Tx timeout)'
   storm: true
@@ -570,7 +570,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
 - id: nic-gone
   kind: nic_removed
-  says: A network card fell off its bus, and its driver gave it up.
+  says: A NIC disappeared from the PCIe bus, and its driver detached it.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: (?P<ifname>[^\s:]+))?: (?P<what>PCIe link lost|Adapter removed|Can''t reset secondary PCI bus, detach NIC|[Dd]evice (?:has been )?removed from (?:the )?bus)'
   versions: all PVE kernels
@@ -593,7 +593,7 @@
     - 'Mar  4 02:14:31 alpha kernel: igc 0000:06:00.0 enp6s0: NIC Link is Down'
 - id: nic-inaccessible
   kind: nic_removed
-  says: A network card does not answer on its bus any more, whatever its driver.
+  says: A NIC no longer responds on the PCIe bus.
   program: [kernel]
   match: '(?P<driver>igb|igc|ixgbe|i40e|ice|e1000e|r81(?:25|26|68|69)|tg3|bnx2x?|bnxt_en|mlx[45]_core|atlantic|alx|sky2|qede|sfc) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: (?P<ifname>[^\s:]+))?: (?P<what>(?:[Uu]nable to|can''t) change power state from D3cold to D0)'
   versions: all PVE kernels
@@ -609,7 +609,7 @@
     - 'Mar  4 02:14:31 alpha kernel: vfio-pci 0000:01:00.0: Unable to change power state from D3cold to D0, device inaccessible'
 - id: nic-firmware
   kind: nic_firmware_failed
-  says: A network card's own program crashed or does not answer.
+  says: The firmware of a NIC crashed or stopped responding.
   program: [kernel]
   match: '(?P<driver>bnxt_en|mlx5_core|mlx4_core|i40e|ice|ixgbe) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: (?P<ifname>[^\s:]+))?: (?P<what>Error \(timeout: \d+\)|Error recovery |Firmware (?:not responding|reset event|fatal)|QPLIB: bnxt_re_is_fw_stalled: FW STALL Detected|(?:\w+:\d+:\(pid \d+\): )?(?:Health issue observed|device''s health compromised|\S+ timeout\. Will cause a leak of a command resource)|Network adapter has been stopped because it has over heated)'
   storm: true
@@ -647,7 +647,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bnxt_en 0000:81:00.0 enp129s0f0np0: hwrm req_type 0x95 seq id 0x4f error 0x4'
 - id: nic-firmware-bnx2x
   kind: nic_firmware_failed
-  says: A network card's own program crashed.
+  says: The firmware of a Broadcom NIC (bnx2x driver) crashed.
   program: [kernel]
   match: '(?P<driver>bnx2x): \[\w+:\d+\((?P<ifname>[^)]+)\)\](?P<what>MC assert!|driver assert|Last MCP assert)'
   storm: true
@@ -664,7 +664,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bnx2x 0000:06:00.0 eno50: NIC Link is Down'
 - id: nic-transceiver
   kind: nic_transceiver_failed
-  says: The transceiver or cable of a network card is broken, too hot or not accepted.
+  says: The transceiver or cable of a NIC is faulty, overheating or unsupported.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: (?P<ifname>[^\s:]+))?: (?P<what>Port module event\[error\]: .+|failed to (?:initialize|load) because an unsupported SFP\+ (?:or QSFP )?module type was detected)'
   versions: all PVE kernels
@@ -685,7 +685,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mlx5_core 0000:a1:00.0: Port module event: module 0, Cable plugged'
 - id: nic-ixgbe-closed
   kind: nic_closed
-  says: A network card was set down; the driver ixgbe gives up its clock (PHC) each time, others only with the card.
+  says: An interface that uses the ixgbe driver was brought down. Unlike other drivers, ixgbe removes the PTP hardware clock (PHC) even if the NIC remains present.
   program: [kernel]
   match: 'ixgbe (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: [\w.@-]+)?: removed PHC on (?P<ifname>[\w.@-]+)'
   versions: all PVE kernels
@@ -700,7 +700,7 @@
     - 'Mar  4 02:14:31 alpha kernel: igb 0000:03:00.0: removed PHC on enp3s0'
 - id: nic-ixgbe-removed
   kind: nic_unbound
-  says: The driver ixgbe let go of a network card, so the node no longer has it.
+  says: The ixgbe driver released a NIC, so the NIC is no longer available to the node.
   program: [kernel]
   match: '(?P<driver>ixgbe) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+): complete$'
   versions: all PVE kernels
@@ -715,7 +715,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ixgbe 0000:03:00.0: removed PHC on enp3s0f0'
 - id: nic-driver-removed
   kind: nic_unbound
-  says: The node's driver let go of a network card, so the node no longer has it.
+  says: A driver released a NIC, so the NIC is no longer available to the node.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+)(?: (?P<ifname>[\w.@-]+))?(?:: removed PHC(?: on (?P<ifname2>[\w.@-]+))?| \(unregistering\): left (?:promiscuous|allmulticast) mode)'
   versions: 'all PVE kernels; the second form since 6.3'
@@ -742,7 +742,7 @@
     - 'Mar  4 02:14:31 alpha kernel: e1000e 0000:00:19.0 eno1: left promiscuous mode'
 - id: usb-card-carrier-off
   kind: nic_link_down
-  says: A network adapter at a USB port lost its carrier.
+  says: The link of a USB network adapter went down.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>\d+-[\d.]+:[\d.]+) (?P<ifname>[\w.@-]+): carrier off'
   versions: 'all PVE kernels'
@@ -758,7 +758,7 @@
     - 'Mar 14 02:13:01 alpha kernel: r8152 2-1:1.0 enx001122334455: carrier on'
 - id: usb-card-carrier-on
   kind: nic_link_up
-  says: A network adapter at a USB port has its carrier again.
+  says: The link of a USB network adapter came up.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>\d+-[\d.]+:[\d.]+) (?P<ifname>[\w.@-]+): carrier on'
   versions: 'all PVE kernels'
@@ -774,7 +774,7 @@
     - 'Mar 14 02:13:04 alpha kernel: r8152 2-1:1.0 enx001122334455: carrier off'
 - id: usb-card-gone
   kind: nic_removed
-  says: A network adapter fell off its USB port.
+  says: A USB network adapter was disconnected from the USB bus.
   program: [kernel]
   match: '(?P<driver>[\w-]+) (?P<pci>\d+-[\d.]+:[\d.]+) (?P<ifname>[\w.@-]+)(?: \(unregistering\): left (?:promiscuous|allmulticast) mode|: unregister ''[\w-]+'' usb-)'
   versions: 'all PVE kernels; the first form since 6.3'
@@ -795,7 +795,7 @@
     - 'Mar 14 02:13:01 alpha kernel: r8152 2-1:1.0 enx001122334455: left promiscuous mode'
 - id: route-link-down
   kind: route_without_link
-  says: A route leads over an interface that has no link.
+  says: A route uses a network interface whose link is down.
   match: '(?:^|\s)(?P<net>[0-9a-f.:]+/\d+) dev (?P<ifname>[\w.-]+) (?:\S+ ){0,9}src (?P<address>[0-9a-f.:]+) (?:\S+ ){0,9}linkdown\b'
   versions: 'iproute2 since 4.2'
   source: 'iproute2/iproute2:ip/iproute.c (print_rt_flags)'
@@ -810,7 +810,7 @@
     - '192.0.2.0/24 dev vmbr1 proto kernel scope link src 192.0.2.11'
 - id: ethtool-no-link
   kind: interface_link_refused
-  says: A network card has a cable, and no link all the same.
+  says: A NIC has a cable or module connected but cannot establish a link.
   match: 'Link detected: no \((?P<reason>(?:Link training failure|Link logical mismatch|Bad signal integrity|Cable issue|EEPROM issue|Calibration failure|Power budget exceeded|Overheat|Module)[^)]*)\)'
   versions: 'ethtool since 5.9'
   source: 'ethtool:netlink/settings.c (linkstate_reply_cb)'

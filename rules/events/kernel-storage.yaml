@@ -1,7 +1,7 @@
-# What the kernel says of disks, controllers and file systems, for Proxmox VE 5 to 9.
+# Kernel messages about disks, controllers and file systems in Proxmox VE 5 to 9.
 - id: ext4.recovery
   kind: filesystem_recovery
-  says: A file system was not unmounted cleanly and is being repaired from its journal.
+  says: An ext4 file system was not unmounted cleanly, so the kernel is recovering it from its journal.
   program: [kernel]
   match: 'EXT4-fs \((?P<dev>[^)]+)\): (?:recovery complete|INFO: recovery required on readonly filesystem|write access will be enabled during recovery|orphan cleanup on readonly fs|(?P<n>\d+) orphan inodes? deleted)'
   versions: all
@@ -15,7 +15,7 @@
     - 'Mar 14 02:14:07 alpha kernel: EXT4-fs (dm-1): Remounting filesystem read-only'
 - id: xfs.recovery
   kind: filesystem_recovery
-  says: A file system was not unmounted cleanly and is being repaired from its log.
+  says: An XFS file system was not unmounted cleanly, so the kernel is recovering it from its log.
   program: [kernel]
   match: 'XFS \((?P<dev>[^)]+)\): (?:Starting recovery|Ending recovery)'
   versions: all
@@ -29,7 +29,7 @@
     - 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-1): recovery complete'
 - id: fat.dirty
   kind: filesystem_dirty
-  says: A FAT file system, usually the EFI partition, was not unmounted cleanly at some time.
+  says: A FAT file system, usually the EFI system partition, was not unmounted cleanly. This may date from any earlier boot.
   program: [kernel]
   match: 'FAT-fs \((?P<dev>[^)]+)\): Volume was not properly unmounted'
   versions: all
@@ -43,7 +43,7 @@
     - 'Mar 14 02:14:07 alpha kernel: WARNING: Pool ''rpool'' has encountered an uncorrectable I/O failure and has been suspended.'
 - id: fsck.recovering
   kind: filesystem_recovery
-  says: The file system check found a file system that was not unmounted cleanly.
+  says: The file system check (fsck) is recovering a file system that was not unmounted cleanly.
   program: [systemd-fsck]
   match: '^(?P<dev>\S+): (?:recovering journal|Clearing orphaned inode.*)'
   versions: all
@@ -57,7 +57,7 @@
     - 'Mar 14 02:20:42 alpha systemd-fsck[388]: /dev/mapper/pve-root: clean, 61234/1048576 files, 812345/4194304 blocks'
 - id: fsck.dirty
   kind: filesystem_recovery
-  says: The file system check found a FAT file system that was not unmounted cleanly, and cleared its mark.
+  says: The file system check (fsck) found the dirty bit set on a FAT file system, which means that it was not unmounted cleanly.
   program: [systemd-fsck]
   match: 'Dirty bit is set\. Fs was not properly unmounted'
   versions: all
@@ -71,7 +71,7 @@
 - id: fsck.clean
   kind: filesystem_clean
   timeline: true
-  says: The file system check found a file system clean.
+  says: The file system check (fsck) reported a file system as clean.
   program: [systemd-fsck]
   match: '^(?P<dev>\S+): clean, (?P<files>\d+/\d+) files'
   versions: all
@@ -86,7 +86,7 @@
     - 'Mar 14 02:20:42 alpha systemd-fsck[388]: /dev/mapper/pve-root: recovering journal'
 - id: zfs.suspended
   kind: zfs_pool_suspended
-  says: 'A ZFS pool lost its disks and is suspended; everything that uses it hangs.'
+  says: A ZFS pool was suspended after an uncorrectable I/O failure. All I/O to the pool is blocked.
   program: [kernel]
   match: 'WARNING: Pool ''(?P<pool>[^'']+)'' has encountered an uncorrectable I/O failure and has been suspended\.'
   versions: all
@@ -100,7 +100,7 @@
     - 'Mar  4 02:14:31 alpha kernel: WARNING: MMP writes to pool ''tank'' have not succeeded in over 60004 ms; suspending pool. Hrtime 190022'
 - id: zfs.panic
   kind: zfs_panic
-  says: ZFS hit a fault of its own and hangs.
+  says: ZFS panicked after an internal error. I/O to the affected pool may hang.
   program: [kernel]
   match: 'PANIC(?: at (?P<file>\S+?):(?P<line>\d+):(?P<func>\w+)\(\)|: (?P<msg>.+))'
   versions: all
@@ -116,7 +116,7 @@
     - 'Mar  4 02:14:31 alpha kernel: neighbour: arp_cache: neighbor table overflow!'
 - id: kernel.remount_ro
   kind: filesystem_readonly
-  says: 'A file system became read-only after an error; logs on it stop here.'
+  says: An ext4 file system was remounted read-only after an error. Any logs stored on it end at this point.
   program: [kernel]
   match: 'EXT4-fs \((?P<dev>[^)]+)\): Remounting filesystem read-only'
   versions: all
@@ -130,7 +130,7 @@
     - 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-1): recovery complete'
 - id: buffer-io-error
   kind: storage.disk_error
-  says: Reading or writing a block of a failing device failed.
+  says: The kernel could not read or write a block on a device.
   program: [kernel]
   match: 'Buffer I/O error on dev(?:ice)? (?P<dev>[^,\s]+), logical block (?P<block>\d+)'
   storm: true
@@ -146,7 +146,7 @@
     - 'Mar 14 02:14:07 alpha kernel: I/O error, dev sda, sector 123456789 op 0x1:(WRITE) flags 0x800 phys_seg 1 prio class 2'
 - id: nvme-timeout
   kind: storage.disk_timeout
-  says: An NVMe drive did not answer in time.
+  says: An I/O request to an NVMe drive timed out.
   program: [kernel]
   match: 'nvme (?P<dev>nvme\d+)?:? ?I/O (?:tag )?(?P<tag>\d+) (?:\([0-9a-f]{4}\) )?(?:opcode 0x[0-9a-f]+ )?(?:\([^)]+\) )?QID (?P<qid>\d+) timeout, (?P<what>.+)'
   versions: '''tag'' form in newer kernels (about 6.x)'
@@ -169,7 +169,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bnxt_en 0000:81:00.0 enp129s0f0np0: TX timeout detected, starting reset task!'
 - id: nvme-down
   kind: storage.disk_lost
-  says: An NVMe drive dropped out.
+  says: The controller of an NVMe drive stopped responding, and the kernel is resetting it.
   program: [kernel]
   match: 'nvme (?P<dev>nvme\d+): controller is down; will reset: CSTS=(?P<csts>0x[0-9a-f]+)'
   versions: all PVE kernels
@@ -184,7 +184,7 @@
     - 'Mar 14 02:14:07 alpha kernel: BUG: kernel NULL pointer dereference, address: 0000000000000010'
 - id: ata-error
   kind: storage.disk_error
-  says: A SATA disk or its link gives errors.
+  says: The kernel reported an error on a SATA disk or its link.
   program: [kernel]
   match: '(?P<port>ata\d+(?:\.\d\d)?): (?P<what>exception Emask 0x[0-9a-f]+|hard resetting link|failed command: .+|SATA link down|disabled|COMRESET failed)'
   versions: all PVE kernels
@@ -199,7 +199,7 @@
     - 'Mar 14 02:14:07 alpha kernel: Kernel panic - not syncing: Fatal exception in interrupt'
 - id: scsi-offline
   kind: storage.disk_lost
-  says: A disk or LUN was taken offline.
+  says: The kernel took a disk or LUN offline.
   program: [kernel]
   match: '(?:sd |scsi)(?P<addr>\d+:\d+:\d+:\d+|\d+ \([\d:]+\)): (?:\[(?P<dev>\w+)\] )?(?P<what>rejecting I/O to offline device|Device offlined - not ready after error recovery)'
   versions: all PVE kernels
@@ -218,7 +218,7 @@
     - 'Mar 14 02:20:42 alpha kernel: XFS (sda3): Starting recovery (logdev: internal)'
 - id: ext4-journal
   kind: storage.fs_error
-  says: The journal of an ext4 file system is gone and the file system becomes read-only.
+  says: The journal of an ext4 file system was aborted, so the file system no longer accepts writes.
   program: [kernel]
   match: 'EXT4-fs error \(device (?P<dev>[^)]+)\): ext4_journal_check_start:(?P<line>\d+): (?:comm [^:]+: )?Detected aborted journal'
   storm: true
@@ -234,7 +234,7 @@
     - 'Mar  4 02:14:31 alpha kernel: EXT4-fs error (device dm-1): ext4_find_entry:1682: inode #131074: comm pvestatd: reading directory lblock 0'
 - id: ext4-error
   kind: storage.fs_error
-  says: An ext4 file system is damaged or its disk is gone.
+  says: An ext4 file system reported an error. Either the file system is corrupted or its disk is unavailable.
   program: [kernel]
   match: 'EXT4-fs error \(device (?P<dev>[^)]+)\)(?: in)?:? (?P<detail>.+)'
   versions: all PVE kernels
@@ -249,10 +249,10 @@
     - 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-1): recovery complete'
 - id: hung-task-mutex
   kind: kernel.hung_task
-  says: A process is stuck and the kernel names what it waits for.
+  says: The kernel identified the lock that a hung task is waiting for.
   program: [kernel]
   match: 'INFO: task (?P<task>.+):(?P<pid>\d+) is blocked on (?:a|an) (?P<what>mutex|semaphore|rw-semaphore)(?:,| ).*'
-  versions: 'kernel >= 6.16-ish'
+  versions: kernel 6.16 and later (approximately)
   source: 'torvalds/linux:kernel/hung_task.c'
   severity: err
   samples:
@@ -266,7 +266,7 @@
 - id: hung-task-suppressed
   kind: kernel.hung_task_limit
   timeline: true
-  says: The kernel will not report further stuck processes.
+  says: The kernel reached its limit for hung task warnings and will not log any more of them.
   program: [kernel]
   match: 'Future hung task reports are suppressed'
   versions: newer kernels
@@ -279,7 +279,7 @@
     - 'Mar  4 02:14:31 alpha kernel: INFO: task kvm:40211 is blocked on a mutex likely owned by task txg_sync:911.'
 - id: smartd-sectors
   kind: disk.health_warning
-  says: A disk has places that cannot be read.
+  says: SMART monitoring found unreadable sectors on a disk.
   program: [smartd]
   match: 'Device: (?P<dev>/dev/[^\s,]+)(?: \[[^\]]+\])?(?: \[[^\]]+\])?, (?P<count>\d+) (?P<what>Currently unreadable \(pending\)|Offline uncorrectable) sectors'
   versions: all
@@ -300,7 +300,7 @@
     - 'Mar  4 02:14:31 alpha smartd[912]: Device: /dev/sdf [SAT], SMART Usage Attribute: 194 Temperature_Celsius changed from 112 to 109'
 - id: smartd-failing
   kind: disk.health_warning
-  says: A disk says by its own test that it fails or is worn out.
+  says: The SMART data of a disk indicates that the disk is failing or worn out.
   program: [smartd]
   match: 'Device: (?P<dev>/dev/[^\s,]+)(?: \[[^\]]+\])?(?: \[[^\]]+\])?, (?P<what>FAILED SMART self-check|SMART Failure: .+|Failed SMART usage Attribute: \d+ \S+|Critical Warning \(0x[0-9a-f]{2}\): .+|Self-Test Log error count increased from \d+ to \d+|ATA error count increased from \d+ to \d+)'
   versions: all
@@ -328,7 +328,7 @@
     - 'Mar  4 02:14:31 alpha smartd[912]: Device: /dev/nvme2, NVMe error count increased from 4 to 5 (0 new, 1 ignored, 0 unknown)'
 - id: smartd-silent
   kind: disk.health_warning
-  says: A disk no longer answers questions about its health.
+  says: The smartd service could not read the SMART data of a disk.
   program: [smartd]
   match: 'Device: (?P<dev>/dev/[^\s,]+)(?: \[[^\]]+\])?(?: \[[^\]]+\])?, (?P<what>unable to open (?:ATA|SCSI|NVMe) device|not capable of SMART self-check|failed to read (?:SMART|NVMe SMART/Health) (?:Attribute Data|Information))'
   versions: all
@@ -347,7 +347,7 @@
     - 'Mar  4 02:14:31 alpha smartd[912]: Device: /dev/sdf [SAT], is SMART capable. Adding to "monitor" list.'
 - id: smartd-hot
   kind: disk.health_warning
-  says: A disk is hotter than it may be.
+  says: The temperature of a disk reached the critical limit.
   program: [smartd]
   match: 'Device: (?P<dev>/dev/[^\s,]+)(?: \[[^\]]+\])?(?: \[[^\]]+\])?, (?P<what>Temperature (?P<degrees>\d+) Celsius reached critical limit of \d+ Celsius)'
   versions: all
@@ -363,7 +363,7 @@
     - 'Mar  4 02:14:31 alpha smartd[912]: Device: /dev/sdf [SAT], initial Temperature is 33 Celsius (Min/Max 24/41)'
 - id: nvme-given-up
   kind: storage.disk_lost
-  says: The kernel gave up an NVMe drive that did not come back after a reset.
+  says: The kernel disabled an NVMe drive that did not become ready after a reset.
   program: [kernel]
   match: 'nvme (?P<dev>nvme\d+): (?P<what>Device not ready; aborting (?:reset|initialisation)|Disabling device after reset failure|Removing after probe failure)'
   versions: all
@@ -386,7 +386,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nvme nvme1: 8/0/0 default/read/poll queues'
 - id: nvme-command-failed
   kind: storage.disk_error
-  says: An NVMe drive could not read or write.
+  says: An I/O command failed on an NVMe drive.
   program: [kernel]
   match: '(?P<dev>nvme\d+(?:c\d+)?n\d+): (?P<op>Read|Write|Flush|Write Zeroes|Dataset Management)\(0x[0-9a-f]+\) @ LBA (?P<sector>\d+), \d+ blocks, (?P<what>.+?) \(sct 0x'
   versions: 'kernel >= 5.18'
@@ -403,7 +403,7 @@
     - 'Mar  4 02:14:31 alpha kernel: nvme nvme1: 8/0/0 default/read/poll queues'
 - id: scsi-sense
   kind: storage.disk_error
-  says: 'A disk reports a fault of its own, or a sector that it cannot read.'
+  says: A disk reported a hardware error or a bad sector.
   program: [kernel]
   match: 'sd (?P<addr>\d+:\d+:\d+:\d+): \[(?P<dev>\w+)\] (?:tag#\d+ )?(?P<what>Sense Key : (?:Hardware|Medium) Error|Add\. Sense: (?:Unrecovered read error|Write error|Peripheral device write fault|Internal target failure|Logical unit failure|Logical unit communication failure|Failure prediction threshold exceeded|Data phase CRC error))'
   versions: all
@@ -425,7 +425,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] Attached SCSI disk'
 - id: scsi-vanished
   kind: storage.disk_lost
-  says: A disk vanished before the last data were written to it.
+  says: A disk became unavailable before its write cache could be flushed.
   program: [kernel]
   match: 'sd (?P<addr>\d+:\d+:\d+:\d+): \[(?P<dev>\w+)\] (?P<what>Synchronize Cache\(\d+\) failed: Result: hostbyte=(?:DID_BAD_TARGET|DID_NO_CONNECT|DID_ERROR))'
   versions: all
@@ -441,7 +441,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] Synchronizing SCSI cache'
 - id: scsi-timeout
   kind: storage.disk_timeout
-  says: A disk did not answer in time.
+  says: A command to a disk timed out.
   program: [kernel]
   match: '(?:sd (?P<addr>\d+:\d+:\d+:\d+): (?:\[(?P<dev>\w+)\] )?(?:tag#\d+ )?(?P<what>timing out command, waited \d+s|attempting task abort|task abort: FAILED)|(?P<controller>mpt[23]sas(?:_cm)?\d+): (?P<asked>attempting (?:task abort|(?:device|target|host) reset)))'
   versions: all
@@ -465,7 +465,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] Attached SCSI disk'
 - id: ata-fault
   kind: storage.disk_error
-  says: 'A SATA disk reports a bad sector, or data that were damaged on the cable.'
+  says: A SATA disk reported a bad sector or a transfer error (CRC), or it failed to respond after a reset.
   program: [kernel]
   match: '(?P<port>ata\d+(?:\.\d\d)?): (?P<what>error: \{ (?:\w+ )*(?:UNC|ICRC|IDNF|AMNF) (?:\w+ )*\}|disable device|revalidation failed|failed to IDENTIFY|SRST failed|reset failed, giving up)'
   versions: all
@@ -493,7 +493,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ata5.00: status: { DRDY ERR }'
 - id: ext4-write-lost
   kind: storage.fs_error
-  says: Data could not be written to a file system.
+  says: Data could not be written to an ext4 file system.
   program: [kernel]
   match: 'EXT4-fs (?:warning )?\((?:device )?(?P<dev>[^)]+)\): (?P<what>ext4_end_bio:\d+: I/O error|Delayed block allocation failed|failed to convert unwritten extents|I/O error while writing superblock)'
   versions: all
@@ -512,7 +512,7 @@
     - 'Mar  4 02:14:31 alpha kernel: EXT4-fs (dm-9): mounted filesystem with ordered data mode. Quota mode: none.'
 - id: ext4-errors-kept
   kind: storage.fs_unrepaired
-  says: A file system had errors that no check has repaired yet; the kernel says so once a day.
+  says: An ext4 file system has recorded errors that fsck has not yet repaired. The kernel repeats this reminder once a day.
   program: [kernel]
   match: 'EXT4-fs \((?P<dev>[^)]+)\): (?P<what>error count since last fsck: (?P<count>\d+)|warning: mounting fs with errors)'
   versions: all
@@ -528,7 +528,7 @@
     - 'Mar  4 02:14:31 alpha kernel: EXT4-fs (dm-9): recovery complete'
 - id: jbd2-aborted
   kind: storage.fs_error
-  says: The journal of a file system could not be written.
+  says: The kernel could not write the journal or the journaled data of a file system.
   program: [kernel]
   match: '(?P<what>JBD2: Detected IO errors while flushing file data on|Aborting journal on device|JBD2: Error -?\d+ detected when updating journal superblock for|JBD2: I/O error (?:detected )?when updating journal superblock for) (?P<dev>[\w-]+?)-\d+(?:\.|\s|$)'
   versions: all
@@ -547,7 +547,7 @@
     - 'Mar  4 02:14:31 alpha kernel: EXT4-fs (dm-9): recovery complete'
 - id: xfs-error
   kind: storage.fs_error
-  says: 'An XFS file system is damaged, or its disk fails; it may have shut itself down.'
+  says: An XFS file system reported corruption or an I/O error. The file system may have been shut down as a result.
   program: [kernel]
   match: 'XFS \((?P<dev>[^)]+)\): (?P<what>log I/O error|[Mm]etadata I/O [Ee]rror|Log I/O Error|I/O Error Detected|Corruption (?:of in-memory data|detected)|Metadata (?:corruption|CRC error) detected|Filesystem has been shut down|writeback error)'
   versions: all
@@ -574,7 +574,7 @@
     - 'Mar  4 02:14:31 alpha kernel: XFS (dm-9): Ending clean mount'
 - id: btrfs-readonly
   kind: filesystem_readonly
-  says: A btrfs file system became read-only after an error.
+  says: A Btrfs file system was forced read-only after an error.
   program: [kernel]
   match: 'BTRFS(?: info| warning| error)?:? \(device (?P<dev>[^\s):]+)[^)]*\): (?P<what>forced readonly)'
   versions: all
@@ -593,7 +593,7 @@
     - 'Mar  4 02:14:31 alpha kernel: BTRFS info (device sdf2): enabling ssd optimizations'
 - id: btrfs-error
   kind: storage.fs_error
-  says: 'A btrfs file system is damaged, or its disk fails.'
+  says: A Btrfs file system reported an error. Either the file system is corrupted or one of its disks is failing.
   program: [kernel]
   match: 'BTRFS(?: error| critical| warning| info)?:?(?: error)? \(device (?P<dev>[^\s):]+)[^)]*\):? (?P<what>Transaction \d+ aborted|in \w+:\d+: errno=-\d+ \w[\w ]*|csum failed|checksum (?:error|verify failed)|parent transid verify failed|bad tree block|open_ctree failed|failed to read (?:chunk|tree) root|unable to fixup|corrupt leaf)'
   versions: all
@@ -616,7 +616,7 @@
     - 'Mar  4 02:14:31 alpha kernel: BTRFS info (device sdf2): using crc32c (crc32c-intel) checksum algorithm'
 - id: btrfs-disk-errors
   kind: storage.fs_error
-  says: A disk of a btrfs file system counts errors.
+  says: Btrfs recorded I/O or corruption errors on one of its disks.
   program: [kernel]
   match: 'BTRFS error \(device (?P<dev>[^\s):]+)[^)]*\): (?P<what>bdev (?P<disk>\S+) errs: wr \d+, rd \d+, flush \d+, corrupt \d+, gen \d+)'
   versions: all
@@ -632,7 +632,7 @@
     - 'Mar  4 02:14:31 alpha kernel: BTRFS info (device sdf2): bdev /dev/sdf2 errs: wr 0, rd 3, flush 0, corrupt 0, gen 0'
 - id: zfs-assertion
   kind: zfs_panic
-  says: ZFS found something that must not be; what touches the pool hangs from now on.
+  says: An internal consistency check (assertion) failed in ZFS. Processes that access the affected pool hang from this point on.
   program: [kernel]
   match: '(?P<msg>VERIFY[3U]?S?(?:64|0|_\w+)?\(.+\) failed(?: \(.+\))?)'
   versions: all
@@ -646,7 +646,7 @@
     - 'Mar  4 02:14:31 alpha kernel: ZFS: Loaded module v2.3.4-pve1, ZFS pool version 5000, ZFS filesystem version 5'
 - id: controller-down
   kind: hardware.controller_error
-  says: 'A disk controller crashed, restarts or no longer answers; all its disks hang.'
+  says: A disk controller crashed, is resetting or stopped responding. I/O to all of its disks is blocked.
   program: [kernel]
   match: '(?P<controller>mpt[23]sas_cm\d+|megaraid(?:_sas(?: [0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7])?)?|(?:smartpqi|hpsa|aacraid|arcmsr|ahci) [0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|aacraid|arcmsr\d+)(?: mbox| abort)?: (?P<what>fault_state\(0x[0-9a-f]+\)|sending diag reset|SAS host is non-operational|FW detected to be in fault state|\S+ waiting for \d+ commands to complete|Fatal firmware error|controller is offline|controller lockup detected|Host adapter (?:abort request|dead|reset request)|Controller reset type|Adapter health|Wait for \d+ commands|aborting-\d+|critical hardware error)'
   versions: all
@@ -682,7 +682,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mpt3sas_cm0: log_info(0x31080000): originator(PL), code(0x08), sub_code(0x0000)'
 - id: controller-complains
   kind: hardware.controller_complaint
-  says: A disk controller notes an error of a disk or cable; many of them mean trouble. What its own processor notes (0x30...) is a question that it cannot answer.
+  says: A disk controller logged a disk or cable error, which indicates a fault if it occurs frequently. Codes that begin with 0x30 are excluded because they only indicate an unsupported request.
   program: [kernel]
   match: '(?P<controller>mpt[23]sas(?:_cm)?\d+): log_info\((?P<what>0x31[0-9a-f]+)\)'
   storm: true
@@ -699,7 +699,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mpt3sas_cm0: fault_state(0x2622)!'
 - id: md-disk-out
   kind: storage.raid_degraded
-  says: A disk of a software RAID is out.
+  says: A disk in a software RAID array has failed or is missing.
   program: [kernel]
   match: 'md/raid\d*:(?P<array>md\w+): (?:Disk failure on (?P<disk>\w+), disabling device|read error not correctable \(sector \d+ on (?P<disk2>\w+)\)|active with (?P<left>\d+) out of (?P<of>\d+) mirrors|not enough operational devices)'
   versions: all
@@ -723,7 +723,7 @@
     - 'Mar  4 02:14:31 alpha kernel: md127: detected capacity change from 0 to 1953260544'
 - id: raid-controller-degraded
   kind: storage.raid_degraded
-  says: The array of a RAID controller has lost a disk.
+  says: A RAID controller reported that a virtual drive is degraded or offline.
   program: [kernel]
   match: 'megaraid_sas (?P<array>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): .*\bVD (?P<disk>\S+) is now (?P<what>(?:PARTIALLY )?DEGRADED|OFFLINE)'
   versions: all
@@ -739,7 +739,7 @@
     - 'Mar  4 02:14:31 alpha kernel: megaraid_sas 0000:3b:00.0: 2214 (771239999s/0x0001/info) - VD 01/1 is now OPTIMAL'
 - id: mdadm-degraded
   kind: storage.raid_degraded
-  says: The monitor of software RAIDs reports an array without one of its disks.
+  says: The mdadm monitor reported a failed or missing disk in a software RAID array.
   program: [mdadm, mdmonitor]
   match: '(?:Fail|DegradedArray|FailSpare) event detected on md device (?P<array>[\w/]+)(?:, component device (?P<disk>[\w/]+))?'
   versions: all
@@ -757,7 +757,7 @@
     - 'Mar  4 02:14:31 alpha mdadm[912]: RebuildFinished event detected on md device /dev/md127'
 - id: lvm-raid-disk-out
   kind: storage.raid_degraded
-  says: A disk of an LVM mirror is out.
+  says: A disk in an LVM RAID volume has failed.
   program: [dmeventd, lvm]
   match: '(?:WARNING: )?(?:Device #\d+ of raid\w+ array, (?P<array>[\w.+-]+), has failed|Primary sources for new RAID, (?P<array2>[\w.+-]+), have failed)'
   versions: all
@@ -774,7 +774,7 @@
     - 'Mar  4 02:14:31 alpha dmeventd[912]: WARNING: Thin pool vg1-pool data is now 81.20% full.'
 - id: filesystem-not-mounted
   kind: filesystem.not_mounted
-  says: The kernel refused to mount a file system, as its head is damaged or of another kind.
+  says: The kernel could not mount an ext4 file system. Either its metadata is damaged or the device contains a different file system type.
   program: [kernel]
   match: 'EXT4-fs \((?P<dev>[^)]+)\): (?P<what>VFS: Found ext4 filesystem with invalid superblock checksum|VFS: Can''t find ext4 filesystem|bad geometry|unable to read superblock|group descriptors corrupted)'
   versions: all
@@ -789,7 +789,7 @@
     - 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-1): recovery complete'
 - id: zfs-not-loaded
   kind: storage.zfs_not_loaded
-  says: The kernel could not load ZFS.
+  says: The ZFS kernel module is not loaded or could not be loaded.
   program: [kernel, zfs, zpool, systemd-modules-load, modprobe]
   match: '(?P<what>ZFS: Failed to Load ZFS Filesystem.*|The ZFS modules (?:are not loaded|cannot be auto-loaded)|FATAL: Module zfs not found.*|Failed to (?:insert|find) module ''zfs''.*)'
   versions: all
@@ -803,7 +803,7 @@
     - 'Mar 14 02:14:06 alpha kernel: ZFS: Loaded module v2.3.1-pve1, ZFS pool version 5000, ZFS filesystem version 5'
 - id: disk-without-capacity
   kind: storage.disk_lost
-  says: 'A disk went away before it had said how large it is.'
+  says: A disk stopped responding before the kernel could read its capacity.
   program: [kernel]
   match: '\[(?P<dev>sd\w+)\] (?P<what>Read Capacity\(\d+\) failed): Result: hostbyte=(?:DID_(?:ERROR|NO_CONNECT|BAD_TARGET|TIME_OUT|TRANSPORT_\w+)|0x0[1347])\b'
   versions: 'all PVE kernels'
@@ -818,7 +818,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sd 8:0:0:0: [sdf] Read Capacity(10) failed: Result: hostbyte=DID_OK driverbyte=DRIVER_SENSE'
 - id: device-too-small
   kind: storage.device_too_small
-  says: 'A volume reaches beyond the end of its disk, as this node sees the disk: it knows its old size, or the disk was made smaller.'
+  says: A volume extends beyond the end of its disk as detected by this node. Either the node has not detected the new disk size or the disk was shrunk.
   program: "*"
   match: '(?:device-mapper: table: \d+:\d+: |Device /dev/)(?P<disk>\S+) (?:too small for target: start=\d+, len=\d+, dev_size=\d+|has size of \d+ sectors which is smaller than corresponding PV size of \d+ sectors)'
   versions: all
@@ -835,7 +835,7 @@
     - 'Mar  4 02:14:31 alpha kernel: sdb: detected capacity change from 4294967296 to 8589934592'
 - id: disk-resized
   kind: storage.device_resized
-  says: A node took note of the new size of a disk.
+  says: The kernel detected that the size of a disk changed.
   program: [kernel]
   match: '(?P<disk>(?:sd|vd|dm-|nvme)\w+): detected capacity change from [1-9]\d* to [1-9]\d*'
   versions: all
@@ -850,7 +850,7 @@
 - id: dm-table-refused
   kind: storage.table_refused
   timeline: true
-  says: The device mapper could not set up a volume; the line before says why.
+  says: The device mapper could not set up a volume. The preceding log message gives the reason.
   program: [kernel]
   match: 'device-mapper: (?:core: Cannot calculate initial queue limits|ioctl: unable to set up device queue for new table)'
   versions: all

@@ -1,7 +1,7 @@
-# What the kernel says of watchdogs, processors, memory and processes, for Proxmox VE 5 to 9.
+# Kernel messages about watchdogs, CPUs, memory and processes in Proxmox VE 5 to 9.
 - id: kernel.wd_did_not_stop
   kind: kernel_watchdog_not_stopped
-  says: The watchdog device was closed without being stopped, so the node resets unless it is fed again.
+  says: The watchdog device was closed while the watchdog was still running. The node will be reset unless watchdog updates resume.
   program: [kernel]
   match: 'watchdog: watchdog(?P<id>\d+): watchdog did not stop!'
   versions: kernel 4.x+ (PVE 5+)
@@ -17,7 +17,7 @@
 - id: kernel.softdog_init
   kind: softdog_initialized
   timeline: true
-  says: The software watchdog is loaded and names its settings.
+  says: The software watchdog (softdog) was initialized with the reported settings.
   program: [kernel]
   match: 'softdog: initialized\. soft_noboot=(?P<noboot>\d+) soft_margin=(?P<margin>\d+) sec soft_panic=(?P<panic>\d+) \(nowayout=(?P<nowayout>\d+)\)'
   versions: '4.x+; newer kernels print a second line (kernel.softdog_init2)'
@@ -35,7 +35,7 @@
 - id: kernel.softdog_init2
   kind: softdog_initialized
   timeline: true
-  says: The software watchdog names further settings.
+  says: The software watchdog (softdog) reported additional settings during initialization.
   program: [kernel]
   match: 'softdog: +soft_reboot_cmd=(?P<cmd>\S+(?: set>)?) soft_active_on_boot=(?P<active>\d+)'
   versions: 'kernel >= ~5.7 (PVE 7+), second line of the init message; absent from older drivers'
@@ -50,7 +50,7 @@
     - 'Mar 14 02:21:02 alpha kernel: softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)'
 - id: kernel.softdog_fire
   kind: softdog_reboot
-  says: The software watchdog fired.
+  says: The software watchdog (softdog) expired.
   program: [kernel]
   match: '[Ss]oft[Dd]og: (?P<action>Initiating system reboot|Initiating panic|Triggered - Reboot ignored|Reboot didn''t \?\?\?\?\?)'
   versions: all
@@ -64,7 +64,7 @@
     - 'Mar 14 03:00:43 alpha kernel: reboot: Restarting system'
 - id: kernel.ipmi_wd_close
   kind: kernel_watchdog_not_stopped
-  says: The hardware watchdog was closed without being stopped, so the node resets unless it is fed again.
+  says: The watchdog device was closed unexpectedly while the watchdog was still running. The node will be reset unless watchdog updates resume.
   program: [kernel]
   match: '(?:IPMI Watchdog|ipmi_watchdog|softdog|iTCO_wdt)(?:\S*): Unexpected close, not stopping watchdog!'
   versions: all
@@ -77,7 +77,7 @@
     - 'Mar 14 02:14:07 alpha kernel: watchdog: watchdog0: watchdog did not stop!'
 - id: kernel.ipmi_wd_pretimeout
   kind: kernel_watchdog_pretimeout
-  says: 'The kernel panicked because the watchdog ran out; this is fencing, not a fault of its own.'
+  says: The watchdog timed out and triggered a kernel panic. This indicates fencing rather than a kernel bug.
   program: [kernel]
   match: 'Kernel panic - not syncing: (?:Watchdog pre-timeout|watchdog pretimeout event|Software Watchdog Timer expired)'
   versions: all
@@ -95,7 +95,7 @@
 - id: kernel.itco_init
   kind: hardware_watchdog_initialized
   timeline: true
-  says: 'The chipset''s watchdog is set up, or cannot reset the host.'
+  says: The Intel chipset watchdog (iTCO_wdt) was initialized, or it was found to be disabled by the hardware or BIOS.
   program: [kernel]
   match: 'iTCO_wdt(?: iTCO_wdt\S*)?: (?:initialized\. heartbeat=(?P<heartbeat>\d+) sec|(?P<problem>unable to reset NO_REBOOT flag, device disabled by hardware/BIOS))'
   versions: all
@@ -109,7 +109,7 @@
     - 'Mar 14 02:21:02 alpha kernel: softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)'
 - id: kernel.restarting
   kind: kernel_restart
-  says: The kernel reboots, powers off or halts after an orderly shutdown.
+  says: The kernel is rebooting, powering off or halting the node. This is normally the last message of a clean shutdown.
   program: [kernel]
   match: 'reboot: (?P<what>Restarting system(?: with command ''(?P<cmd>[^'']*)'')?|Power down|System halted)'
   versions: all
@@ -123,7 +123,7 @@
     - 'Mar 14 02:14:07 alpha kernel: softdog: Initiating system reboot'
 - id: kernel.linux_version
   kind: boot_started
-  says: The kernel is booting.
+  says: The kernel started booting and reported its version.
   program: [kernel]
   match: 'Linux version (?P<release>\S+) \('
   versions: all
@@ -140,10 +140,10 @@
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, still trying'
 - id: kernel.cmdline
   kind: boot_cmdline
-  says: The kernel is booting with this command line.
+  says: The kernel reported the command line that it was booted with.
   program: [kernel]
   match: 'Command line: (?P<cmdline>(?:BOOT_IMAGE=|initrd=|root=).*)'
-  versions: 'all (''Kernel command line:'' appears a little later too); systemd-boot/ZFS hosts start with initrd= or root=ZFS='
+  versions: all ("Kernel command line:" is also logged shortly afterward); on systemd-boot and ZFS hosts, it begins with initrd= or root=ZFS=
   source: 'torvalds/linux:init/main.c, arch/x86/kernel/setup.c'
   severity: notice
   samples:
@@ -155,7 +155,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bond0: (slave eno2): making interface the new active one'
 - id: pstore.saved
   kind: pstore_record
-  says: The kernel before this one left a crash record.
+  says: A crash record from a previous boot was found in persistent storage (pstore).
   program: [systemd-pstore]
   match: 'PStore (?P<file>\S+?)(?:\.$| moved to (?P<path>\S+))'
   versions: 'Debian 11+ (systemd v247+; unchanged in v256)'
@@ -170,7 +170,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: received sync request (epoch 1/1411/0000001C)'
 - id: kernel.panic
   kind: kernel_panic
-  says: The kernel panicked.
+  says: A kernel panic occurred.
   program: [kernel]
   match: 'Kernel panic - not syncing: (?P<reason>.+)'
   versions: all
@@ -185,7 +185,7 @@
     - 'Mar 14 02:13:01 alpha kernel: bond0: now running without any active interface!'
 - id: kernel.oops
   kind: kernel_oops
-  says: The kernel hit a fault of its own.
+  says: The kernel encountered an internal error (oops).
   program: [kernel]
   match: '(?:BUG: (?P<bug>unable to handle (?:page fault|kernel NULL pointer dereference|kernel paging request)[^\n]*|kernel NULL pointer dereference[^\n]*|scheduling while atomic[^\n]*)|Oops: (?:[a-z ]*: )?(?P<oops>[0-9a-f]{4}) \[#\d+\]|Oops: general protection fault|general protection fault[^\n]* \[#\d+\]|(?P<trap>invalid opcode|divide error|double fault|stack segment|segment not present|invalid TSS|alignment check|control protection fault|int3|bounds): [0-9a-f]{4} \[#\d+\]|kernel BUG at (?P<at>\S+)|BUG: (?P<memory>Bad (?:page state|page map|rss-counter state)))'
   versions: all
@@ -216,7 +216,7 @@
     - 'Mar 14 02:20:41 alpha kernel: mce: [Hardware Error]: CPU 5: Machine Check: 0 Bank 5: bea0000000000108'
 - id: swap-not-writable
   kind: host.swap_failed
-  says: The kernel could not write to its swap space, or not read from it.
+  says: The kernel could not read from or write to a swap device.
   program: [kernel]
   match: '(?P<what>Write|Read)-error on swap-device \((?P<dev>\d+:\d+):\d+\)'
   storm: true
@@ -232,7 +232,7 @@
     - 'Mar 14 02:14:07 alpha kernel: Adding 8388604k swap on /dev/mapper/pve-swap.  Priority:-2 extents:1 across:8388604k FS'
 - id: kernel.mce
   kind: hardware_error
-  says: The processor reported a hardware error.
+  says: The CPU reported a hardware error (machine check).
   program: [kernel]
   match: '(?:mce: )?\[Hardware Error\]: CPU (?P<cpu>\d+): Machine Check(?P<exc> Exception)?: (?P<mcg>[0-9a-f]+) Bank (?P<bank>\d+): (?P<status>[0-9a-f]{16})'
   versions: all
@@ -249,7 +249,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mce: [Hardware Error]: Machine check events logged'
 - id: kernel.bert
   kind: hardware_error_previous_boot
-  says: The firmware kept a record of a fatal hardware error from the boot before.
+  says: The firmware recorded a fatal hardware error during the previous boot.
   program: [kernel]
   match: 'BERT: (?:Error records from previous boot:|\[Hardware Error\]: Skipped (?P<n>\d+) error records)'
   versions: all with ACPI BERT
@@ -277,7 +277,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mce: [Hardware Error]: Machine check events logged'
 - id: kernel.edac
   kind: memory_error
-  says: 'A memory error was counted; UE means that it could not be corrected.'
+  says: The memory controller reported a memory error. CE indicates a corrected error, and UE indicates an uncorrectable error.
   program: [kernel]
   match: 'EDAC MC(?P<mc>\d+): (?P<count>\d+) (?P<kind>CE|UE|FATAL) (?P<detail>.*?) ?on (?P<label>[^(]+?) \('
   versions: all
@@ -295,7 +295,7 @@
     - 'Mar  4 02:14:31 alpha kernel: mce: [Hardware Error]: Machine check events logged'
 - id: kernel.amd_reset_reason
   kind: previous_reset_reason
-  says: The processor names the reason of its last reset.
+  says: The AMD CPU reported the reason for the previous system reset.
   program: [kernel]
   match: 'x86/amd: Previous system reset reason \[(?P<value>0x[0-9a-f]{8})\]: (?P<reason>.+)'
   versions: 'kernel >= 6.16 on AMD Zen (PVE 9 with 6.17)'
@@ -310,7 +310,7 @@
     - 'Mar 14 02:14:07 alpha kernel: Kernel panic - not syncing: Watchdog pre-timeout'
 - id: kernel.oom
   kind: oom_kill
-  says: The kernel killed a process because memory ran out.
+  says: The OOM killer terminated a process because the host or a cgroup ran out of memory.
   program: [kernel]
   match: '(?P<scope>Out of memory|Memory cgroup out of memory)(?: \(oom_kill_allocating_task\))?: Kill(?:ed)? process (?P<pid>\d+) \((?P<comm>[^)]*)\)'
   versions: '''Kill process ... score ... or sacrifice child'' on PVE 5; ''Killed process'' since kernel 5.x'
@@ -331,10 +331,10 @@
     - 'Mar  4 02:14:31 alpha kernel: Buffer I/O error on dev dm-7, logical block 31457264, async page read'
 - id: kernel.hung_task
   kind: hung_task
-  says: A process has been stuck in an uninterruptible wait, mostly for storage.
+  says: A process was blocked in uninterruptible sleep for the reported time. It is usually waiting for storage I/O.
   program: [kernel]
   match: 'INFO: task (?P<comm>.+?):(?P<pid>\d+) blocked (?:in I/O wait )?for more than (?P<seconds>\d+) seconds\.'
-  versions: 'all; first report after 120 s, at most 10'
+  versions: all; first reported after 120 s, with at most 10 reports
   source: 'torvalds/linux:kernel/hung_task.c (hung_task_info)'
   severity: err
   samples:
@@ -352,7 +352,7 @@
     - 'Mar  4 02:14:31 alpha kernel: INFO: task kvm:40211 is blocked on a mutex likely owned by task txg_sync:911.'
 - id: kernel.soft_lockup
   kind: soft_lockup
-  says: 'A processor was busy in the kernel for too long; this is not the fencing watchdog.'
+  says: A CPU was stuck in kernel code for too long (soft lockup). This message does not come from the watchdog that is used for fencing.
   program: [kernel]
   match: '(?:watchdog: )?BUG: soft lockup - CPU#(?P<cpu>\d+) stuck for (?P<seconds>\d+)s! \[(?P<comm>[^\]]+):(?P<pid>\d+)\]'
   versions: all
@@ -369,7 +369,7 @@
     - 'Mar 14 02:14:07 alpha kernel: watchdog: watchdog0: watchdog did not stop!'
 - id: kernel.hard_lockup
   kind: hard_lockup
-  says: 'A processor no longer took interrupts; this is not the fencing watchdog.'
+  says: A CPU stopped handling interrupts (hard lockup). This message does not come from the watchdog that is used for fencing.
   program: [kernel]
   match: '(?:NMI )?[Ww]atchdog: (?:CPU\d+: )?Watchdog detected hard LOCKUP on cpu (?P<cpu>\d+)'
   versions: all
@@ -383,7 +383,7 @@
     - 'Mar 14 02:14:07 alpha kernel: watchdog: watchdog0: watchdog did not stop!'
 - id: kernel.rcu_stall
   kind: rcu_stall
-  says: A processor made no progress for a long time.
+  says: The kernel detected that a CPU made no progress for a long time (RCU stall).
   program: [kernel]
   match: 'INFO: rcu_\w+ (?:self-detected stall on CPU|detected (?:expedited )?stalls on CPUs/tasks)'
   versions: all
@@ -398,7 +398,7 @@
     - 'Mar 14 02:14:07 alpha kernel: watchdog: Watchdog detected hard LOCKUP on cpu 12'
 - id: kernel.clocksource
   kind: vm_pause_or_tsc
-  says: The kernel distrusts its clock source, as after a pause of the whole machine.
+  says: The kernel marked its clock source as unstable. This can happen after the entire system was paused.
   program: [kernel]
   match: 'clocksource: timekeeping watchdog on CPU(?P<cpu>\d+): (?:[\w -]+ )?Marking clocksource ''(?P<name>[^'']+)'' as unstable'
   versions: all
@@ -413,7 +413,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bond0: (slave eno2): making interface the new active one'
 - id: kernel.hypervisor
   kind: host_is_virtual_machine
-  says: The node runs as a virtual machine.
+  says: The node is running as a virtual machine.
   program: [kernel, systemd]
   match: '(?:Hypervisor detected: (?P<name>.+)|Detected virtualization (?P<virt>[\w-]+)\.)'
   versions: all
@@ -430,7 +430,7 @@
     - 'Mar  4 02:14:31 alpha kernel:  connection1:0: detected conn error (1022)'
 - id: kernel.thermal
   kind: thermal_shutdown
-  says: The host is too hot and shuts down.
+  says: The host reached a critical temperature and is shutting down.
   program: [kernel]
   match: 'thermal thermal_zone(?P<zone>\d+): (?:\S+: )?critical temperature reached(?: ?\((?P<temp>\d+) C\))?, shutting down'
   versions: '''({t} C)'' before ~5.12, type name since'
@@ -444,7 +444,7 @@
     - 'Mar 14 02:14:07 alpha kernel: mce: CPU4: Package temperature above threshold, cpu clock throttled (total events = 1201)'
 - id: kernel.throttle
   kind: thermal_throttle
-  says: The processor is too hot and slows down.
+  says: A CPU exceeded its temperature threshold and was throttled.
   program: [kernel]
   match: 'CPU(?P<cpu>\d+): (?P<scope>Core|Package) temperature(?:/speed)? above threshold, cpu clock throttled(?: \(total events = (?P<n>\d+)\))?'
   storm: true
@@ -461,7 +461,7 @@
     - 'Mar 14 02:14:07 alpha kernel: thermal thermal_zone0: acpitz: critical temperature reached, shutting down'
 - id: kernel.nmi
   kind: nmi_unknown
-  says: The hardware or its management controller raised an alarm interrupt.
+  says: The hardware or the BMC raised a non-maskable interrupt (NMI).
   program: [kernel]
   match: '(?:Uhhuh\. NMI received for unknown reason (?P<reason>[0-9a-f]{2}) on CPU (?P<cpu>\d+)\.|NMI: (?P<kind>PCI system error \(SERR\)|IOCK error \(debug interrupt\?\)) for reason)'
   versions: all
@@ -476,7 +476,7 @@
     - 'Mar 14 02:14:07 alpha kernel: rcu: INFO: rcu_sched self-detected stall on CPU'
 - id: kernel.kexec
   kind: kexec_boot
-  says: The kernel starts another kernel without going through the firmware.
+  says: The kernel is starting a new kernel through kexec, which bypasses the firmware.
   program: [kernel]
   match: 'kexec_core: Starting new kernel'
   versions: all
@@ -489,7 +489,7 @@
     - 'Mar 14 03:00:43 alpha kernel: reboot: Restarting system'
 - id: kernel.sysrq
   kind: sysrq_reboot
-  says: 'Somebody or some program used the kernel''s emergency keys.'
+  says: A user or process triggered a SysRq action, such as an immediate reset, a crash or an emergency sync.
   program: [kernel]
   match: 'sysrq: (?:SysRq : )?(?P<action>Resetting|Trigger a crash|Emergency Sync|Emergency Remount R/O|Power Off)'
   versions: all
@@ -503,7 +503,7 @@
     - 'Mar 14 03:00:43 alpha kernel: reboot: Restarting system'
 - id: zfs.deadman
   kind: zfs_deadman
-  says: ZFS reported a disk event such as a hanging or failed request.
+  says: The ZFS event daemon (ZED) reported a hung or slow I/O request, an I/O or checksum error, or a device state change.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>deadman|delay|io_failure|io|checksum|data|statechange) pool=''?(?P<pool>[^'' ]+)''?(?:.*\bvdev=(?P<vdev>\S+))?(?:.*\bvdev_state=(?P<vdev_state>\S+))?'
   versions: 'all; deadman after 300 s per I/O, 600 s per txg'
@@ -527,7 +527,7 @@
     - 'Mar  4 02:14:31 alpha zed[20110]: eid=44 class=resilver_finish pool=''tank'' vdev=sdc1 vdev_state=ONLINE'
 - id: blk.no_room
   kind: storage.device_without_room
-  says: A disk refused to be written to, as the storage behind it has no room left.
+  says: A disk rejected a write because its backing storage has no free space.
   program: [kernel]
   match: 'critical space allocation error, dev (?P<dev>[\w-]+), sector (?P<sector>\d+)'
   storm: true
@@ -543,7 +543,7 @@
     - 'Mar 14 02:14:07 alpha kernel: I/O error, dev sda, sector 123456789 op 0x1:(WRITE) flags 0x800 phys_seg 1 prio class 2'
 - id: kernel.io_error
   kind: disk_io_error
-  says: A disk failed to read or write.
+  says: An I/O request to a disk failed.
   program: [kernel]
   match: '(?P<what>I/O|critical [a-z ]+|timeout|recoverable transport|protection|operation not supported|device offline|device resource|zone resource) error, dev (?P<dev>[\w-]+), sector (?P<sector>\d+)(?: op 0x[0-9a-f]+:\((?P<op>\w+)\))?'
   versions: all
@@ -566,7 +566,7 @@
     - 'Mar  4 02:14:31 alpha kernel: Buffer I/O error on dev dm-7, logical block 31457264, async page read'
 - id: segfault
   kind: process.segfault
-  says: A program crashed by accessing memory that is not its own.
+  says: A process crashed because of an invalid memory access (segmentation fault).
   program: [kernel]
   match: '(?P<process>[^\s\[\]][^\[\]]{0,14})\[(?P<pid>\d+)\]: segfault at (?P<addr>[0-9a-f]+)(?: ip (?P<ip>[0-9a-f]+) sp (?P<sp>[0-9a-f]+))?[ .…]+error (?P<err>[0-9a-f]+)(?: in (?P<object>[^\[]+)\[)?(?:.* likely on CPU (?P<cpu>\d+) \(core (?P<core>\d+), socket (?P<socket>\d+)\))?'
   versions: all PVE kernels
@@ -599,7 +599,7 @@
     - 'Mar  4 02:14:31 alpha kernel: bnxt_en 0000:81:00.0 enp129s0f0np0: TX timeout detected, starting reset task!'
 - id: oom-constraint
   kind: host.oom_detail
-  says: The kernel names the guest or service whose memory ran out.
+  says: The OOM killer reported the process that it selected and the cgroup (guest or service) that the process belongs to.
   program: [kernel]
   match: 'oom-kill:constraint=(?P<constraint>\w+),.*task_memcg=(?P<memcg>[^,]+),task=(?P<task>[^,]+),pid=(?P<pid>\d+)'
   versions: 'kernel >= 5.0'
@@ -616,7 +616,7 @@
     - 'Mar  4 02:14:31 alpha kernel: pvestatd invoked oom-killer: gfp_mask=0x140cca(GFP_HIGHUSER_MOVABLE|__GFP_COMP), order=0, oom_score_adj=0'
 - id: oom-invoked
   kind: host.oom_invoked
-  says: The process that asked for memory when it ran out.
+  says: A memory request by the reported process triggered the OOM killer. This is not necessarily the process that was killed.
   program: [kernel]
   match: '(?P<process>\S+(?: \S+)?) invoked oom-killer(?:: gfp_mask=(?P<gfp>0x[0-9a-f]+))?'
   versions: all PVE kernels
@@ -631,7 +631,7 @@
     - 'Mar  4 02:14:31 alpha kernel: oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0-1,global_oom,task_memcg=/qemu.slice/101.scope,task=kvm,pid=40211,uid=0'
 - id: mce
   kind: hardware.machine_check
-  says: The processor or memory reported a hardware error.
+  says: The CPU reported a hardware error (machine check), which can originate in the CPU or in memory.
   program: [kernel, mcelog, rasdaemon]
   match: 'mce: \[Hardware Error\]: (?P<detail>.+)'
   versions: all
@@ -643,10 +643,10 @@
         detail: 'Machine check events logged'
   not:
     - 'Mar 14 02:14:07 alpha kernel: {1}[Hardware Error]: Hardware error from APEI Generic Hardware Error Source: 4'
-# Programs that crashed in user space, and QEMU's word on iSCSI disks that it drives itself.
+# The following messages cover user-space crashes and iSCSI disks that QEMU accesses directly.
 - id: user-trap
   kind: process.trap
-  says: A program crashed by an invalid instruction or memory access; the kernel itself is well.
+  says: A process crashed because of an invalid instruction or memory access. The kernel itself was not affected.
   program: [kernel]
   match: 'traps: (?P<process>\S[^\[]*)\[(?P<pid>\d+)\] (?P<trap>general protection(?: fault)?|trap [\w ]+?)(?: fault)? ip:(?P<ip>[0-9a-f]+)(?: sp:(?P<sp>[0-9a-f]+))?(?: error:(?P<err>[0-9a-f]+))?(?: in (?P<object>[^\[]+)\[)?'
   versions: all PVE kernels
@@ -666,7 +666,7 @@
     - 'Mar  4 02:14:31 alpha kernel: general protection fault, probably for non-canonical address 0xdead000000000108: 0000 [#1] PREEMPT SMP NOPTI'
 - id: qemu-assertion
   kind: process.trap
-  says: QEMU found a fault of its own and ended, and with it the virtual machine.
+  says: QEMU aborted after an internal consistency check (assertion) failed, which terminated the VM.
   match: '(?P<process>kvm|qemu-system-\w+): (?P<trap>\S+\.c:\d+: \w+: Assertion `[^'']+'' failed)'
   versions: PVE 4-9
   source: 'qemu/qemu:block/*.c; glibc:assert/assert.c'
@@ -680,7 +680,7 @@
     - 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: terminating on signal 15 from pid 870 (/usr/sbin/qmeventd)'
 - id: qemu-iscsi-connect
   kind: storage.iscsi_connect_failed
-  says: QEMU could not log in to the iSCSI disk of a guest.
+  says: QEMU could not connect to the iSCSI LUN of a VM.
   program: [kvm, qm, pvedaemon, pve-ha-lrm, pve-guests]
   match: '(?:file=|")iscsi://(?P<portal>[^/",\s]+)/[^\n]*iSCSI: (?P<login>Failed to connect to LUN)'
   versions: all
@@ -695,7 +695,7 @@
     - 'kvm: -drive file=iscsi://192.0.2.4/iqn.2005-10.org.example:target/0,if=none,id=drive-scsi0: Could not open: Permission denied'
 - id: kernel.fault_place
   kind: kernel_fault_place
-  says: The function, and the module, in which a processor was when the kernel printed a report.
+  says: This line of a kernel trace identifies the function and module that the CPU was executing.
   program: [kernel]
   match: '(?:RIP: )?0010:(?P<function>[\w.]+)\+0x[0-9a-f]+/0x[0-9a-f]+(?: \[(?P<module>\w+)\])?'
   versions: all
@@ -713,7 +713,7 @@
     - 'Mar 14 02:14:07 alpha kernel: RIP: 0033:0x7f3a8c1b2f4d'
 - id: kernel.trace_module
   kind: kernel_trace_module
-  says: A module that takes part in what the kernel was doing when it printed a report.
+  says: This line of a kernel trace identifies a module that was involved in the operation.
   program: [kernel]
   match: '^(?: *|Workqueue: \S+ )(?P<function>[\w.]+)(?:\+0x[0-9a-f]+/0x[0-9a-f]+)? \[(?P<module>zfs|nfs|nfsv4|nfsd|sunrpc|cifs|ceph|libceph|rbd|btrfs|overlay|drbd|dm_thin_pool|nvme|mpt3sas|megaraid_sas|usb_storage|uas|xhci_hcd|kvm|kvm_intel|kvm_amd|vhost_net|i915|xe|amdgpu|nvidia|e1000e|igb|igc|ixgbe|i40e|ice|tg3|bnx2x|bnxt_en|bnxt_re|mlx4_en|mlx5_core|r8125|r8168|r8169|bridge|bonding|nf_conntrack|nf_tables)\]'
   versions: all
@@ -733,7 +733,7 @@
     - 'Mar 14 02:14:07 alpha kernel:  ksys_write+0xaf/0x130'
 - id: kernel.trace_process
   kind: kernel_trace_process
-  says: The process that ran, and the kernel, when the kernel printed a report.
+  says: This line of a kernel trace identifies the running process and the kernel version.
   program: [kernel]
   match: 'CPU: \d+ (?:UID: \d+ )?PID: (?P<pid>\d+) Comm: (?P<comm>.+?) (?:Kdump: loaded )?(?:Tainted: [A-Z ]*?|Not tainted) *(?P<kernel>\d+\.\d+\.\d+\S*)'
   versions: all
@@ -749,7 +749,7 @@
     - 'Mar 14 02:14:07 alpha kernel: RIP: 0010:kmem_cache_free+0x181/0x330'
 - id: kernel.trace_end
   kind: kernel_trace_end
-  says: The kernel's report of a fault or of a warning ends; after a fault it repeats the place.
+  says: This line marks the end of a kernel trace. After an oops, the kernel repeats the location of the fault below it.
   program: [kernel]
   match: '---\[ end trace [0-9a-f]+ \]---'
   versions: all
@@ -763,7 +763,7 @@
 - id: kernel.allocation_failed
   kind: memory.allocation_failed
   storm: true
-  says: The kernel found no memory in one piece.
+  says: The kernel could not allocate a contiguous block of memory.
   program: [kernel]
   match: '(?P<comm>\S+): page allocation failure: order:(?P<order>\d+)|XFS: (?P<comm2>[^(\s]+)\((?P<pid>\d+)\) possible memory allocation deadlock'
   versions: all
@@ -778,7 +778,7 @@
     - 'Mar 14 02:14:06 alpha kernel: Out of memory: Killed process 2310 (kvm) total-vm:9321100kB, anon-rss:8221000kB, file-rss:1024kB, shmem-rss:0kB, UID:0 pgtables:17000kB oom_score_adj:0'
 - id: kernel.no_virtualization
   kind: host.no_virtualization
-  says: The firmware switched off what virtual machines need of the processor.
+  says: KVM is unavailable because hardware virtualization is disabled in the BIOS or is not supported by the CPU.
   program: [kernel]
   match: 'kvm(?:_intel|_amd)?: (?:\S+: )?(?P<what>disabled by bios|VMX not supported by CPU \d+|SVM disabled \(by BIOS\).*|support for .+ disabled by bios|no hardware support)'
   versions: all
@@ -793,7 +793,7 @@
 - id: kernel.report_begins
   kind: kernel_report_begins
   timeline: true
-  says: The kernel's report of a fault or of a warning begins; the next line says of what.
+  says: This line marks the start of a kernel trace. The next line identifies the error or warning.
   program: [kernel]
   match: '-{6,}\[ cut here \]-{6,}'
   versions: all
@@ -806,7 +806,7 @@
     - 'Mar 14 02:14:07 alpha kernel: ---[ end trace 0000000000000000 ]---'
 - id: kernel.warning
   kind: kernel_warning
-  says: The kernel met a state that it did not expect, told of it and ran on.
+  says: The kernel logged a warning about an unexpected internal state and continued running.
   program: [kernel]
   match: 'WARNING: (?:CPU: \d+ (?:UID: \d+ )?PID: \d+ at\b(?: (?P<place>[\w./-]+:\d+))?(?: (?P<function>[\w.]+)\+0x)?|(?P<place2>[\w./-]+\.[ch]:\d+) at (?P<function2>[\w.]+)\+0x)'
   versions: all

@@ -1,7 +1,7 @@
-# Pacemaker runs on the same corosync elsewhere: its lines give names to node ids. Nothing of it is judged.
+# Pacemaker also uses corosync, but is not part of Proxmox VE. Its messages are used only to map node IDs to names.
 - id: pacemaker.peer_purged
   kind: pacemaker_peer_named
-  says: Pacemaker names a peer together with its corosync node id.
+  says: Pacemaker removed a peer from its membership cache and logged the name and corosync node ID of that peer.
   match: 'Purged \d+ peers? with id=(?P<nodeid>\d+) and/or uname=(?P<node>[A-Za-z0-9][\w.-]*) from the membership cache'
   source: 'ClusterLabs/pacemaker:lib/cluster/membership.c (pcmk__reap_removed_nodes)'
   severity: notice
@@ -12,7 +12,7 @@
     - 'Mar 14 02:13:08 alpha pacemaker-attrd[1611]:  notice: Removing all gamma attributes for peer loss'
 - id: pacemaker.cpg_peer
   kind: pacemaker_peer_named
-  says: Pacemaker names a peer together with its corosync node id.
+  says: Pacemaker logged the name and corosync node ID of a peer.
   match: 'pcmk_cpg_membership:\s+Node (?P<nodeid>\d+) (?:left group|still member of group|joined group) \S+ \(peer=(?P<node>[A-Za-z0-9][\w.-]*),'
   source: 'ClusterLabs/pacemaker:lib/cluster/cpg.c (pcmk_cpg_membership)'
   severity: info
@@ -24,7 +24,7 @@
     - 'Mar 14 02:13:08 alpha stonith-ng[4178]:     info: pcmk_cpg_membership:      Group stonith-ng event 5: gamma (node 3 pid 99) left via cpg_leave'
 - id: pacemaker.peer_state
   kind: pacemaker_peer_state
-  says: Pacemaker says by name that a peer is lost or back, right after corosync said it by id.
+  says: Pacemaker reported that a peer left or joined the cluster. The message names the node that corosync reported by ID immediately before.
   match: 'Node (?P<node>[A-Za-z0-9][\w.-]*) state is now (?P<state>lost|member)(?:.* nodeid=(?P<nodeid>\d+))?'
   source: 'ClusterLabs/pacemaker:lib/cluster/membership.c (update_peer_state_iter)'
   severity: notice

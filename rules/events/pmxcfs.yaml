@@ -1,7 +1,7 @@
-# What pmxcfs, the cluster file system, says, for Proxmox VE 5 to 9.
+# Messages from pmxcfs (/etc/pve) in Proxmox VE 5 to 9.
 - id: pmxcfs.quorum_lost
   kind: pmxcfs_quorum_lost
-  says: The cluster file system lost quorum and /etc/pve became read-only.
+  says: The node lost quorum, so pmxcfs made /etc/pve read-only.
   program: [pmxcfs]
   match: '\[status\] notice: node lost quorum'
   versions: PVE 4-9
@@ -14,7 +14,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: node has quorum'
 - id: pmxcfs.quorum_gained
   kind: pmxcfs_quorum_gained
-  says: The cluster file system has quorum and /etc/pve is writable again.
+  says: The node has quorum, so pmxcfs allows writes to /etc/pve.
   program: [pmxcfs]
   match: '\[status\] notice: node has quorum'
   versions: PVE 4-9
@@ -27,7 +27,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: node lost quorum'
 - id: pmxcfs.members
   kind: pmxcfs_members
-  says: The cluster file systems that are connected now, as node id and process id.
+  says: This message lists the connected pmxcfs instances by node ID and process ID.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: members: (?P<members>\d+/\d+(?:, \d+/\d+)*)'
   versions: PVE 4-9
@@ -42,7 +42,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: synced members: 1/1411, 2/1398'
 - id: pmxcfs.start_connection
   kind: pmxcfs_cluster_connect
-  says: The cluster file system joins its group in corosync.
+  says: The pmxcfs service is joining its corosync process group.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: start cluster connection'
   versions: PVE 4-9
@@ -57,7 +57,7 @@
 - id: pmxcfs.start_sync
   kind: pmxcfs_sync_start
   timeline: true
-  says: The cluster file systems begin to compare their state.
+  says: The pmxcfs service started to synchronize its data with the other nodes.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: starting data syncronisation'
   versions: 'PVE 4-9 (spelled ''syncronisation'')'
@@ -71,7 +71,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: start cluster connection'
 - id: pmxcfs.sync_request
   kind: pmxcfs_sync_request
-  says: The cluster file system was asked to take part in a synchronisation round.
+  says: The pmxcfs service received a synchronization request.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: received sync request \(epoch (?P<node>\d+)/(?P<pid>\d+)/(?P<epoch>[0-9A-F]{8})\)'
   versions: PVE 4-9
@@ -89,7 +89,7 @@
 - id: pmxcfs.all_states
   kind: pmxcfs_sync_states_received
   timeline: true
-  says: The cluster file system has the state of all members.
+  says: The pmxcfs service received the state of all members.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: received all states'
   versions: PVE 4-9
@@ -104,7 +104,7 @@
 - id: pmxcfs.leader
   kind: pmxcfs_sync_leader
   timeline: true
-  says: The node whose copy of /etc/pve wins in this synchronisation.
+  says: The reported node is the leader for this synchronization, so its version of /etc/pve takes precedence.
   program: [pmxcfs]
   match: '\[dcdb\] notice: leader is (?P<node>\d+)/(?P<pid>\d+)'
   versions: PVE 4-9
@@ -120,7 +120,7 @@
 - id: pmxcfs.synced_members
   kind: pmxcfs_sync_members
   timeline: true
-  says: 'The nodes whose copy of /etc/pve already equals the leader''s.'
+  says: This message lists the nodes on which /etc/pve is already in sync with the leader.
   program: [pmxcfs]
   match: '\[dcdb\] notice: synced members: (?P<members>\d+/\d+(?:, \d+/\d+)*)'
   versions: PVE 4-9
@@ -135,7 +135,7 @@
 - id: pmxcfs.waiting_updates
   kind: pmxcfs_sync_waiting
   timeline: true
-  says: 'This node''s copy of /etc/pve is behind and waits for the leader''s updates.'
+  says: The contents of /etc/pve on this node are out of date, so pmxcfs is waiting for updates from the leader.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: waiting for updates from leader'
   versions: PVE 4-9
@@ -150,7 +150,7 @@
 - id: pmxcfs.sending_updates
   kind: pmxcfs_sync_sending
   timeline: true
-  says: This node sends its newer entries of /etc/pve to the others.
+  says: This node is the synchronization leader and is sending /etc/pve updates to the other nodes.
   program: [pmxcfs]
   match: '\[dcdb\] notice: (?:start sending inode updates|sent all \((?P<n>\d+)\) updates)'
   versions: PVE 4-9
@@ -165,7 +165,7 @@
 - id: pmxcfs.update_complete
   kind: pmxcfs_sync_commit
   timeline: true
-  says: This node received the entries of /etc/pve that it lacked.
+  says: This node received the missing /etc/pve updates and is committing them.
   program: [pmxcfs]
   match: '\[dcdb\] notice: update complete - trying to commit \(got (?P<n>\d+) inode updates\)'
   versions: PVE 4-9
@@ -179,7 +179,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: sent all (4) updates'
 - id: pmxcfs.up_to_date
   kind: pmxcfs_sync_done
-  says: The cluster file system finished its synchronisation.
+  says: The pmxcfs service finished synchronizing its data.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: all data is up to date'
   versions: PVE 4-9
@@ -194,7 +194,7 @@
 - id: pmxcfs.left_group
   kind: pmxcfs_left_group
   timeline: true
-  says: Corosync dropped this cluster file system from its group.
+  says: The pmxcfs instance on this node is no longer a member of its corosync process group.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: we \((?P<node>\d+)/(?P<pid>\d+)\) left the process group'
   versions: PVE 4-9
@@ -210,7 +210,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: leader is 1/1411'
 - id: pmxcfs.leaving_cpg
   kind: pmxcfs_left_group
-  says: The cluster file system leaves its group after an error and will reconnect.
+  says: The pmxcfs service is leaving its corosync process group after an error and will reconnect.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: leaving CPG group'
   versions: PVE 4-9
@@ -224,7 +224,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: local corosync.conf is newer'
 - id: pmxcfs.internal_error
   kind: pmxcfs_internal_error
-  says: The cluster file system gave up its cluster connection for good.
+  says: The pmxcfs service stopped its cluster connection after a serious internal error and will not reconnect.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: serious internal error - stop cluster connection'
   versions: PVE 4-9
@@ -238,7 +238,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: start cluster connection'
 - id: pmxcfs.newer_protocol
   kind: pmxcfs_version_error
-  says: Another node runs a newer cluster file system that this one does not understand.
+  says: Another node uses a newer pmxcfs protocol version that this node does not support.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: detected newer protocol - please update this node'
   versions: PVE 4-9
@@ -252,7 +252,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: corosync-cfgtool -R failed with exit code 1'
 - id: pmxcfs.wrong_checksum
   kind: pmxcfs_data_divergence
-  says: The copies of /etc/pve differ between nodes and are synchronised anew.
+  says: The contents of /etc/pve differ between nodes, so pmxcfs is resynchronizing them.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: wrong checksum (?P<theirs>[0-9A-F]{16}) != (?P<ours>[0-9A-F]{16}) - restarting'
   versions: PVE 4-9
@@ -269,7 +269,7 @@
 - id: pmxcfs.verify_ok
   kind: pmxcfs_data_verified
   timeline: true
-  says: The hourly comparison of /etc/pve between the nodes succeeded.
+  says: The hourly verification confirmed that /etc/pve is consistent across the nodes.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: data verification successful'
   versions: PVE 4-9
@@ -283,7 +283,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: starting data syncronisation'
 - id: pmxcfs.cpg_retry
   kind: pmxcfs_cpg_retry
-  says: The cluster file system cannot send because corosync has no usable ring.
+  says: The pmxcfs service is retrying a message because corosync cannot accept it, usually during a membership change.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: cpg_send_message retry (?P<n>\d+)'
   storm: true
@@ -300,7 +300,7 @@
 - id: pmxcfs.cpg_retried
   kind: pmxcfs_cpg_retried
   timeline: true
-  says: A message of the cluster file system was delayed by a tenth of a second per retry.
+  says: The pmxcfs service needed several attempts to send a message. Each retry adds a delay of 0.1 seconds.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: cpg_send_message retried (?P<n>\d+) times'
   storm: true
@@ -316,7 +316,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: cpg_send_message retry 10'
 - id: pmxcfs.cpg_send_failed
   kind: pmxcfs_cpg_failed
-  says: The cluster file system could not send a message through corosync.
+  says: The pmxcfs service could not send a message through corosync.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: cpg_send_message failed: (?P<error>\S+)'
   storm: true
@@ -332,7 +332,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: cpg_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.cpg_dispatch_retry
   kind: pmxcfs_cpg_retry
-  says: The cluster file system keeps trying to reach its group in corosync.
+  says: The pmxcfs service is retrying an operation on its corosync process group.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: (?P<call>cpg_dispatch|cpg_join|cpg_leave) retry (?P<n>\d+)'
   storm: true
@@ -349,7 +349,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: cpg_send_message retry 10'
 - id: pmxcfs.cpg_dispatch_failed
   kind: pmxcfs_corosync_disconnected
-  says: 'The cluster file system''s connection to corosync broke.'
+  says: The pmxcfs service lost its connection to corosync.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: cpg_dispatch failed: (?P<error>\S+)'
   versions: '''2'' up to 9.0.0, CS_ERR_LIBRARY since 9.0.1'
@@ -364,11 +364,11 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [quorum] crit: quorum_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.cpg_initialize_failed
   kind: pmxcfs_corosync_unreachable
-  says: The cluster file system cannot reach corosync.
+  says: The pmxcfs service could not connect to corosync.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: cpg_initialize failed: (?P<error>\S+)(?P<hint> \(failed to connect to corosync\))?'
   storm: true
-  versions: 'as above; hint text since 9.0.1'
+  versions: numeric code up to pve-cluster 9.0.0; CS_ERR_* name and hint since 9.0.1
   source: 'proxmox/pve-cluster:src/pmxcfs/dfsm.c (dfsm_initialize)'
   severity: crit
   samples:
@@ -381,7 +381,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [confdb] crit: cmap_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)'
 - id: pmxcfs.cpg_other_failed
   kind: pmxcfs_cpg_failed
-  says: A group call of the cluster file system failed in corosync.
+  says: An operation by pmxcfs on its corosync process group failed.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] crit: (?P<call>cpg_join|cpg_leave|cpg_local_get|cpg_fd_get|cpg_context_set) failed: (?P<error>\S+)'
   versions: PVE 4-9
@@ -397,7 +397,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: cpg_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.quorum_dispatch_failed
   kind: pmxcfs_corosync_disconnected
-  says: The cluster file system lost its quorum connection because corosync went away.
+  says: The pmxcfs service lost its connection to the corosync quorum service, usually because corosync stopped.
   program: [pmxcfs]
   match: '\[quorum\] crit: quorum_dispatch failed: (?P<error>\S+)'
   versions: '''2'' up to 9.0.0, text since 9.0.1'
@@ -411,11 +411,11 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: cpg_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.quorum_init_failed
   kind: pmxcfs_corosync_unreachable
-  says: 'The cluster file system cannot reach corosync''s quorum service, which is normal for seconds after boot.'
+  says: The pmxcfs service could not connect to the corosync quorum service. This is normal for a few seconds during boot.
   program: [pmxcfs]
   match: '\[quorum\] crit: quorum_initialize failed: (?P<error>\S+)(?P<hint> \(failed to connect to corosync\))?'
   storm: true
-  versions: as above
+  versions: numeric code up to pve-cluster 9.0.0; CS_ERR_* name and hint since 9.0.1
   source: 'proxmox/pve-cluster:src/pmxcfs/quorum.c (service_quorum_initialize)'
   severity: crit
   samples:
@@ -427,11 +427,11 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [confdb] crit: cmap_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)'
 - id: pmxcfs.cmap_init_failed
   kind: pmxcfs_corosync_unreachable
-  says: 'The cluster file system cannot read corosync''s configuration, which is normal for seconds after boot.'
+  says: The pmxcfs service could not connect to the corosync configuration database (cmap). This is normal for a few seconds during boot.
   program: [pmxcfs]
   match: '\[confdb\] crit: cmap_initialize failed: (?P<error>\S+)(?P<hint> \(failed to connect to corosync\))?'
   storm: true
-  versions: as above
+  versions: numeric code up to pve-cluster 9.0.0; CS_ERR_* name and hint since 9.0.1
   source: 'proxmox/pve-cluster:src/pmxcfs/confdb.c (service_cmap_initialize)'
   severity: crit
   samples:
@@ -443,7 +443,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: cpg_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)'
 - id: pmxcfs.cmap_dispatch_failed
   kind: pmxcfs_corosync_disconnected
-  says: The cluster file system lost its configuration connection because corosync went away.
+  says: The pmxcfs service lost its connection to the corosync configuration database (cmap), usually because corosync stopped.
   program: [pmxcfs]
   match: '\[confdb\] crit: cmap_dispatch failed: (?P<error>\S+)'
   versions: numeric in all releases
@@ -457,7 +457,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: cpg_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.cant_init
   kind: pmxcfs_service_init_failed
-  says: The cluster file system cannot connect one of its parts to corosync and keeps trying.
+  says: A pmxcfs component could not connect to corosync and will keep retrying.
   program: [pmxcfs]
   match: '\[(?P<domain>quorum|confdb|dcdb|status)\] crit: can''t initialize service'
   storm: true
@@ -472,7 +472,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [confdb] crit: cmap_dispatch failed: 2'
 - id: pmxcfs.trackstart_failed
   kind: pmxcfs_corosync_unreachable
-  says: Corosync runs but does not yet serve the cluster file system.
+  says: Corosync is running, but pmxcfs could not yet subscribe to its quorum notifications.
   program: [pmxcfs]
   match: '\[quorum\] crit: quorum_trackstart failed: (?P<error>\S+) - (?P<action>closing handle|trying again)'
   storm: true
@@ -488,7 +488,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [quorum] crit: quorum_dispatch failed: CS_ERR_LIBRARY'
 - id: pmxcfs.write_not_quorate
   kind: pmxcfs_write_not_quorate
-  says: A write arrived in the moment quorum was lost, so the cluster file system synchronises anew.
+  says: The pmxcfs service received a write while the node was not quorate, which triggered a resynchronization.
   program: [pmxcfs]
   match: '\[dcdb\] crit: received write while not quorate - trigger resync'
   versions: PVE 4-9
@@ -502,7 +502,7 @@
 - id: pmxcfs.queue_length
   kind: pmxcfs_queue_replay
   timeline: true
-  says: The cluster file system delivers messages that it held back during a synchronisation.
+  says: The pmxcfs service is delivering messages that were queued during synchronization.
   program: [pmxcfs]
   match: '\[(?P<domain>dcdb|status)\] notice: (?P<func>dfsm_deliver_queue|dfsm_deliver_sync_queue): queue length (?P<n>\d+)'
   versions: PVE 4-9
@@ -518,10 +518,10 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: node lost quorum'
 - id: pmxcfs.clinfo
   kind: pmxcfs_cluster_info
-  says: 'The cluster file system read the cluster''s name and configuration version.'
+  says: The pmxcfs service read the cluster name and the configuration version.
   program: [pmxcfs]
   match: '\[status\] notice: update cluster info \(cluster name  ?(?P<name>\S+), version = (?P<version>-?\d+)\)'
-  versions: PVE 4-9 (two blanks)
+  versions: PVE 4-9 (two spaces precede the cluster name)
   source: 'proxmox/pve-cluster:src/pmxcfs/status.c (cfs_status_set_clinfo)'
   severity: notice
   samples:
@@ -533,7 +533,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: start cluster connection'
 - id: pmxcfs.wrote_conf
   kind: pmxcfs_corosync_conf_written
-  says: The cluster file system wrote a new corosync.conf on this node.
+  says: The pmxcfs service wrote a new corosync.conf on this node.
   program: [pmxcfs]
   match: '\[dcdb\] notice: wrote new corosync config ''(?P<path>[^'']+)'' \(version = (?P<version>\d+)\)'
   versions: PVE 4-9
@@ -548,7 +548,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] notice: starting data syncronisation'
 - id: pmxcfs.local_newer
   kind: pmxcfs_corosync_conf_conflict
-  says: 'This node''s own corosync.conf is newer than the one in /etc/pve.'
+  says: The local corosync.conf on this node is newer than the version in /etc/pve.
   program: [pmxcfs]
   match: '\[dcdb\] crit: local corosync\.conf is newer'
   versions: PVE 4-9
@@ -561,7 +561,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: serious internal error - stop cluster connection'
 - id: pmxcfs.cfgtool_failed
   kind: pmxcfs_corosync_reload_failed
-  says: Corosync was not told about its new configuration.
+  says: The pmxcfs service could not trigger a reload of the corosync configuration.
   program: [pmxcfs]
   match: '\[dcdb\] crit: corosync-cfgtool -R failed with exit code (?P<code>\d+)'
   versions: PVE 4-9
@@ -575,7 +575,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: detected newer protocol - please update this node'
 - id: pmxcfs.resolved
   kind: pmxcfs_started
-  says: 'The cluster file system is starting and resolved the node''s own address.'
+  says: The pmxcfs service resolved the node name to an IP address during startup.
   program: [pmxcfs]
   match: '\[main\] notice: resolved node name ''(?P<node>[^'']+)'' to ''(?P<ip>[^'']+)'' for default node IP address'
   versions: 'pve-cluster >= 8.0.2 (PVE 8+)'
@@ -590,7 +590,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] crit: Unable to resolve node name ''alpha'' to a non-loopback IP address - missing entry in ''/etc/hosts'' or DNS?'
 - id: pmxcfs.resolve_failed
   kind: pmxcfs_start_failed
-  says: 'The cluster file system cannot start because the node''s name has no usable address.'
+  says: The pmxcfs service cannot start because the node name does not resolve to a non-loopback IP address.
   program: [pmxcfs]
   match: '\[main\] crit: Unable to (?:resolve node name ''(?P<node>[^'']+)'' to a non-loopback IP address|get local IP address)'
   versions: 'long text >= 8.0.2; ''Unable to get local IP address'' before'
@@ -604,7 +604,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] notice: resolved node name ''alpha'' to ''192.0.2.11'' for default node IP address'
 - id: pmxcfs.lock
   kind: pmxcfs_start_failed
-  says: The cluster file system cannot start because another one runs or hangs.
+  says: The pmxcfs service could not acquire its lock at startup because another instance is still running or has hung.
   program: [pmxcfs]
   match: '\[main\] (?:notice|crit): unable to ac?quire (?P<lock>pmxcfs) lock(?: - trying again|: (?P<error>.+))'
   versions: 'PVE 4-9 (spelled ''aquire'' before Aug 2018)'
@@ -619,7 +619,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] crit: memdb_open failed - unable to open database ''/var/lib/pve-cluster/config.db'''
 - id: pmxcfs.db_open
   kind: pmxcfs_db_error
-  says: The database of /etc/pve cannot be opened.
+  says: The pmxcfs service could not open its database (config.db), which stores the contents of /etc/pve.
   program: [pmxcfs]
   match: '\[main\] crit: memdb_open failed - unable to open database ''(?P<path>[^'']+)'''
   versions: PVE 4-9
@@ -633,10 +633,10 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: serious internal error - stop cluster connection'
 - id: pmxcfs.db_error
   kind: pmxcfs_db_error
-  says: The database of /etc/pve gave an error.
+  says: An operation on the pmxcfs database (config.db) failed.
   program: [pmxcfs]
   match: '\[database\] crit: (?P<op>begin transaction|commit transaction|rollback transaction|delete_inode|sqlite3_step|sqlite3_bind|sqlite3_prepare ''[^'']+''|init database|splite3_open_v2|sqlite3_close) failed: (?P<error>.+)'
-  versions: 'PVE 4-9; the message carries a newline that syslog shows as #010 or #012'
+  versions: 'PVE 4-9; the message contains a newline that syslog shows as #010 or #012'
   source: 'proxmox/pve-cluster:src/pmxcfs/database.c'
   severity: crit
   samples:
@@ -648,7 +648,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [database] crit: DB load failed'
 - id: pmxcfs.db_load_failed
   kind: pmxcfs_db_error
-  says: The database of /etc/pve is damaged.
+  says: The pmxcfs database (config.db) is corrupted.
   program: [pmxcfs]
   match: '\[database\] crit: (?:DB load failed|(?P<detail>missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name|inode with parent inode).*)'
   versions: PVE 4-9
@@ -661,7 +661,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [confdb] crit: cmap_dispatch failed: 2'
 - id: pmxcfs.fuse_error
   kind: pmxcfs_start_failed
-  says: The cluster file system could not mount /etc/pve.
+  says: The pmxcfs service could not mount /etc/pve.
   program: [pmxcfs]
   match: '\[main\] crit: fuse_(?P<call>mount|new) error: (?P<error>.+)'
   versions: PVE 4-9
@@ -676,7 +676,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: serious internal error - stop cluster connection'
 - id: pmxcfs.teardown
   kind: pmxcfs_stopping
-  says: The cluster file system is being stopped in an orderly way.
+  says: The pmxcfs service is stopping cleanly.
   program: [pmxcfs]
   match: '\[main\] notice: teardown filesystem'
   versions: PVE 4-9
@@ -689,7 +689,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] notice: exit proxmox configuration filesystem (0)'
 - id: pmxcfs.exit
   kind: pmxcfs_stopped
-  says: The cluster file system ended.
+  says: The pmxcfs service exited.
   program: [pmxcfs]
   match: '\[main\] notice: exit proxmox(?: configuration filesystem \((?P<rc>-?\d+)\))?'
   versions: PVE 4-9
@@ -703,7 +703,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] notice: teardown filesystem'
 - id: pmxcfs.bad_user
   kind: pmxcfs_ipc_rejected
-  says: The cluster file system refused a client of another user.
+  says: The pmxcfs service rejected a connection from an unauthorized local user.
   program: [pmxcfs]
   match: '\[ipcs\] crit: connection from bad user (?P<uid>\d+)! - rejected'
   storm: true
@@ -718,7 +718,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [database] crit: commit transaction failed: database or disk is full#010'
 - id: pmxcfs.dup_vmid
   kind: pmxcfs_duplicate_vmid
-  says: Two nodes hold a configuration of the same guest.
+  says: The pmxcfs service found more than one guest configuration with the same VMID.
   program: [pmxcfs]
   match: '\[status\] crit: detected duplicate VMID (?P<vmid>\d+)'
   versions: PVE 4-9
@@ -732,7 +732,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: detected newer protocol - please update this node'
 - id: pmxcfs.rrd_time
   kind: clock_jump_symptom
-  says: A statistics update came with an older time than the last one, so a clock went back or clocks differ.
+  says: An RRD statistics update was not newer than the previous update. This can happen when a clock was set back or the node clocks differ.
   program: [pmxcfs]
   match: '\[status\] notice: RRD update error (?P<file>\S+): .*illegal attempt to update using time (?P<t1>\d+) when last update time is (?P<t2>\d+)'
   storm: true
@@ -750,7 +750,7 @@
 - id: pmxcfs.rrd_error
   kind: rrd_update_error
   timeline: true
-  says: A statistics update failed, which says little about the cluster.
+  says: An RRD statistics update failed. This does not usually indicate a cluster problem.
   program: [pmxcfs]
   match: '\[status\] notice: RRD(?P<cached>C)? (?P<what>create|update) error (?P<file>\S+): (?P<error>.+)'
   storm: true
@@ -768,7 +768,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [status] notice: update cluster info (cluster name  prod, version = 7)'
 - id: pmxcfs.mountpoint_not_empty
   kind: pmxcfs_start_failed
-  says: The cluster file system cannot mount /etc/pve because files lie there.
+  says: The pmxcfs service cannot mount /etc/pve because the directory is not empty.
   program: [pmxcfs, fuse, fusermount]
   match: '\bmountpoint is not empty'
   versions: PVE 4-7 (libfuse 2)
@@ -781,7 +781,7 @@
     - 'Mar 14 02:13:08 alpha pmxcfs[1411]: [main] crit: fuse_mount error: Transport endpoint is not connected'
 - id: pmxcfs.local_mode
   kind: pmxcfs_local_mode
-  says: Somebody started the cluster file system apart from its cluster.
+  says: The pmxcfs service was started in local mode, which bypasses the cluster and its quorum.
   program: [pmxcfs]
   match: '\[main\] notice: forcing local mode \(although corosync\.conf exists\)'
   versions: all
@@ -794,7 +794,7 @@
     - 'Mar 14 02:14:06 alpha pmxcfs[1411]: [dcdb] notice: all data is up to date'
 - id: pmxcfs.started_by_hand
   kind: pmxcfs_started_by_hand
-  says: Somebody started the cluster file system as a service.
+  says: A user manually started or restarted the pve-cluster service (pmxcfs).
   match: '(?:^|[#$;&] *|COMMAND=\S*/)systemctl (?:re)?start (?:[\w-]+ )*pve-cluster'
   versions: all
   source: 'proxmox/pve-docs:pvecm.adoc'

@@ -1,7 +1,7 @@
-# What the daemons of power supplies say, for Proxmox VE 5 to 9.
+# Messages from UPS daemons and the BMC in Proxmox VE 5 to 9.
 - id: apcupsd.power
   kind: ups_power_failure
-  says: The uninterruptible power supply reports a power failure.
+  says: The UPS reported a power failure or a low battery.
   program: [apcupsd, upsmon, nut-monitor]
   match: '(?:Power failure\.|UPS (?P<ups>\S+) on battery|Running on UPS batteries\.|Battery power exhausted|UPS (?P<ups2>\S+) battery is low|FSD set on UPS)'
   versions: when installed
@@ -17,7 +17,7 @@
   kind: bmc_event_over
   timeline: true
   guard: true
-  says: The management controller says that a fault is over.
+  says: The BMC reported that a sensor condition has cleared (deasserted).
   program: [ipmievd, ipmiutil]
   match: '(?P<event>.+ [Dd]easserted)'
   versions: when SEL output is in the bundle
@@ -31,7 +31,7 @@
     - 'Mar 14 02:22:00 alpha ipmievd[1301]: Watchdog2 sensor watchdog Hard Reset'
 - id: ipmi.sel
   kind: bmc_event
-  says: The management controller recorded an event.
+  says: The BMC recorded an event in its system event log (SEL).
   program: [ipmievd, ipmiutil]
   match: '(?P<event>Watchdog2? .*(?:Hard Reset|Timer (?:expired|interrupt))|(?:Power Supply|Fan sensor|Temperature|Voltage|Memory|Processor|Drive Slot|Power Unit) .*(?:AC lost|input lost|[Ff]ailure|fault|Fault|Lower Critical|Lower Non-recoverable|Upper Critical|Upper Non-recoverable|Redundancy Lost|Uncorrectable|Thermal Trip).*|Power Unit .*(?:Power off|AC lost|Power cycle)|OS (?:Stop|Critical Stop).*|Critical Interrupt .*)'
   versions: when SEL output is in the bundle
@@ -48,7 +48,7 @@
     - 'Mar 14 02:14:07 alpha kernel: watchdog: watchdog0: watchdog did not stop!'
 - id: ups.shutdown
   kind: ups_shutdown_started
-  says: The UPS program shuts the node down because the battery is nearly empty or a limit was reached.
+  says: The UPS daemon is shutting down the node because the battery is low or a configured limit was reached.
   program: [apcupsd, upsmon, nut-monitor, upssched-cmd, wall]
   match: '(?:Initiating system shutdown!|Executing automatic power-fail shutdown|Auto logout and shutdown proceeding)'
   versions: 'apcupsd 3.14; NUT 2.7 and later'
@@ -63,7 +63,7 @@
     - 'Mar 14 03:00:12 alpha apcupsd[940]: apcupsd shutdown succeeded'
 - id: ups.timer_ended
   kind: ups_timer_ended
-  says: A timer ended that the program of the UPS had started, mostly as the node went on battery; its script runs now.
+  says: A timer of the UPS daemon expired and triggered its script. Such timers usually start when the UPS switches to battery power.
   program: [upssched]
   match: '^Event: (?P<timer>\S+)'
   versions: 'NUT 2.7 and later'
@@ -77,7 +77,7 @@
     - 'Mar 14 03:00:14 alpha upssched[2372]: New timer: on-battery-too-long (300 seconds)'
 - id: ups.contact_lost
   kind: ups_contact_lost
-  says: The program that watches the UPS cannot ask it any more.
+  says: The UPS daemon lost communication with the UPS.
   program: [apcupsd, upsmon, nut-monitor]
   match: '(?:Communications with UPS(?: (?P<ups>\S+))? lost|UPS \[?(?P<ups2>[^\s\]]+)\]? (?:is unavailable|was last known to be .{1,60}not communicating)|Poll UPS \[(?P<ups3>[^\s\]]+)\] failed|loss of comm with (?P<ups4>NIS master))'
   versions: 'apcupsd 3.14; NUT 2.7 and later'

@@ -1,7 +1,7 @@
-# What Proxmox Backup Server says in its journal, for versions 1 to 4.
+# Journal messages from Proxmox Backup Server 1 to 4.
 - id: pbs-backup-unfinished
   kind: pbs.backup_failed
-  says: A backup broke off, and the server removes what it has of it.
+  says: A backup did not complete, so Proxmox Backup Server removes the incomplete snapshot.
   program: [proxmox-backup-proxy]
   match: '(?:backup ended and finish failed: (?P<reason>.+)|backup failed: (?P<reason2>.+)|removing unfinished backup)'
   versions: all
@@ -16,7 +16,7 @@
 - id: pbs-backup-begins
   kind: pbs.backup_started
   everyday: true
-  says: The backup of a guest began.
+  says: Proxmox Backup Server started receiving a backup of a guest or host.
   program: [proxmox-backup-proxy]
   match: 'starting new backup on datastore ''(?P<store>[^'']+)'' from \S+: \"(?:\S+/)?(?P<gtype>vm|ct|host)/(?P<vmid>[^/]+)/'
   versions: all
@@ -32,7 +32,7 @@
     - 'Mar 14 02:13:07 depot proxmox-backup-proxy[916]: backup finished successfully'
 - id: pbs-request-refused
   kind: pbs.request_refused
-  says: The backup server could not do what a backup asked for.
+  says: Proxmox Backup Server returned an error for a request from a backup client.
   program: [proxmox-backup-proxy]
   match: '(?P<method>POST|PUT) /(?P<call>fixed_index|dynamic_index|fixed_close|dynamic_close|fixed_chunk|dynamic_chunk|blob|finish)\S*: (?P<code>\d+) [\w ]+: (?P<reason>.+)'
   versions: all

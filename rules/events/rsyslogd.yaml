@@ -1,7 +1,7 @@
-# What rsyslogd says, for Proxmox VE 5 to 9.
+# Messages from rsyslogd in Proxmox VE 5 to 9.
 - id: rsyslogd.exit
   kind: rsyslog_stopped
-  says: The system logger was stopped in an orderly way.
+  says: The rsyslog service stopped cleanly.
   program: [rsyslogd]
   match: '\[origin software=\"rsyslogd\" swVersion=\"(?P<version>[^\"]+)\" x-pid=\"(?P<pid>\d+)\"[^\]]*\] exiting on signal (?P<signal>\d+)\.'
   versions: all with rsyslog
@@ -18,7 +18,7 @@
 - id: rsyslogd.hup
   kind: rsyslog_hup
   timeline: true
-  says: The system logger reopened its files after rotation.
+  says: The rsyslog service reopened its log files, usually after log rotation.
   program: [rsyslogd]
   match: '\[origin software=\"rsyslogd\"[^\]]*\] rsyslogd was HUPed'
   versions: all with rsyslog
@@ -31,7 +31,7 @@
     - 'Mar 14 02:20:50 alpha rsyslogd: [origin software="rsyslogd" swVersion="8.2302.0" x-pid="702" x-info="https://www.rsyslog.com"] start'
 - id: rsyslogd.start
   kind: rsyslog_started
-  says: The system logger started.
+  says: The rsyslog service started.
   program: [rsyslogd]
   match: '\[origin software=\"rsyslogd\" swVersion=\"(?P<version>[^\"]+)\" x-pid=\"(?P<pid>\d+)\"[^\]]*\] start$'
   versions: all with rsyslog

@@ -1,7 +1,7 @@
-# What the SSH server says of people who log in. Nodes reach each other with keys, so a password is a person's.
+# Login messages from the SSH server. Nodes authenticate to each other with keys, so a password login indicates a person.
 - id: sshd-password-login
   kind: ssh_password_login
-  says: Somebody logged in by SSH with a password.
+  says: A user logged in over SSH with a password.
   program: [sshd, sshd-session]
   match: '^Accepted (?:password|keyboard-interactive/pam) for (?P<user>\S+) from (?P<address>\S+) port \d+'
   storm: true

@@ -1,7 +1,7 @@
-# What systemd, systemd-logind and systemd-journald say, for Proxmox VE 5 to 9.
+# Messages from systemd, systemd-logind and systemd-journald in Proxmox VE 5 to 9.
 - id: corosync.unit_failed
   kind: service_failed
-  says: The corosync process died instead of being stopped.
+  says: The corosync process exited unexpectedly or was killed.
   program: [systemd]
   match: 'corosync\.service: Main process exited, code=(?P<code>\w+), status=(?P<status>\S+)'
   versions: all
@@ -16,7 +16,7 @@
     - 'Mar 14 02:20:00 alpha systemd[1]: pve-cluster.service: Main process exited, code=killed, status=9/KILL'
 - id: pmxcfs.unit_killed
   kind: service_failed
-  says: The cluster file system died or was killed because it hung.
+  says: The pmxcfs process (pve-cluster service) exited unexpectedly or was killed, for example because it did not stop in time.
   program: [systemd]
   match: 'pve-cluster\.service: (?:Main process exited, code=(?P<code>\w+), status=(?P<status>\S+)|State ''stop-sigterm'' timed out\. Killing\.)'
   versions: PVE 6-9
@@ -31,7 +31,7 @@
     - 'Mar 14 02:20:00 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL'
 - id: crm.unit_watchdog_mux
   kind: service_state
-  says: 'The watchdog multiplexer''s service ended.'
+  says: The watchdog-mux service stopped or failed.
   program: [systemd]
   match: 'watchdog-mux\.service: (?:Deactivated successfully|Succeeded|Failed with result ''(?P<result>[^'']+)''|Main process exited.*)\.?'
   versions: '''Succeeded.'' v240-v245/247, ''Deactivated successfully.'' newer'
@@ -44,7 +44,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
 - id: systemd.target_shutdown
   kind: clean_shutdown_target
-  says: The orderly shutdown stopped all services.
+  says: All services were stopped as part of a clean shutdown.
   program: [systemd]
   pid: '1'
   match: '^Reached target (?:Shutdown|System Shutdown|shutdown\.target).*'
@@ -61,7 +61,7 @@
     - 'Mar 14 03:00:40 alpha systemd[1]: Stopped target multi-user.target - Multi-User System.'
 - id: systemd.target_final
   kind: clean_shutdown_target
-  says: The orderly shutdown reached its last step.
+  says: A clean shutdown reached its final stage.
   program: [systemd]
   pid: '1'
   match: '^Reached target (?:Final Step|Late Shutdown|final\.target).*'
@@ -75,7 +75,7 @@
     - 'Mar 14 03:00:41 alpha systemd[1]: Reached target shutdown.target - System Shutdown.'
 - id: systemd.target_reboot
   kind: clean_reboot_target
-  says: The orderly shutdown reached the reboot.
+  says: The node completed a clean shutdown and is about to reboot.
   program: [systemd]
   pid: '1'
   match: '^(?:Reached target (?:Reboot|System Reboot|reboot\.target)|(?:Finished|Started) (?:Reboot|System Reboot|systemd-reboot\.service)).*'
@@ -92,7 +92,7 @@
     - 'Mar 14 02:21:20 alpha systemd[2210]: Reached target reboot.target - System Reboot.'
 - id: systemd.target_poweroff
   kind: clean_poweroff_target
-  says: The orderly shutdown reached the power-off.
+  says: The node completed a clean shutdown and is about to power off.
   program: [systemd]
   pid: '1'
   match: '^(?:Reached target (?:Power-Off|System Power Off|poweroff\.target)|(?:Finished|Started) (?:Power-Off|System Power Off|systemd-poweroff\.service)).*'
@@ -108,7 +108,7 @@
     - 'Mar 14 03:00:42 alpha systemd[1]: Reached target reboot.target - System Reboot.'
 - id: systemd.target_stopped
   kind: clean_target_stopped
-  says: The service manager took down a target of the whole system, which it does only when the node shuts down or reboots.
+  says: A system-wide systemd target was stopped. This normally happens only during a shutdown or reboot.
   program: [systemd]
   pid: '1'
   match: '^Stopped target (?P<target>(?:multi-user|graphical|getty|timers|basic|sysinit|sockets|paths|slices|network)\.target - .+|Multi-User System|Graphical Interface|Login Prompts|Basic System|System Initialization|(?:Timer|Socket|Path|Slice)(?:s| Units)|Network)\.'
@@ -127,7 +127,7 @@
     - 'Mar 14 02:14:31 alpha systemd[1]: Stopped target sleep.target - Sleep.'
 - id: systemd.shutting_down
   kind: clean_shutdown_exec
-  says: The service manager hands over to the last step of an orderly shutdown.
+  says: The systemd service manager is entering the final phase of a clean shutdown.
   program: [systemd]
   pid: '1'
   match: '^Shutting down\.'
@@ -141,7 +141,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is powering down.'
 - id: systemd_shutdown.sync
   kind: clean_shutdown_sync
-  says: The last phase of an orderly shutdown writes out all file systems.
+  says: File systems are being flushed to disk in the final phase of a clean shutdown.
   program: [systemd-shutdown, systemd-shutdow]
   pid: '1'
   match: '^Syncing filesystems.*'
@@ -155,7 +155,7 @@
     - 'Mar 14 03:00:42 alpha systemd-shutdown[1]: Sending SIGTERM to remaining processes...'
 - id: systemd_shutdown.sigterm
   kind: clean_shutdown_kill
-  says: The last phase of an orderly shutdown ends the remaining processes.
+  says: The remaining processes are being terminated in the final phase of a clean shutdown.
   program: [systemd-shutdown, systemd-shutdow]
   pid: '1'
   match: '^Sending SIG(?P<sig>TERM|KILL) to rem.*'
@@ -170,7 +170,7 @@
     - 'Mar 14 03:00:42 alpha systemd-shutdown[1]: Syncing filesystems and block devices.'
 - id: systemd.host_named
   kind: host_named
-  says: The machine got the name that it is called by, at boot or because somebody renamed it.
+  says: The hostname was set, either at boot or because the host was renamed.
   program: [systemd, systemd-hostnamed]
   match: '(?:[Ss]et hostname to|Hostname set to|Changed (?:static |pretty )?host ?name to) [<''](?P<name>[\w.-]+)[>'']'
   versions: Debian 8-13
@@ -193,7 +193,7 @@
     - 'Mar 14 02:20:43 alpha systemd[1]: Started systemd-hostnamed.service - Hostname Service.'
 - id: systemd.running
   kind: boot_systemd_started
-  says: The service manager started, at boot or by being executed anew.
+  says: The systemd service manager started at boot or was re-executed.
   program: [systemd]
   pid: '1'
   match: 'systemd (?P<version>\d+\S*) (?:\([^)]*\) )?running in sys[a-z ]*'
@@ -208,7 +208,7 @@
     - 'Mar 14 02:20:00 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL'
 - id: systemd.target_multiuser
   kind: boot_target_multiuser
-  says: The boot reached its normal working state.
+  says: The boot process reached the multi-user target, which is the normal operating state.
   program: [systemd]
   pid: '1'
   match: '^Reached target (?P<target>Multi-User System|multi-user\.target(?: - Multi-User System)?)'
@@ -227,7 +227,7 @@
     - 'Mar 14 03:00:31 alpha systemd[1]: Stopped target multi-user.target - Multi-User System.'
 - id: systemd.startup_finished
   kind: boot_finished
-  says: The boot is finished.
+  says: The node finished booting.
   program: [systemd]
   pid: '1'
   match: 'Startup finished in [^=]*\(kernel\)[^=]*\(userspace\) = (?P<total>[^.]+(?:\.\d+)?m?s?)\.'
@@ -242,7 +242,7 @@
     - 'Mar 14 03:00:42 alpha systemd[1]: Reached target poweroff.target - System Power Off.'
 - id: logind.rebooting
   kind: clean_reboot_requested
-  says: The node was told to reboot in an orderly way.
+  says: A clean reboot of the node was requested.
   program: [systemd-logind]
   match: '^System is rebooting(?: \((?P<reason>[^)]*)\))?\.'
   versions: Debian 10-13
@@ -256,7 +256,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is rebooting with kexec.'
 - id: logind.powerdown
   kind: clean_poweroff_requested
-  says: The node was told to power off in an orderly way.
+  says: A clean shutdown of the node was requested.
   program: [systemd-logind]
   match: '^System is (?P<kind>powering down|halting|shutting down)(?: \((?P<reason>[^)]*)\))?\.'
   versions: Debian 10-13
@@ -270,7 +270,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is rebooting.'
 - id: logind.kexec
   kind: clean_kexec_requested
-  says: The node was told to reboot straight into a new kernel.
+  says: A reboot through kexec was requested, which starts the new kernel directly.
   program: [systemd-logind]
   match: 'System is rebooting with kexec'
   versions: Debian 10-13
@@ -283,7 +283,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is rebooting.'
 - id: logind.will_now
   kind: clean_shutdown_announced
-  says: An orderly shutdown or reboot was announced.
+  says: A clean shutdown or reboot was announced.
   program: [systemd-logind]
   match: 'The system (?:will (?P<verb>reboot|power off|halt|kexec)|is going down for (?P<verb2>[\w-]+)) (?P<when>now|NOW|at .+)!'
   versions: '''is going down for reboot NOW!'' wall text up to v247 (Debian 11, wall only); logged as ''The system will ...'' since v25x (Debian 12+)'
@@ -298,7 +298,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is rebooting.'
 - id: logind.power_key
   kind: power_button_pressed
-  says: The power button was pressed, or the management controller asked for an orderly shutdown.
+  says: The power or reboot button was pressed, or the BMC requested a clean shutdown.
   program: [systemd-logind]
   match: '(?P<key>Power|Reboot) key pressed(?: (?P<len>short|long))?\.'
   versions: 'no suffix Debian 10-11; '' short.'' / '' long.'' Debian 12+'
@@ -313,10 +313,10 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: System is rebooting.'
 - id: journald.sigterm
   kind: journald_stopping
-  says: The journal was asked to stop.
+  says: The systemd-journald service received a signal to stop.
   program: [systemd-journald, systemd-journal]
   match: 'Received SIG(?P<sig>TERM|INT) from PID (?P<pid>\d+)(?: \((?P<comm>[^)]*)\))?'
-  versions: Debian 10-13 (comm is cut to 15 characters)
+  versions: Debian 10-13 (the process name is truncated to 15 characters)
   source: 'systemd/systemd:src/basic/log.c (log_received_signal)'
   severity: info
   samples:
@@ -329,7 +329,7 @@
     - 'Mar 14 02:13:59 alpha systemd-journald[401]: Missed 112 kernel messages'
 - id: journald.stopped
   kind: journal_stopped
-  says: The journal was closed in an orderly way.
+  says: The journal was closed cleanly.
   program: [systemd-journald, systemd-journal]
   match: '^Journal stopped'
   versions: Debian 10-13
@@ -342,7 +342,7 @@
     - 'Mar 14 02:20:43 alpha systemd-journald[401]: Journal started'
 - id: journald.started
   kind: journal_started
-  says: The journal started.
+  says: The systemd-journald service started.
   program: [systemd-journald, systemd-journal]
   match: '^Journal started'
   versions: Debian 10-13
@@ -355,7 +355,7 @@
     - 'Mar 14 03:00:42 alpha systemd-journald[401]: Journal stopped'
 - id: journald.unclean
   kind: journal_unclean
-  says: The journal was not closed properly before, so the boot before this one probably ended uncleanly.
+  says: A journal file is corrupted or was not closed properly. The previous boot likely ended with an unclean shutdown.
   program: [systemd-journald, systemd-journal]
   match: 'File (?P<path>\S+\.journal) corrupted or uncleanly shut down, renaming and replacing\.'
   versions: Debian 10-13
@@ -369,7 +369,7 @@
     - 'Mar 14 02:21:05 alpha systemd-journald[401]: Time jumped backwards, rotating.'
 - id: journald.time_jump
   kind: clock_jump
-  says: The clock jumped.
+  says: The systemd-journald service detected a jump in the system time.
   program: [systemd-journald, systemd-journal]
   match: 'Time jumped (?:backwards|forwards)(?: relative to last journal entry)?,? ?(?:rotating)?'
   versions: 'debug until v247; info since v25x (Debian 12+)'
@@ -382,7 +382,7 @@
     - 'Mar 14 03:00:42 alpha systemd-journald[401]: Received SIGTERM from PID 1 (systemd-shutdow).'
 - id: journald.suppressed
   kind: log_rate_limited
-  says: The journal dropped messages of a unit that logged too much.
+  says: The journal dropped messages because a unit exceeded the rate limit.
   program: [systemd-journald, systemd-journal]
   match: 'Suppressed (?P<n>\d+) messages from (?P<unit>\S+)'
   versions: Debian 10-13
@@ -397,7 +397,7 @@
     - 'Mar 14 02:13:59 alpha systemd-journald[401]: Missed 112 kernel messages'
 - id: journald.missed_kernel
   kind: log_lost
-  says: The journal or the system logger lost messages.
+  says: The journal missed kernel messages or could not forward some messages to syslog.
   program: [systemd-journald, systemd-journal]
   match: '(?:Missed (?P<n>\d+) kernel messages|Forwarding to syslog missed (?P<n2>\d+) messages\.)'
   storm: true
@@ -412,7 +412,7 @@
     - 'Mar 14 02:13:59 alpha systemd-journald[401]: Suppressed 4821 messages from corosync.service'
 - id: sd-main-exited
   kind: service.exited
-  says: The process of a service ended by itself or by a signal.
+  says: A process of a service exited or was terminated by a signal.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): (?P<which>Main|Control|main|control) process exited, code=(?P<code>exited|killed|dumped),? status=(?P<status>\d+)(?:/(?P<name>[\w/-]+))?'
@@ -437,7 +437,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pveproxy.service: Service RestartSec=100ms expired, scheduling restart.'
 - id: sd-failed-result
   kind: service.failed
-  says: A service failed.
+  says: A systemd unit failed with the reported result.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): Failed with result ''(?P<result>exit-code|signal|core-dump|timeout|watchdog|start-limit-hit|oom-kill|resources|protocol|dependency)''\.'
@@ -453,7 +453,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pve-cluster.service: Unit entered failed state.'
 - id: sd-failed-state-old
   kind: service.failed
-  says: A service failed.
+  says: A systemd unit entered the failed state.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): Unit entered failed state\.'
@@ -469,7 +469,7 @@
 - id: sd-restart-expired
   kind: service.restart_scheduled
   timeline: true
-  says: A service is about to be restarted by itself.
+  says: The restart delay of a service expired, so systemd is about to restart it automatically.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): Service (?:RestartSec=(?P<delay>\S+(?: \S+)*) expired|hold-off time over), scheduling restart\.'
@@ -486,7 +486,7 @@
 - id: sd-restart-scheduled
   kind: service.restarted
   timeline: true
-  says: A service is being restarted by itself.
+  says: An automatic restart of a service was scheduled.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): Scheduled restart job, restart counter is at (?P<count>\d+)\.'
@@ -502,7 +502,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pve-cluster.service: Failed with result ''signal''.'
 - id: sd-start-limit
   kind: service.restart_gave_up
-  says: A service failed so often that it is not restarted any more.
+  says: A service reached its start rate limit, so systemd no longer restarts it.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): Start request repeated too quickly\.'
@@ -517,7 +517,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pve-cluster.service: Unit entered failed state.'
 - id: sd-start-failed
   kind: service.start_failed
-  says: A service could not be started.
+  says: A systemd unit failed to start.
   program: [systemd]
   pid: '1'
   match: '^Failed to start (?:(?P<unit>[\w@:.\\-]+\.(?:service|socket|mount|timer|target|scope|slice)) - )?(?P<desc>.+?)\.\s*$'
@@ -533,11 +533,11 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pve-cluster.service: Unit entered failed state.'
 - id: sd-started
   kind: service.started
-  says: 'A service or a guest''s scope was started.'
+  says: A service was started.
   program: [systemd]
   pid: '1'
   match: '^Started (?P<unit>[\w@:.\\-]+)\.service - (?P<desc>[A-Z].+?)\.\s*$'
-  versions: systemd 249 and newer; older ones name no unit
+  versions: systemd 249 and later; earlier versions omit the unit name
   source: 'systemd/systemd:src/core/job.c'
   severity: info
   everyday: true
@@ -551,12 +551,12 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
 - id: sd-started-by-description
   kind: service.started
-  says: A service that a node of Proxmox VE needs was started.
+  says: A core Proxmox VE service was started.
   program: [systemd]
   pid: '1'
   match: '^Started (?P<desc>The Proxmox VE cluster filesystem|Corosync Cluster Engine|PVE Status Daemon|PVE API Daemon|PVE API Proxy Server|PVE SPICE Proxy Server|Proxmox VE scheduler|Proxmox VE firewall logger|Proxmox VE firewall|PVE guests|PVE Qemu Event Daemon|PVE Local HA Resource Manager Daemon|PVE Cluster HA Resource Manager Daemon|PVE Cluster Resource Manager Daemon|Proxmox VE watchdog multiplexer|chrony, an NTP client/server|Network Time Synchronization|Raise network interfaces|Network initialization|Journal Service|Import ZFS pools by cache file|Import ZFS pools by device scanning|Mount ZFS filesystems|FUSE filesystem for LXC)\.\s*$'
-  versions: before systemd 249, which names the unit as well
-  source: 'systemd/systemd:src/core/job.c; the descriptions are those of the units'' files'
+  versions: before systemd 249; later versions also log the unit name
+  source: 'systemd/systemd:src/core/job.c; the descriptions come from the unit files'
   severity: info
   samples:
     - line: 'Mar  4 02:14:31 alpha systemd[1]: Started PVE API Proxy Server.'
@@ -567,7 +567,7 @@
 - id: sd-started-other
   kind: service.started
   timeline: true
-  says: Something else was started, such as the scope of a guest.
+  says: A systemd unit was started. The message identifies the unit only by its description.
   program: [systemd]
   pid: '1'
   match: '^Started (?P<desc>[A-Z].+?)\.\s*$'
@@ -582,11 +582,11 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Starting Rotate log files...'
 - id: sd-stopped
   kind: service.stopped
-  says: A service was stopped on purpose.
+  says: A systemd unit is being stopped or has been stopped.
   program: [systemd]
   pid: '1'
   match: '^(?P<what>Stopping|Stopped) (?:(?P<unit>[\w@:.\\-]+\.(?:service|socket|mount|timer|target|scope|slice)) - )?(?P<desc>.+?)\.{1,3}\s*$'
-  versions: same naming change
+  versions: description only in Debian 9-11; unit name and description in Debian 12-13
   source: 'systemd/systemd:src/core/job.c'
   severity: info
   everyday: true
@@ -610,7 +610,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.'
 - id: sd-dependency
   kind: service.dependency_failed
-  says: A service was not started because another that it needs failed.
+  says: A systemd unit was not started because one of its dependencies failed.
   program: [systemd]
   pid: '1'
   match: 'Dependency failed for (?:(?P<unit>[\w@:.\\-]+\.\w+) - )?(?P<desc>.+?)\.\s*$'
@@ -626,7 +626,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Condition check resulted in Corosync Cluster Engine being skipped.'
 - id: sd-timeout
   kind: service.timeout
-  says: A service or device did not answer in time.
+  says: A timeout occurred while systemd was waiting for a service or device.
   program: [systemd]
   pid: '1'
   match: '(?:(?P<unit>[\w@:.\\-]+\.\w+): (?:(?:[Ss]tart|[Ss]top|[Rr]eload)[\w-]* operation timed out\.|State ''(?P<state>[\w-]+)'' timed out\.)|Timed out (?:starting|waiting for device) (?P<desc>.+?)\.\s*$)'
@@ -642,7 +642,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pveproxy.service: Service RestartSec=100ms expired, scheduling restart.'
 - id: sd-unit-stuck
   kind: service.unit_stuck
-  says: A mount or service did not end, though its processes were killed.
+  says: An operation on a mount timed out, or the processes of a unit were still running after SIGKILL.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): (?:Unmounting timed out|Mount process (?:timed out|still around after SIGKILL)|Processes still around after (?:final )?SIGKILL)\.'
@@ -661,7 +661,7 @@
 - id: sd-mount-changed
   kind: storage.mount_changed
   everyday: true
-  says: A file system that an administrator mounts was mounted or unmounted.
+  says: A file system under /mnt, /media or /srv was mounted or unmounted.
   program: [systemd]
   pid: '1'
   match: '(?P<done>Mounted|Unmounted) (?:[\w@:.\\-]+\.mount - )?(?P<path>/(?:mnt|media|srv)/\S+?)\.$'
@@ -681,7 +681,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Mounted sys-kernel-debug.mount - Kernel Debug File System.'
 - id: sd-oom
   kind: service.oom_killed
-  says: The kernel killed a process of a service or guest because memory ran out.
+  says: The OOM killer terminated a process that belongs to a service or guest.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>[\w@:.\\-]+\.\w+): A process of this unit has been killed by the OOM killer\.'
@@ -696,7 +696,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
 - id: sd-killed-mount
   kind: storage.mount_killed
-  says: A program behind a mounted storage was killed with the service that had started it.
+  says: The process that provides a storage mount was killed together with the service that started it.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>pve[\w-]+|spiceproxy)\.service: Killing process (?P<pid>\d+) \((?P<process>mfsmount|glusterfs|ceph-fuse|sshfs|s3fs|goofys|juicefs|rclone|curlftpfs|ntfs-3g|lizardfs|mount\.[\w-]+)\) with signal SIG(?:KILL|TERM)'
@@ -714,7 +714,7 @@
 - id: sd-succeeded
   kind: noise.unit_done
   timeline: true
-  says: 'A service or a guest''s process ended normally.'
+  says: A service or the scope of a guest was deactivated, or systemd reported the CPU time that it consumed.
   program: [systemd]
   pid: '1'
   match: '(?P<unit>\d+\.scope|(?:corosync|pve|pmxcfs|qmeventd|watchdog-mux|spiceproxy|ceph|lxc|zfs|rrdcached)[\w@:.\\-]*\.service): (?:Succeeded\.|Deactivated successfully\.|Consumed (?P<cpu>.+) CPU time)'
@@ -731,7 +731,7 @@
 - id: sd-condition
   kind: noise.unit_skipped
   timeline: true
-  says: A service was skipped because its condition is not met.
+  says: A systemd unit was skipped because its start condition was not met.
   program: [systemd]
   pid: '1'
   match: '(?:Condition check resulted in (?P<desc>.+?) being skipped|(?P<unit>[\w@:.\\-]+\.\w+) - .+ was skipped because (?:of an unmet condition check|no trigger condition checks were met))'
@@ -748,11 +748,11 @@
 - id: sd-time-changed
   kind: time.changed
   timeline: true
-  says: Somebody or something set the clock.
+  says: The system time was changed.
   program: [systemd]
   pid: '1'
   match: '^Time has been changed\s*$'
-  versions: 'logged at DEBUG level in v232-v256 (checked), i.e. NOT in a default PVE 5-9 journal; kept for debug captures and PVE 4'
+  versions: logged at debug level in v232-v256, so it is absent from a default PVE 5-9 journal; applies to debug logs and PVE 4
   source: 'systemd/systemd:src/core/manager.c'
   severity: warning
   samples:
@@ -762,11 +762,11 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: pveproxy.service: Service RestartSec=100ms expired, scheduling restart.'
 - id: sd-ordering-cycle
   kind: service.ordering_cycle
-  says: A unit was not started because units wait for each other in a circle.
+  says: A start or stop job was dropped because systemd found a circular dependency between units (ordering cycle).
   program: [systemd]
   pid: '1'
   match: 'Job (?P<unit>[\w@:.\\-]+)/(?P<job>start|stop|restart|verify-active) deleted(?: to break ordering cycle(?: starting with (?P<first>[\w@:.\\-]+)/)?|\s*$|\s+#)'
-  versions: 'systemd 208-257 (Debian 9-13); shortened by those who copy it'
+  versions: systemd 208-257 (Debian 9-13); often truncated in pasted logs
   source: 'systemd/systemd:src/core/transaction.c'
   severity: err
   samples:
@@ -787,10 +787,10 @@
     - 'Mar 14 02:00:05 alpha systemd[1]: local-fs.target: Found ordering cycle on zfs-mount.service/start'
 - id: sd-root-failed
   kind: boot.root_missing
-  says: The root file system could not be mounted, so the start went no further.
+  says: The boot process stopped because the root file system could not be mounted.
   program: [systemd]
   match: 'Failed to mount (?:sysroot\.mount - )?/sysroot\b'
-  versions: 'systemd 205-257, where dracut made the initrd'
+  versions: systemd 205-257, with an initrd generated by dracut
   source: 'systemd/systemd:src/core/mount.c; src/fstab-generator/fstab-generator.c'
   severity: crit
   samples:
@@ -800,7 +800,7 @@
     - 'Mar 14 02:00:35 alpha systemd[1]: Failed to mount mnt-backup.mount - /mnt/backup.'
 - id: initramfs-root-missing
   kind: boot.root_missing
-  says: The first part of the start did not find the root file system, and waits at the console.
+  says: The initramfs could not find the root file system or import the root pool. The node is waiting for input at the console.
   match: '(?:ALERT!\s+(?P<what>\S+) does not exist\.\s+Dropping to a shell|Gave up waiting for root (?:file system )?device|Failed to import pool ''(?P<pool>[^'']+)''\.\s*$|Manually import the (?:root )?pool\b)'
   versions: all
   source: 'initramfs-tools:scripts/local; openzfs/zfs:contrib/initramfs/scripts/zfs'
@@ -830,7 +830,7 @@
     - 'Mar 14 02:00:35 alpha zfs[905]: cannot mount ''/tank'': directory is not empty'
 - id: sd-emergency
   kind: boot.emergency_mode
-  says: The node could not start and waits for somebody at its console.
+  says: The node failed to boot and entered emergency mode. It is waiting for input at the console.
   program: [systemd]
   pid: '1'
   match: 'Reached target (?:emergency\.target - )?Emergency Mode\.'
@@ -847,7 +847,7 @@
     - 'Mar 14 02:00:35 alpha systemd[1]: Started emergency.service - Emergency Shell.'
 - id: emergency-screen
   kind: boot.emergency_mode
-  says: The node could not start and asks somebody at its console for the password.
+  says: The node failed to boot and is prompting for the root password in emergency mode.
   match: '(?:You are in emergency mode\.|Welcome to emergency mode!)'
   versions: 'systemd 205-257 (Debian 9-13)'
   source: 'systemd/systemd:units/emergency.service.in'
@@ -859,7 +859,7 @@
     - 'console[1]: Give root password for maintenance'
 - id: boot-loader-failed
   kind: boot.loader_failed
-  says: The boot loader did not find the disk or the files from which it starts the node. Its tools say the same of a disk of a node that runs.
+  says: GRUB could not find the disk or the files that it needs to boot the node. The GRUB tools can report the same errors on a running node.
   program: [console, grub, error]
   match: '(?:^Entering rescue mode\.\.\.|^grub rescue>|^error: (?P<reason>disk `[^'']+'' not found|no such device: \S+?|unknown filesystem|file `[^'']+'' not found)\.\s*$)'
   versions: all
@@ -874,7 +874,7 @@
     - 'Mar 14 02:00:35 alpha grub-probe[1820]: error: unknown filesystem.'
 - id: sd-rescue
   kind: boot.rescue_mode
-  says: The node was started into rescue mode, which somebody asked for.
+  says: The node entered rescue mode, which is normally requested by an administrator.
   program: [systemd]
   pid: '1'
   match: 'Reached target (?:rescue\.target - )?Rescue Mode\.'
@@ -888,7 +888,7 @@
     - 'Mar 14 02:00:35 alpha systemd[1]: Reached target emergency.target - Emergency Mode.'
 - id: dpkg-package-failed
   kind: packages.failed
-  says: A package could not be set up.
+  says: A package could not be unpacked, configured, installed or removed.
   program: [dpkg, apt, apt-get, apt.systemd.daily, unattended-upgrade]
   match: '(?:/\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)(?::[a-z0-9]+|_[^\s_]{1,80}_[a-z0-9]+\.deb)? \((?P<step>--configure|--unpack|--install|--remove)\) ?:'
   versions: all, in every language
@@ -911,7 +911,7 @@
     - 'dpkg: warning: unable to delete old directory ''/etc/lvm'': Directory not empty'
 - id: apt-refused
   kind: packages.refused
-  says: Packages do not fit together, so apt changed nothing.
+  says: APT did not make any changes because of a dependency conflict or an interrupted dpkg run.
   program: [apt, apt-get, dpkg, W, E, unattended-upgrade, apt.systemd.daily]
   match: '(?P<reason>You are attempting to remove the meta-package ''proxmox-ve''|dpkg was interrupted, you must manually run|Unable to correct problems, you have held broken packages|Unmet dependencies\. Try ''apt)'
   versions: all
@@ -928,7 +928,7 @@
     - 'E: Sub-process /usr/bin/dpkg returned an error code (1)'
 - id: sudo.network_command
   kind: change.network_command
-  says: Somebody typed a command that changes the network, the firewall or the cluster of the node.
+  says: A user ran a command through sudo that changes the network, firewall or cluster configuration of the node.
   program: [sudo]
   match: '(?:^|\s)(?P<user>[\w.@\\-]+) : .*COMMAND=(?:\S*/)?(?P<command>(?:ip6?tables (?:-[tw] \S+ )*-[ADIPRFX]|nft (?:add|insert|delete|flush|-f)|ufw (?:enable|deny|reject|delete|insert|reload)|ip (?:link set|addr(?:ess)? (?:add|del)|route (?:add|del|replace))|if(?:down|up|reload)|ethtool -[sKGCA]|pvecm (?:expected|delnode|add|qdevice)|systemctl (?:stop|restart|disable|mask) (?:corosync|pve-cluster|networking|openvswitch-switch|pve-firewall))\b.*?)\s*$'
   versions: sudo 1.8 and later
@@ -944,7 +944,7 @@
     - 'Mar 14 02:12:11 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ip link show'
 - id: sudo.forced_reboot
   kind: forced_reboot_typed
-  says: Somebody typed a command that resets or switches off the node at once, without stopping anything.
+  says: A user forced an immediate reboot or power-off through sudo. Services and guests are not stopped cleanly in this case.
   program: [sudo]
   match: '(?:^|\s)(?P<user>[\w.@\\-]+) : .*COMMAND=(?:\S*/)?(?P<command>(?:systemctl )?(?:-\S+ )*(?:reboot|poweroff|halt)(?: -\S+)* (?:-[a-z]*f[a-z]*|--force)\b.*?)\s*$'
   versions: sudo 1.8 and later
@@ -959,7 +959,7 @@
     - 'Mar 14 02:12:11 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/home/admin ; USER=root ; COMMAND=/usr/sbin/reboot'
 - id: sudo.set_clock
   kind: clock_set_typed
-  says: Somebody typed a command that sets the clock of the node.
+  says: A user ran a command through sudo to set the system time.
   program: [sudo]
   match: '(?:^|\s)(?P<user>[\w.@\\-]+) : .*COMMAND=(?:\S*/)?(?P<command>(?:date (?:-s|--set)|timedatectl set-time)[ =].*?(?P<to>[0-2]?[0-9]:[0-5][0-9](?::[0-5][0-9])?).*?)\s*$'
   versions: sudo 1.8 and later
@@ -974,7 +974,7 @@
     - 'Mar 14 02:12:11 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/date +%H:%M'
 - id: sudo.shutdown
   kind: shutdown_typed
-  says: Somebody typed the command to reboot or switch off the node.
+  says: A user ran a command through sudo to reboot or shut down the node.
   program: [sudo]
   match: '(?P<user>[\w.@\\-]+) : .*COMMAND=(?:\S*/)?(?:systemctl (?:-\S+ )*)?(?P<verb>reboot|poweroff|halt|shutdown)(?: (?:-[rhPHfi]|--(?:reboot|poweroff|halt|force)|now|\+?[0-9]).*)?$'
   versions: sudo 1.8 and later
@@ -990,7 +990,7 @@
     - 'Mar 14 02:12:11 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/less /var/log/reboot.log'
 - id: cron.shutdown
   kind: shutdown_by_cron
-  says: Cron ran a command that reboots or switches off the node.
+  says: A cron job ran a command to reboot or shut down the node.
   program: [cron]
   match: 'CMD \((?:/usr/sbin/|/sbin/|/usr/bin/systemctl |/bin/systemctl |systemctl |)(?P<verb>reboot|poweroff|halt|shutdown)(?: (?:-[rhPHfi]|--(?:reboot|poweroff|halt|force)|now|\+?[0-9])[^)]*)?\)$'
   versions: all
@@ -1003,9 +1003,9 @@
     - 'Mar 14 02:12:01 alpha CRON[991]: (root) CMD (/usr/local/bin/reboot-check)'
 - id: shutdown.scheduled
   kind: shutdown_scheduled
-  says: A shutdown or reboot was ordered for a certain time.
+  says: A shutdown or reboot was scheduled for the reported time.
   match: '(?P<by>Shutdown msg: )?(?:b[''"])?(?:Shutdown|Reboot|Poweroff|Halt) scheduled for (?:\w+ )?(?P<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?: [A-Z]{3,5})?), use .shutdown -c'
-  versions: systemd 215 and later; behind "Shutdown msg" by unattended-upgrades
+  versions: systemd 215 and later; unattended-upgrades adds the prefix "Shutdown msg"
   source: 'systemd/systemd:src/systemctl/systemctl-logind.c; mvo5/unattended-upgrades:unattended-upgrade'
   severity: notice
   samples:
@@ -1020,7 +1020,7 @@
     - 'Mar 14 03:00:12 alpha systemd-logind[744]: The system will reboot now!'
 - id: journald-memory-pressure
   kind: memory_pressure
-  says: The journal gave its caches up because memory is short.
+  says: The systemd-journald service flushed its caches because of memory pressure.
   program: [systemd-journald]
   match: 'Under memory pressure, flushing caches'
   versions: systemd 254 and later

@@ -1,7 +1,7 @@
-# What watchdog-mux says, for Proxmox VE 5 to 9.
+# Messages from watchdog-mux in Proxmox VE 5 to 9.
 - id: mux.driver
   kind: watchdog_driver
-  says: The watchdog multiplexer opened the watchdog device and names its driver.
+  says: The watchdog-mux service opened the watchdog device and reported its driver.
   program: [watchdog-mux]
   match: 'Watchdog driver ''(?P<identity>[^'']+)''(?:, version (?P<version>[0-9a-f]+))?'
   versions: PVE 4-9
@@ -17,7 +17,7 @@
 - id: mux.loading
   kind: watchdog_module_loading
   timeline: true
-  says: The watchdog multiplexer loads its kernel module.
+  says: The watchdog-mux service is loading the configured watchdog kernel module.
   program: [watchdog-mux]
   match: 'Loading watchdog module ''(?P<module>[^'']+)'''
   versions: PVE 4-9 (only with WATCHDOG_MODULE set)
@@ -32,7 +32,7 @@
 - id: mux.client_added
   kind: watchdog_client_added
   timeline: true
-  says: An HA daemon connected to the watchdog multiplexer and is armed.
+  says: An HA service connected to watchdog-mux, which armed its watchdog.
   program: [watchdog-mux]
   match: 'added new client \(PID (?P<client>\d+)\) to watch'
   versions: 'pve-ha-manager >= 5.1.2'
@@ -46,7 +46,7 @@
     - 'Mar 14 02:13:56 alpha watchdog-mux[903]: client (PID 2094) watchdog is about to expire'
 - id: mux.client_clean
   kind: watchdog_client_removed
-  says: An HA daemon left the watchdog multiplexer in an orderly way.
+  says: An HA service disconnected cleanly from watchdog-mux.
   program: [watchdog-mux]
   match: 'client \(PID (?P<client>\d+)\) has disconnected cleanly.*'
   versions: 'pve-ha-manager >= 5.1.2'
@@ -61,7 +61,7 @@
 - id: mux.all_closed
   kind: watchdog_all_clients_closed
   timeline: true
-  says: No HA daemon is connected to the watchdog multiplexer any more.
+  says: All HA services have disconnected from watchdog-mux.
   program: [watchdog-mux]
   match: 'all watchdog client connections to the multiplexer closed'
   versions: 'pve-ha-manager >= 5.1.2'
@@ -74,7 +74,7 @@
     - 'Mar 14 02:14:07 alpha watchdog-mux[903]: exit watchdog-mux with active connections'
 - id: mux.about_to_expire
   kind: watchdog_about_to_expire
-  says: 'An HA daemon has not fed its watchdog for 50 seconds; ten more and the node resets.'
+  says: An HA service has not updated its watchdog for 50 seconds. The watchdog will expire in 10 seconds, which leads to a reset of the node.
   program: [watchdog-mux]
   match: 'client (?:\(PID (?P<client>\d+)\) )?watchdog is about to expire'
   versions: 'pve-ha-manager >= 5.0.1 (PVE 9.0+), PID since 5.1.2'
@@ -90,7 +90,7 @@
     - 'Mar 14 02:14:06 alpha watchdog-mux[903]: client (PID 2094) watchdog was updated before expiring'
 - id: mux.averted
   kind: watchdog_fence_averted
-  says: An HA daemon fed its watchdog again just before it expired.
+  says: An HA service updated its watchdog shortly before it would have expired.
   program: [watchdog-mux]
   match: 'client (?:\(PID (?P<client>\d+)\) )?watchdog was updated before expiring'
   versions: 'pve-ha-manager >= 5.0.1, PID since 5.1.2'
@@ -104,7 +104,7 @@
     - 'Mar 14 02:13:56 alpha watchdog-mux[903]: client (PID 2094) watchdog is about to expire'
 - id: mux.expired
   kind: watchdog_expired
-  says: 'An HA daemon did not feed its watchdog for 60 seconds; the multiplexer stops feeding the device and the node resets within about ten seconds.'
+  says: An HA service did not update its watchdog for 60 seconds, so watchdog-mux stopped updating the watchdog device. The node will be reset within about 10 seconds.
   program: [watchdog-mux]
   match: '(?:client (?:\(PID (?P<client>\d+)\) )?)?watchdog expired - disable watchdog updates'
   versions: 'PVE 4-9; ''(PID n)'' since 5.1.2'
@@ -121,10 +121,10 @@
     - 'Mar 14 02:13:59 alpha watchdog-mux[903]: client (PID 2094) did not stop watchdog - disable watchdog updates'
 - id: mux.did_not_stop
   kind: watchdog_client_died
-  says: 'An HA daemon died while armed; the multiplexer stops feeding the device and the node resets within about ten seconds.'
+  says: An HA service exited while its watchdog was armed, so watchdog-mux stopped updating the watchdog device. The node will be reset within about 10 seconds.
   program: [watchdog-mux]
   match: '(?:client (?:\(PID (?P<client>\d+)\) )?)?did not stop watchdog - disable watchdog updates'
-  versions: 'PVE 4-9; PID since 5.1.2; journal synced'
+  versions: PVE 4-9; PID since 5.1.2; the journal is synced after this message
   source: 'proxmox/pve-ha-manager:src/watchdog-mux.c (main)'
   severity: info
   samples:
@@ -135,10 +135,10 @@
     - 'Mar 14 02:14:06 alpha watchdog-mux[903]: client (PID 2094) watchdog expired - disable watchdog updates'
 - id: mux.exit_active
   kind: watchdog_mux_exit_active
-  says: 'The watchdog multiplexer ended while armed; a reset follows.'
+  says: The watchdog-mux service exited while the watchdog was armed, so the node will be reset.
   program: [watchdog-mux]
   match: 'exit watchdog-mux with active connections'
-  versions: 'PVE 4-9; follows an expiry within 1 s only since 5.0.1; journal synced'
+  versions: PVE 4-9; follows an expiry within 1 s only since 5.0.1; the journal is synced after this message
   source: 'proxmox/pve-ha-manager:src/watchdog-mux.c (main)'
   severity: info
   samples:
@@ -148,7 +148,7 @@
     - 'Mar 14 02:14:06 alpha watchdog-mux[903]: all watchdog client connections to the multiplexer closed'
 - id: mux.clean_exit
   kind: watchdog_mux_exit_clean
-  says: The watchdog multiplexer ended in an orderly way with the device closed.
+  says: The watchdog-mux service closed the watchdog device and exited cleanly.
   program: [watchdog-mux]
   match: '^clean exit'
   versions: PVE 4-9
@@ -161,7 +161,7 @@
     - 'Mar 14 03:00:41 alpha watchdog-mux[903]: got terminate request'
 - id: mux.terminate
   kind: watchdog_mux_terminating
-  says: The watchdog multiplexer was asked to stop.
+  says: The watchdog-mux service received a request to stop.
   program: [watchdog-mux]
   match: '^got terminate request'
   versions: PVE 4-9
@@ -175,7 +175,7 @@
 - id: mux.still_active
   kind: watchdog_mux_start_refused
   timeline: true
-  says: The watchdog multiplexer refused to start because it died while armed.
+  says: The watchdog-mux service refused to start because its previous instance exited while the watchdog was armed.
   program: [watchdog-mux]
   match: 'watchdog active - unable to restart watchdog-mux'
   versions: PVE 4-9
@@ -188,7 +188,7 @@
     - 'Mar 14 02:14:06 alpha watchdog-mux[903]: client (PID 2094) watchdog expired - disable watchdog updates'
 - id: mux.open_failed
   kind: watchdog_open_failed
-  says: The watchdog multiplexer could not use the watchdog device.
+  says: The watchdog-mux service could not open, configure or update the watchdog device.
   program: [watchdog-mux]
   match: '(?P<message>watchdog (?P<call>open|set timeout|update failed): (?P<error>.+))'
   versions: PVE 4-9
