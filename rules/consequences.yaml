@@ -133,6 +133,16 @@
   within: 15m
   because: a node starts without quorum while the missing votes remain unreachable
 
+# A node waits for quorum from the start of corosync, which is some seconds before it meets its peers.
+- causes: [service_failure, network_failure]
+  effects: quorum_loss
+  cause_rules: [corosync-exits, corosync-key]
+  effect_rules: start-without
+  shared: same
+  within: 1m
+  logged_late: 1m
+  because: a node that cannot join the cluster has no quorum
+
 - causes: service_failure
   effects: quorum_loss
   cause_rules: corosync

@@ -58,7 +58,7 @@ def ring_memberships(view: TimelineIndex, node: str) -> tuple[RingMembership, ..
     rings: list[RingMembership] = []
     members: tuple[str, ...] | None = ()
     for lines in group_neighbours(view.dated_events(node, *_LISTS), _is_same_membership):
-        ring = _ring(view, node, lines, members)
+        ring = _without_repeated_losses(_ring(view, node, lines, members), lines, rings)
         # the ring had to wait for a token before it changed: a node that leaves in order says so, and costs none
         late = missed.any_between(ring.at.us - 30 * SECOND, ring.at.us)
         # who leaves in order is heard until then
@@ -69,6 +69,17 @@ def ring_memberships(view: TimelineIndex, node: str) -> tuple[RingMembership, ..
             rings.append(ring)
             members = ring.members or None
     return tuple(rings) or tuple(_from_pmxcfs(view, node))
+
+
+def _without_repeated_losses(
+    ring: RingMembership, lines: list[DatedEvent], before: Sequence[RingMembership]
+) -> RingMembership:
+    """Until a synchronization completes, each new ring repeats `Sync left` for nodes that left long before."""
+    if not before or before[-1].settled is not None or not ring.id or not before[-1].members:
+        return ring
+    if any(event.fields.get("left") or event.fields.get("failed") for _, event in lines):
+        return ring
+    return replace(ring, departed=tuple(name for name in ring.departed if name in before[-1].members))
 
 
 def _heard_peers(view: TimelineIndex, node: str) -> dict[str, list[tuple[int, bool]]]:

@@ -4,17 +4,21 @@ from __future__ import annotations
 
 import math
 import re
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import group_neighbours, remembered, sort_times_by_name
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.connectivity import NetworkFault, count_lost_at_once, find_faults
 from pveforensics.history.trackers.links import ALL as ALL_LINKS
+from pveforensics.history.trackers.mirrored_losses import mark_mirrors
 from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
@@ -25,6 +29,7 @@ from pveforensics.wording import sort_names
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
 _STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
 _NEAR_A_PAUSE_US = 300 * SECOND  # Whatever starves one node of CPU time tends to recur within minutes.
+_HARM = ("corosync_quorum_lost", "watchdog_about_to_expire", "watchdog_expired")
 
 
 class _NetworkEpisode(Struct):
@@ -56,12 +61,56 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     known_losses = _known_losses(view, windows)
     signs = find_network_signs(view)
     pauses = SortedTimes.build(sign.at for sign in signs if sign.kind == "pause")
-    episodes = [part for episode in _episodes(view, known_losses, signs) for part in _split_off_links(episode)]
+    faults = list(find_faults(view, signs))
+    remaining = _signs_outside(faults, signs)
+    episodes = [part for episode in _episodes(view, known_losses, remaining) for part in _split_off_links(episode)]
     troubles = [_interval(view, known_losses, episode, pauses) for episode in episodes]
-    certain = [each for each in troubles if not _may_be_told_twice(view, each, troubles)]
+    troubles = _mark_total_outages(view, troubles, remaining)
+    troubles += (trouble for fault in faults for trouble in _troubles_of_fault(view, known_losses, fault, pauses))
+    certain = mark_mirrors([each for each in troubles if not _may_be_told_twice(view, each, troubles)])
     paused = (_paused(sign) for sign in signs if sign.kind == "pause")
     losses = (loss for episode in episodes for loss in _first_loss(view, episode))
     return (*paused, *certain, *losses, *_devices(windows, troubles))
+
+
+def _signs_outside(faults: Iterable[NetworkFault], signs: Iterable[NetworkSign]) -> tuple[NetworkSign, ...]:
+    taken = {id(sign) for fault in faults for sign in (*fault.signs, *fault.aftermath)}
+    return tuple(sign for sign in signs if id(sign) not in taken)
+
+
+def _troubles_of_fault(
+    view: TimelineIndex, known_losses: KnownLosses, fault: NetworkFault, pauses: SortedTimes
+) -> Iterator[Interval]:
+    """Yield one and the same trouble for the nodes at which a fault lies, and for those that it harmed."""
+    culprit = _blame(fault.nodes, fault.shape)
+    episode = _NetworkEpisode(fault.nodes[0], "", culprits=[culprit], signs=list(fault.signs))
+    trouble = _interval(view, known_losses, episode, pauses)
+    fields = {**trouble.fields, **fault.fields, "pattern": fault.pattern, "shape": fault.shape}
+    fields |= {"one_sided": "no", "peer_may_be_down": "no"}
+    if fault.end is not None:
+        trouble = replace(trouble, end=fault.end.at)
+        fields["closed_by"] = fault.end.closed_by
+    evidence = tuple(dict.fromkeys(fault.evidence + trouble.evidence))
+    last_us = 1 << 62 if trouble.end is None else trouble.end.us + 10 * SECOND
+    harmed = (node for node in view.nodes if view.times_of(node, *_HARM).any_between(fault.signs[0].at.us, last_us))
+    for node in dict.fromkeys((*fault.nodes, *harmed)):
+        own_log = "yes" if node in fields["reporters"].split() else "no"
+        yield replace(trouble, subject=f"node:{node}", fields={**fields, "own_log": own_log}, evidence=evidence)
+
+
+def _mark_total_outages(view: TimelineIndex, troubles: list[Interval], signs: Iterable[NetworkSign]) -> list[Interval]:
+    """Give the pattern `all_at_once` to the troubles at whose start all members lost each other."""
+    losses = [sign for sign in signs if sign.pairs and not sign.explained]
+    marked = []
+    for trouble in troubles:
+        count = 0
+        if trouble.start and trouble.fields["shape"] in ("outage", "partition") and not trouble.fields["explained_by"]:
+            first = bisect_left(losses, trouble.start.us - 10 * SECOND, key=lambda sign: sign.at.us)
+            last = bisect_left(losses, trouble.start.us + 30 * SECOND, key=lambda sign: sign.at.us)
+            count = count_lost_at_once(view, losses[first:last])
+        fields = {**trouble.fields, "pattern": "all_at_once", "count": str(count)}
+        marked.append(replace(trouble, fields=fields) if count else trouble)
+    return marked
 
 
 def _first_loss(view: TimelineIndex, episode: _NetworkEpisode) -> Iterator[Interval]:

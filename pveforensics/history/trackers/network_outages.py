@@ -91,6 +91,13 @@ def _end_of_sign(sign: NetworkSign, returns: Mapping[str, SortedTimes]) -> Episo
     return EpisodeEnd(sign.until, "stopped") if back is None else EpisodeEnd(back, "up")
 
 
+def sign_ends_us(signs: Sequence[NetworkSign]) -> list[float]:
+    """Return when each sign was over, as either end logged it; infinite if it never was."""
+    returns = _returns(signs)
+    ends = (_end_of_sign(sign, returns).at for sign in signs)
+    return [math.inf if end is None else end.us for end in ends]
+
+
 def count_outages(signs: Sequence[NetworkSign]) -> int:
     """Return the number of times that connectivity was lost, with a recovery between each and the next."""
     returns = _returns(signs)

@@ -85,9 +85,11 @@ def _network(view: TimelineIndex, node: str, quoted: list[Event]) -> Iterator[In
     if rejoins:
         about |= {"closed_by": "up", "rejoined": join_names(peers, most=None)}
         signs = [*signs[:4], *rejoins]
-    for each, others in ((node, peers), *((peer, [node]) for peer in peers if len(peers) == 1)):
-        names = {"peers": " ".join(others), "peer_names": join_names(others, most=None)}
-        yield network_trouble(each, None, None, first_lines(signs, 6), **about, **names)
+    lines = first_lines(signs, 6)
+    names = {"peers": " ".join(peers), "peer_names": join_names(peers, most=None)}
+    yield network_trouble(node, None, None, lines, **about, **names)
+    if len(peers) == 1:
+        yield network_trouble(peers[0], None, None, lines, **about, peers=node, peer_names=node, mirror_of=node)
 
 
 def _unplanned_losses(quoted: list[Event]) -> list[Event]:

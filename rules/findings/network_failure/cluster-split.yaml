@@ -35,7 +35,7 @@ intermittent: {repeated: {above: 1}}
 per: node
 merge: {within: 30s, on: any, edges: both}
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [partition, outage, churn, receive], explained_by: ""}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: [partition, outage, churn, receive], pattern: "", explained_by: ""}, on: same}
 causes:
   - name: network
     cause: network

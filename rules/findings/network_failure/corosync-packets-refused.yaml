@@ -20,6 +20,7 @@ per: node
 merge: 1h
 find:
   - {as: packet, event: corosync_auth_failure, on: same}
+  - {as: unnamed, absence: {state: node.key_refused, on: any, between: [packet.start - 5s, packet.start + 5s]}, coverage: best_effort}
 causes:
   - {name: configuration, cause: configuration, prior: 1.5, decided_by: "the checksum of /etc/corosync/authkey on all nodes"}
 look:

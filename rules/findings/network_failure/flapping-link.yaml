@@ -17,6 +17,7 @@ headline:
   since: "has been {trouble.fields.link_state}"
   now: "is {trouble.fields.link_state}"
   recovered: "came up again"
+  consequence: "[[{trouble.fields.redundancy}]]"
   reason: "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
@@ -28,7 +29,7 @@ intermittent: {flaps: {above: 1}}
 per: node
 merge: {within: 10m, on: any}
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [flapping, link], explained_by: ""}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: [flapping, link], pattern: "", explained_by: ""}, on: same}
   - {as: again, threshold: {event: knet_link_down, on: same, between: [trouble.start, trouble.start + 10m]}, count: 3, within: 10m, optional: true}
 causes:
   - name: network

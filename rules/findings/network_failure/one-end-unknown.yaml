@@ -2,8 +2,8 @@ id: one-end-unknown
 class: network_failure
 check: "Lost corosync connections between pairs of nodes"
 component: cluster
-title: "The corosync connection between {node} and {trouble.fields.peer_names} failed"
-summary: "The corosync connection between {node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
+title: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed"
+summary: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.own_log: {"yes": "lost contact with", "no": "was reported as unreachable by", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}
@@ -15,15 +15,13 @@ phrases:
     last_message: "[[No recovery was detected after {trouble.start}.]]"
     "": "[[No recovery was detected after {trouble.start}.]]"
 headline:
+  subject: "{trouble.node}"
   says: "{trouble.fields.own_log} {trouble.fields.peer_names}"
-  many: "were out of contact with their peers"
   since: "has been out of contact with {trouble.fields.peer_names}"
-  since_many: "have been out of contact with their peers"
   now: "is out of contact with {trouble.fields.peer_names}"
-  now_many: "are out of contact with their peers"
   recovered: "had a corosync connection again"
   consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
-  reason: "the corosync connection between {node} and {trouble.fields.peer_names} failed"
+  reason: "the corosync connection between {trouble.node} and {trouble.fields.peer_names} failed"
 criticality: high
 severity_reason: "nodes that cannot reach each other cannot stay in one membership"
 criticality_when:
@@ -34,8 +32,10 @@ course: outage
 intermittent: {repeated: {above: 1}}
 per: node
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", explained_by: ""}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", mirror_of: "", explained_by: ""}, on: same}
+  - {as: peer, state: node.network_trouble, where: {mirror_of: "{node}"}, on: other, between: [trouble.start, trouble.start + 30s], optional: true}
   - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
+nodes: [peer]
 start: lost.start
 proof: [lost, trouble]
 causes:

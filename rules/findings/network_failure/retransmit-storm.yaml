@@ -21,7 +21,7 @@ intermittent: true
 per: node
 merge: {within: 2m, on: any}
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: storm, explained_by: ""}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: storm, pattern: "", explained_by: ""}, on: same}
 causes:
   - name: network
     cause: network

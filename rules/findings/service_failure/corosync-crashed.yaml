@@ -24,7 +24,8 @@ confidence: 0.93
 per: node
 find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: crash}, on: same}
-  - {as: refused, event: [corosync_config_error, corosync_config_version_mismatch], on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
+  - {as: current, absence: {event: corosync_config_version_mismatch, on: same, between: [stop.start - 5s, stop.start + 1s]}, coverage: best_effort}
+  - {as: refused, event: corosync_config_error, on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
 causes:
   - name: out-of-memory
     cause: out_of_memory

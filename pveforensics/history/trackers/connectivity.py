@@ -1,0 +1,239 @@
+"""Who could reach whom: one picture from the link messages of all nodes, and the fault that it shows.
+
+Links are direct evidence. Memberships are not: corosync also drops nodes that are reachable, because every member must
+reach every other. docs/cluster-network.md lists the signature of each fault.
+"""
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.history.rings import ring_memberships
+from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers import links
+from pveforensics.history.trackers.network_outages import EpisodeEnd, sign_ends_us
+from pveforensics.history.trackers.network_signs import NetworkSign, Pair, node_pair
+from pveforensics.history.trackers.stuck_messages import find_stuck_message, probe_path_mtu
+from pveforensics.model import Evidence, join_names
+from pveforensics.timebase import SECOND
+from pveforensics.wording import sort_names
+
+_ONSET_US = 45 * SECOND  # No watchdog fires this early, so a reset that no log shows cannot distort the picture.
+_AT_ONCE_US = 15 * SECOND  # Nodes detect one event within this time, even if only the new membership shows it.
+_SUSTAINED_US = 10 * SECOND  # By then every node has noticed a peer that is really gone.
+_IN_STEP_US = 2 * SECOND  # The links that share a failed port go down and come up within a few heartbeats.
+_CALM_US = 120 * SECOND  # A fault is over after this time without a sign, which is longer than most reboots.
+_RESET_US = 30 * SECOND  # The watchdogs of one cluster expire within 10 s, and reset 10 s later.
+_LEAST_DROPS = 6
+_OTHER_CAUSES = frozenset({"pause", "nic", "mtu", "auth"})
+_RING_SIGNS = frozenset({"token_warning", "token_lost", "left", "reformed"})
+
+
+class NetworkFault(Struct, frozen=True):
+    """A fault that only the logs of several nodes, or of some time, show together.
+
+    `pattern` names it, `shape` is the coarser field of `network_trouble`, and `nodes` are those at which it lies.
+    """
+
+    pattern: str
+    shape: str
+    nodes: tuple[str, ...]
+    signs: tuple[NetworkSign, ...]
+    fields: Mapping[str, str]
+    end: EpisodeEnd | None = None
+    evidence: tuple[Evidence, ...] = ()
+    aftermath: tuple[NetworkSign, ...] = ()
+    """Losses that are no fault of their own, because the fault has probably reset a node that has no log."""
+
+
+class _Picture(Struct, frozen=True):
+    """The signs of one period of trouble, and those of its onset."""
+
+    view: TimelineIndex
+    signs: Sequence[NetworkSign]
+    onset: Sequence[NetworkSign]
+
+    @property
+    def cuts(self) -> list[NetworkSign]:
+        """The signs of the onset by which a node lost its last link to another."""
+        return [sign for sign in self.onset if _is_cut(sign)]
+
+    @property
+    def lost_pairs(self) -> set[Pair]:
+        """The pairs of nodes between which no link worked at some time of the onset."""
+        return {pair for sign in self.cuts for pair in sign.pairs}
+
+    def is_witness(self, node: str) -> bool:
+        """Return whether the node's corosync ran through the onset and its log would show a link that went down."""
+        start = self.onset[0].at
+        last = self.view.last_sign(node) if node in self.view.nodes else None
+        if last is None or last.us < start.us + _SUSTAINED_US or self.view.is_cut(node):
+            return False
+        logs_links = bool(self.view.events_of(node, *links.KINDS)) or self.view.covered(node, start, start.plus(10))
+        return logs_links and any(sign.reporter == node and sign.kind in _RING_SIGNS for sign in self.onset)
+
+    def is_reachable(self, one: str, other: str) -> bool:
+        """Return whether a log shows that the links between two nodes stayed up. Knet tests both directions."""
+        return node_pair(one, other) not in self.lost_pairs and (self.is_witness(one) or self.is_witness(other))
+
+
+def find_faults(view: TimelineIndex, signs: Sequence[NetworkSign]) -> Iterator[NetworkFault]:
+    """Yield the faults that the picture names. Each takes its signs; the remaining signs are told by node."""
+    for period in _periods([sign for sign in signs if not sign.explained]):
+        fault = _name_fault(view, period)
+        if fault is not None:
+            yield fault
+
+
+def _periods(signs: Sequence[NetworkSign]) -> Iterator[list[NetworkSign]]:
+    """Group signs into periods of trouble. A lost connection lasts until it returns, also across resets."""
+    period: list[NetworkSign] = []
+    over_us = -math.inf
+    for sign, end_us in zip(signs, sign_ends_us(signs), strict=True):
+        if period and sign.at.us > over_us + _CALM_US:
+            yield period
+            period = []
+        period.append(sign)
+        # A redundant link may be down for weeks, and so may a node. Neither joins all later trouble into one period.
+        lasts = sign.last_link and end_us != math.inf
+        over_us = max(over_us, end_us if lasts or sign.kind == "storm" else sign.at.us)
+    if period:
+        yield period
+
+
+def _name_fault(view: TimelineIndex, period: list[NetworkSign]) -> NetworkFault | None:
+    first = next((sign for sign in period if _is_cut(sign) or sign.kind == "storm"), None)
+    if first is None:
+        return None
+    signs = [sign for sign in period if sign.at.us >= first.at.us - _SUSTAINED_US]
+    onset = [sign for sign in signs if sign.at.us <= first.at.us + _ONSET_US]
+    if any(sign.kind in _OTHER_CAUSES for sign in onset):
+        return None
+    picture = _Picture(view, signs, onset)
+    fault = _packet_loss(picture) or _broken_path(picture) or _large_packets(picture)
+    return None if fault is None else replace(fault, aftermath=_unlogged_resets(picture))
+
+
+def _unlogged_resets(picture: _Picture) -> tuple[NetworkSign, ...]:
+    """Return the signs that nodes without a log vanished just when the watchdogs of the other nodes expired."""
+    view = picture.view
+    expiries = SortedTimes.build(at for at, _ in view.events_of_all("watchdog_expired"))
+    late = picture.signs[len(picture.onset) :]
+    near = [sign for sign in late if expiries.any_between(sign.at.us - _RESET_US, sign.at.us + _AT_ONCE_US)]
+    return tuple(sign for sign in near if all(not set(pair) <= set(view.nodes) for pair in sign.pairs))
+
+
+def _is_cut(sign: NetworkSign) -> bool:
+    return sign.kind == "link" and sign.last_link
+
+
+def _signs_of_fault(picture: _Picture, pairs: set[Pair]) -> tuple[NetworkSign, ...]:
+    """Return the signs that a fault on these paths explains: all but the links lost elsewhere and their effects."""
+    elsewhere: set[Pair] = set()
+    taken = []
+    for sign in picture.signs:
+        if sign.kind == "link" and not sign.pairs <= pairs:
+            elsewhere |= sign.pairs
+        elif sign.kind not in _OTHER_CAUSES and sign.pairs.isdisjoint(elsewhere):
+            taken.append(sign)
+    return tuple(taken)
+
+
+def _broken_path(picture: _Picture) -> NetworkFault | None:
+    """Nodes lost each other for some time, while another node reached all of them."""
+    pairs = picture.lost_pairs
+    is_sustained = any(sign.until is None or sign.until.us - sign.at.us >= _SUSTAINED_US for sign in picture.cuts)
+    if not is_sustained:
+        return None
+    ends = sort_names({name for pair in pairs for name in pair})
+    others = set(members_before(picture.view, picture.onset)).difference(ends)
+    via = sort_names(node for node in others if all(picture.is_reachable(node, end) for end in ends))
+    if not via:
+        return None
+    paths = " and between ".join(join_names(sort_names(pair)) for pair in sorted(pairs))
+    fields = {"path": paths, "via": join_names(via, most=None)}
+    signs = _signs_of_fault(picture, pairs)
+    return NetworkFault("broken_path", "partition", tuple(ends), signs, fields | _direction(picture, ends, signs))
+
+
+def _direction(picture: _Picture, ends: Sequence[str], signs: Sequence[NetworkSign]) -> dict[str, str]:
+    """Return the fields of a path that only one of its two ends lost."""
+    reporters = {sign.reporter for sign in signs if sign.kind == "link"}
+    silent = [node for node in ends if node not in reporters and picture.is_witness(node)]
+    return {"silent_end": silent[0], "direction": "one_way"} if len(ends) == 2 and silent else {}
+
+
+def _packet_loss(picture: _Picture) -> NetworkFault | None:
+    """The links of one node to several peers drop again and again, each at its own times."""
+    pairs = picture.lost_pairs
+    common = set.intersection(*map(set, pairs)) if len(pairs) > 1 else set()
+    if len(common) != 1:
+        return None
+    (node,) = common
+    own_pairs = {pair for sign in picture.signs for pair in sign.pairs if node in pair}
+    drops = [sign for sign in picture.signs if _is_cut(sign) and sign.pairs <= own_pairs]
+    brief = [sign for sign in drops if not sign.is_interrupted and _length_us(sign) <= _AT_ONCE_US]
+    if len(brief) < max(_LEAST_DROPS, len(drops) / 2) or not _is_out_of_step(brief[:100]):
+        return None
+    signs = _signs_of_fault(picture, own_pairs)
+    return NetworkFault("packet_loss", "flapping", (node,), signs, {"suspect": node})
+
+
+def _length_us(sign: NetworkSign) -> float:
+    return math.inf if sign.until is None else sign.until.us - sign.at.us
+
+
+def _is_out_of_step(drops: Sequence[NetworkSign]) -> bool:
+    """Return whether links drop independently, as with random loss. A port that flaps takes all of them at once."""
+    directions = {sign.mark for sign in drops}
+    if len(drops) < 2 * len(directions):
+        return False
+    alone = sum({other.mark for other in drops if _is_in_step(sign, other)} != directions for sign in drops)
+    return alone >= len(drops) / 3
+
+
+def _is_in_step(one: NetworkSign, other: NetworkSign) -> bool:
+    starts_apart = one.at.us - other.at.us
+    ends_apart = starts_apart + _length_us(one) - _length_us(other)
+    return max(abs(starts_apart), abs(ends_apart)) <= _IN_STEP_US
+
+
+def _large_packets(picture: _Picture) -> NetworkFault | None:
+    """The same messages never arrive, although heartbeats and the token, which are small, all do."""
+    if any(sign.kind != "storm" for sign in picture.onset):
+        return None
+    storms = tuple(sign for sign in picture.signs if sign.kind == "storm")
+    stuck = next(
+        filter(None, (find_stuck_message(picture.view, sign) for sign in storms if sign in picture.onset)), None
+    )
+    if stuck is None:
+        return None
+    probe = probe_path_mtu(picture.view, storms)
+    nodes = (probe.suspect,) if probe.suspect else tuple(sort_names({sign.reporter for sign in storms}))
+    fields = {"message": stuck.number, "suspect": probe.suspect}
+    end = None if probe.restored is None else EpisodeEnd(probe.restored, "up")
+    return NetworkFault("large_packets", "storm", nodes, storms, fields, end, stuck.evidence + probe.evidence)
+
+
+def members_before(view: TimelineIndex, signs: Sequence[NetworkSign]) -> tuple[str, ...]:
+    """Return the members of the cluster before these signs: the last logged membership, or else all known nodes."""
+    first = signs[0]
+    rings = [ring for ring in ring_memberships(view, first.reporter) if ring.at.us < first.at.us and ring.members]
+    if rings:
+        return rings[-1].members
+    return tuple(member.name for member in view.cluster.members) or tuple(view.nodes)
+
+
+def count_lost_at_once(view: TimelineIndex, signs: Sequence[NetworkSign]) -> int:
+    """Return the number of members if three or more all lost each other at once, and otherwise 0."""
+    losses = [sign for sign in signs if sign.last_link and sign.pairs]
+    if not losses:
+        return 0
+    onset = [sign for sign in losses if sign.at.us <= losses[0].at.us + _AT_ONCE_US]
+    lost = {pair for sign in onset for pair in sign.pairs}
+    members = set(members_before(view, onset)).union(*lost)
+    is_complete = len(lost) == math.comb(len(members), 2)
+    return len(members) if is_complete and len(members) > 2 else 0

@@ -1,0 +1,34 @@
+"""A lost connection with an unknown side at fault is trouble of both its ends, but only one of them tells it."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Interval
+from pveforensics.timebase import SECOND
+
+_SAME_LOSS_US = 30 * SECOND
+
+
+def mark_mirrors(troubles: Sequence[Interval]) -> list[Interval]:
+    """Set `mirror_of` on each trouble that repeats that of its only peer. An end with its own log tells the loss."""
+    undecided = (each for each in troubles if each.fields["decided"] == "no" and not each.fields["explained_by"])
+    by_ends = group_by_key(((each.node, each.fields.get("peers", "")), each) for each in undecided)
+    marked = []
+    for trouble in troubles:
+        peer = trouble.fields.get("peers", "")
+        is_mirror = any(_repeats(trouble, other) for other in by_ends.get((peer, trouble.node), ()))
+        marked.append(replace(trouble, fields={**trouble.fields, "mirror_of": peer}) if is_mirror else trouble)
+    return marked
+
+
+def _repeats(trouble: Interval, other: Interval) -> bool:
+    if any(trouble.fields[key] != other.fields[key] for key in ("shape", "decided", "explained_by")):
+        return False
+    is_same_time = not (trouble.start and other.start) or abs(trouble.start.us - other.start.us) <= _SAME_LOSS_US
+    return is_same_time and _order(other) < _order(trouble)
+
+
+def _order(trouble: Interval) -> tuple[bool, str]:
+    return trouble.node not in trouble.fields["reporters"].split(), trouble.node

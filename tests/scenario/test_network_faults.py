@@ -1,0 +1,114 @@
+"""Each fault of the cluster network is named from the logs of all nodes, and stays the same when one is missing."""
+
+from itertools import combinations
+
+import pytest
+
+from pveforensics.case.document import make_document
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+from tests.fixtures.cluster_story import Story, write_tree
+
+THREE = ("ash", "birch", "cedar")
+FIVE = (*THREE, "elm", "fir")
+CUT = 900
+
+
+def started(names):
+    story = Story(*names)
+    story.start_all()
+    story.quiet(60, 2400)
+    return story
+
+
+def report_of(story, folder, without=()):
+    write_tree(story.tree(without=without), folder)
+    return make_document(analyze([str(folder)], load_pack((), examples=False)))
+
+
+def network_findings(report):
+    return [each for each in report.findings if each.class_ == "network_failure"]
+
+
+def drop_link(story, node, peer, at, seconds):
+    story.links_down(node, (peer,), at)
+    story.corosync(node, at + seconds, "KNET", f"rx: host: {story.id(peer)} link: 0 is up")
+
+
+def miss_token(story, at):
+    for node in story.names:
+        story.corosync(node, at, "TOTEM", "Token has not been received in 2737 ms")
+
+
+@pytest.mark.parametrize(("names", "without"), [(THREE, ()), (THREE, ("birch",)), (FIVE, ()), (FIVE, ("fir",))])
+def test_all_nodes_lose_each_other(tmp_path, names, without):
+    story = started(names)
+    story.lose(tuple((name,) for name in names), CUT)
+    (finding,) = network_findings(report_of(story, tmp_path, without))
+    assert finding.title == f"{len(names)} nodes all lost each other at once"
+
+
+def test_two_nodes_that_lose_each_other_are_one_finding_and_no_switch(tmp_path):
+    story = started(THREE[:2])
+    story.lose((("ash",), ("birch",)), CUT)
+    report = report_of(story, tmp_path)
+    (finding,) = network_findings(report)
+    assert finding.rule == "one-end-unknown"
+    assert set(finding.nodes) == {"ash", "birch"}
+    assert len(report.summary.incidents) == 1
+
+
+@pytest.mark.parametrize("names", [THREE, FIVE])
+@pytest.mark.parametrize("without", [(), *combinations(THREE, 1)])
+def test_one_broken_path(tmp_path, names, without):
+    story = started(names)
+    drop_link(story, "ash", "cedar", CUT, 40)
+    drop_link(story, "cedar", "ash", CUT, 40)
+    miss_token(story, CUT + 1)
+    report = report_of(story, tmp_path, without)
+    (finding,) = network_findings(report)
+    assert finding.title == "The network path between ash and cedar failed"
+    assert "direction" not in report.summary.headline
+    assert report.summary.status == "recovered"
+
+
+def test_path_that_only_one_end_loses_points_to_one_way_loss(tmp_path):
+    story = started(THREE)
+    drop_link(story, "ash", "cedar", CUT, 40)
+    miss_token(story, CUT + 1)
+    assert "apparently in one direction" in report_of(story, tmp_path).summary.headline
+
+
+@pytest.mark.parametrize("names", [THREE, FIVE])
+@pytest.mark.parametrize(("offset", "rule"), [(4, "flapping-links-of-one-node"), (0, "flapping-link")])
+def test_links_that_drop_out_of_step_are_packet_loss(tmp_path, names, offset, rule):
+    story = started(names)
+    for turn in range(5):
+        for place, peer in enumerate(names[1:]):
+            drop_link(story, peer, "ash", CUT + 20 * turn + offset * place, 3)
+    (finding,) = network_findings(report_of(story, tmp_path))
+    assert (finding.rule, list(finding.nodes)) == (rule, ["ash"])
+
+
+@pytest.mark.parametrize("names", [THREE[:2], FIVE])
+@pytest.mark.parametrize("start", [CUT + 1, CUT + 30, CUT + 57])
+@pytest.mark.parametrize(("step", "rule"), [(0, "retransmits-never-arrive"), (1, "retransmit-storm")])
+def test_only_numbers_that_stay_point_to_large_packets(tmp_path, names, start, step, rule):
+    story = started(names)
+    for second in range(62):
+        story.corosync("ash", start + second, "TOTEM", f"Retransmit List: {0x4A + step * second:x}")
+    assert [each.rule for each in network_findings(report_of(story, tmp_path))] == [rule]
+
+
+@pytest.mark.parametrize("without", [(), ("ash",), ("cedar",)])
+def test_node_with_another_key_is_named(tmp_path, without):
+    story = started(THREE)
+    story.shut_down("cedar", 600, ha=False)
+    story.boot("cedar", CUT - 20)
+    story.start_corosync("cedar", CUT - 2)
+    for second in range(0, 80, 4):
+        for node, sender in (("ash", "cedar"), ("birch", "cedar"), ("cedar", "ash"), ("cedar", "birch")):
+            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + story.id(sender)}:5405 (size 80)!"
+            story.corosync(node, CUT + second, "KNET", text)
+    (finding,) = [each for each in network_findings(report_of(story, tmp_path, without)) if "key" in each.title]
+    assert list(finding.nodes) == ["cedar"]
