@@ -30,9 +30,9 @@ from pveforensics.sources.members import ReadableBundle
 from pveforensics.sources.read import read_sources
 from pveforensics.timebase import SECOND, Instant, duration_words
 
-_ANSWER = {"holds": "holds", "clear": "FAILED", "unknown": "NOT COVERED"}
-_OPTIONAL = {"holds": "holds", "clear": "is not there", "unknown": "not covered"}
-_EXPECTED = {True: "must fire", False: "must not fire", None: "cannot be told"}
+_ANSWER = {"holds": "matched", "clear": "FAILED", "unknown": "NOT COVERED"}
+_OPTIONAL = {"holds": "matched", "clear": "not found", "unknown": "not covered"}
+_EXPECTED = {True: "must fire", False: "must not fire", None: "must be inconclusive"}
 
 Explained = Rule | BenignRule | Question
 
@@ -48,7 +48,7 @@ def explain_rule(
     rule = next((each for each in pack.entries if each.id == identity), None)
     if rule is None:
         raise UsageError(
-            f"no rule, question or benign line is called '{identity}'; `pveforensics rules list` shows all"
+            f"unknown rule, question or benign message '{identity}'. Run `pveforensics rules list` to list the IDs"
         )
     if bundles:
         with open_bundles(bundles) as bundle:
@@ -60,7 +60,7 @@ def explain_rule(
         try:
             facts = _find_facts(MemoryBundle(example_files(each, pack)), pack, EXAMPLE_OPTIONS)
         except InputError as error:
-            yield f"{identity}: {title}: nothing was read: {error}"
+            yield f"{identity}: {title}: the example could not be read: {error}"
         else:
             yield from _explain_attempts(rule, pack, facts, title)
 
@@ -80,7 +80,9 @@ def _examples(rule: Explained, pack: RulePack, name: str) -> tuple[clauses.Examp
     if not chosen:
         known = "; ".join(each.name for each in every) or "none"
         raise UsageError(
-            f"{rule.id} has no example called '{name}'; it has: {known}" if name else f"{rule.id} has no example"
+            f"{rule.id} has no example named '{name}'. Available examples: {known}"
+            if name
+            else f"{rule.id} has no examples"
         )
     return chosen
 
@@ -96,16 +98,14 @@ def _explain_attempts(rule: Explained, pack: RulePack, facts: Facts, title: str)
     for trial in trials:
         yield from _tell_attempt(trial, rule)
     if not trials:
-        yield "  nothing to try it on: the bundle has no node"
+        yield "  The rule was not evaluated, because the bundle contains no nodes."
 
 
 def _tell_attempt(trial: RuleAttempt, rule: Rule | BenignRule) -> Iterator[str]:
     where = " ".join(
-        filter(
-            None, (f"on {trial.node}" if trial.node else "on all nodes together", f"at {trial.at}" if trial.at else "")
-        )
+        filter(None, (f"on {trial.node}" if trial.node else "across all nodes", f"at {trial.at}" if trial.at else ""))
     )
-    outcome = {"found": "fires", "clear": "does not fire", "unknown": "cannot be told"}[trial.outcome]
+    outcome = {"found": "fires", "clear": "does not fire", "unknown": "cannot be checked"}[trial.outcome]
     yield f"  {where}: {outcome}"
     for step in trial.steps:
         answer = (_OPTIONAL if step.optional else _ANSWER)[step.answer]
@@ -129,7 +129,7 @@ def _weighings(question: Question, pack: RulePack, facts: Facts) -> Iterator[str
             if row.excluded:
                 yield f"      x {row.excluded.why}"
     if not asked:
-        yield f"  was not asked: there is no {_without_markdown(describe_clause(question.about.clause))}"
+        yield f"  The question was not evaluated, because there is no match for {_without_markdown(describe_clause(question.about.clause))}"
 
 
 def _without_markdown(text: str) -> str:
@@ -216,9 +216,9 @@ def why_not(clause: Clause, context: RuleContext, run: RuleRun) -> str:
         case clauses.AbsenceClause():
             result = evaluate(clause.inner, context)
             return (
-                f"it is there: {_found(result.matches)}"
+                f"found {_found(result.matches)}"
                 if isinstance(result, Holds)
-                else "there is nothing to measure the silence from"
+                else "there is no reference time from which to check the absence"
             )
         case clauses.ThresholdClause():
             return _why_threshold_fails(clause, context)
@@ -228,7 +228,7 @@ def why_not(clause: Clause, context: RuleContext, run: RuleRun) -> str:
                 for node, facts in context.facts.settings.by_node(clause.key).items()
                 for match in facts.dated
             ]
-            return f"configured is {'; '.join(stated[:5])}" if stated else "it is not configured"
+            return f"the configured values are {'; '.join(stated[:5])}" if stated else "the setting is not configured"
         case clauses.VerdictClause():
             return _why_verdict_fails(clause, context, run)
         case clauses.AllClause():
@@ -244,7 +244,7 @@ def _find_failing_condition(clause: Placed, context: RuleContext) -> str:
     """Of kind, node, fields, window and number the first that nothing passes was in the way."""
     window = resolve_window(clause.between, context.bound)
     if isinstance(window, str):
-        return f"its window rests on '{window}', which found nothing"
+        return f"the window depends on step '{window}', which has no match"
     kinds, subject = (clause.states, "state") if isinstance(clause, clauses.StateClause) else (clause.kinds, "event")
     subject = "output" if isinstance(clause, clauses.SnapshotClause) else subject
     bare: Placed = type(clause)(kinds, on=clause.on, pick=clause.pick)
@@ -253,14 +253,14 @@ def _find_failing_condition(clause: Placed, context: RuleContext) -> str:
         return f"no such {subject} in the bundle"
     here = _matches(bare, context)
     if not here:
-        return f"no such {subject} on {context.node or 'these nodes'}; it is on {', '.join(sorted({each.node for each in everywhere}))}"
+        return f"no such {subject} on {context.node or 'these nodes'}; it was found on {', '.join(sorted({each.node for each in everywhere}))}"
     fitting = _matches(replace(bare, where=clause.where), context)
     if not fitting:
         near = _matches(replace(bare, between=clause.between), context) or here
         return f"a field differs: {_difference(clause, near[0], context)} ({_found(near[:1])})"
     if both := _matches(replace(bare, where=clause.where, between=clause.between), context):
         return _too_few(clause, both)
-    return f"{'with the right fields it stands ' if clause.where else ''}outside the window: {_distance(clause, fitting, context)}"
+    return f"{'the fields match, but ' if clause.where else ''}the {subject} is outside the window: {_distance(clause, fitting, context)}"
 
 
 def _matches(clause: Clause, context: RuleContext) -> tuple[FactMatch, ...]:
@@ -271,29 +271,29 @@ def _matches(clause: Clause, context: RuleContext) -> tuple[FactMatch, ...]:
 def _too_few(clause: Placed, both: tuple[FactMatch, ...]) -> str:
     times = sum(match.count for match in both)
     if isinstance(clause, clauses.EventClause | clauses.StateClause) and times < clause.count:
-        return f"only {times} times, asked for {clause.count}"
+        return f"found {times} of the {clause.count} required occurrences"
     if isinstance(clause, clauses.StateClause) and (clause.min_s is not None or clause.max_s is not None):
         lasted = [each.end.seconds_since(each.start) for each in both if each.start and each.end]
         lengths = (
-            f"it lasts {', '.join(duration_words(each) for each in lasted[:5])}"
+            f"the state lasted {', '.join(duration_words(each) for each in lasted[:5])}"
             if lasted
-            else "how long it lasts is not known"
+            else "the duration of the state is unknown"
         )
         return f"{lengths} ({_found(both[:1])})"
-    return (
-        f"no row of its table is as asked for ({_found(both[:1])})"
-        if isinstance(clause, clauses.SnapshotClause)
-        else _found(both)
-    )
+    return f"no table row matches ({_found(both[:1])})" if isinstance(clause, clauses.SnapshotClause) else _found(both)
 
 
 def _difference(clause: Placed, match: FactMatch, context: RuleContext) -> str:
     wrong = []
     for name, test in fill_tests(clause.where, context.sentence_words):
         if check_fields(((name, test),), match.fields) is not Passes.YES:
-            asked = describe_field_test(test) if test.values else "known at all (what it is compared with is not)"
-            wrong.append(f"`{name}` is `{match.fields.get(name, '')}`, asked is that it {asked}")
-    return "; ".join(wrong) or "none of its fields alone"
+            expected = (
+                f"required: a value that {describe_field_test(test)}"
+                if test.values
+                else "the expected value is unknown"
+            )
+            wrong.append(f"`{name}` is `{match.fields.get(name, '')}` ({expected})")
+    return "; ".join(wrong) or "only the combination of fields does not match"
 
 
 def _distance(clause: Placed, matches: tuple[FactMatch, ...], context: RuleContext) -> str:
@@ -327,7 +327,7 @@ def _why_threshold_fails(clause: clauses.ThresholdClause, context: RuleContext) 
     times = sum(match.count for match in found)
     if clause.distinct:
         times = len({match.fields.get(clause.distinct, "") for match in found} - {""})
-    return f"{times} in the whole window, never {clause.count} of one node within {duration_words(clause.within_s)} ({_found(found[:1])})"
+    return f"the window contains {times}, but no node has {clause.count} within {duration_words(clause.within_s)} ({_found(found[:1])})"
 
 
 def _why_verdict_fails(clause: clauses.VerdictClause, context: RuleContext, run: RuleRun) -> str:
@@ -336,7 +336,7 @@ def _why_verdict_fails(clause: clauses.VerdictClause, context: RuleContext, run:
     if not asked:
         about = run.questions[clause.question].about.clause
         about = on_one_node(about) if context.node else about
-        return f"the question {clause.question} was not asked: it is about {describe_clause(about)}; {why_not(about, context, run)}"
+        return f"the question {clause.question} was not evaluated, because it requires {describe_clause(about)}; {why_not(about, context, run)}"
     rows = []
     for match, answered in asked[:5]:
         ranked = ", ".join(f"{each.hypothesis.name} {each.confidence:.2f}" for each in answered[:4])
@@ -354,9 +354,9 @@ def _moment(moment: Instant | None) -> str:
 def _found(matches: tuple[FactMatch, ...]) -> str:
     """The first of some matches in words, and how many more there are."""
     if not matches:
-        return "nothing of it is there"
+        return "no occurrence was found"
     first = matches[0]
-    what = f"{first.what or first.subject or 'it'} on {first.node or 'no node'}"
+    what = f"{first.what or first.subject or 'a match'} on {first.node or 'an unknown node'}"
     when = _moment(first.start) if first.start == first.end else f"from {_moment(first.start)} to {_moment(first.end)}"
     return f"{what} {when}" + (f" and {len(matches) - 1} more" if len(matches) > 1 else "")
 

@@ -142,13 +142,15 @@ def _check_ids(pack: LintedPack) -> Iterator[LintProblem]:
     for each in pack.entries:
         path = Path(each.path)
         if each.id in seen:
-            yield LintProblem(each.path, each.line, f"id: '{each.id}' is taken by {seen[each.id].path}")
+            yield LintProblem(each.path, each.line, f"id: '{each.id}' is already used in {seen[each.id].path}")
         seen.setdefault(each.id, each)
         if not isinstance(each, BenignRule) and path.stem != each.id:
-            yield LintProblem(each.path, each.line, f"id: expected the file's name '{path.stem}'; got '{each.id}'")
+            yield LintProblem(each.path, each.line, f"id: expected the file name '{path.stem}'; got '{each.id}'")
         if isinstance(each, Rule) and path.parent.name != each.class_:
             yield LintProblem(
-                each.path, each.line, f"class: the rule is stored in {path.parent.name}/, its class is '{each.class_}'"
+                each.path,
+                each.line,
+                f"class: the rule is stored in {path.parent.name}/, but its class is '{each.class_}'",
             )
 
 
@@ -162,7 +164,7 @@ def _check_examples(pack: LintedPack) -> Iterator[LintProblem]:
             (None, "that cannot be checked (could_not_check: true)"),
         ):
             if wanted not in kinds and not (wanted is None and rule.always_tells):
-                yield LintProblem(rule.path, rule.line, f"examples: there is none {label}")
+                yield LintProblem(rule.path, rule.line, f"examples: add an example {label}")
         for example in rule.examples:
             if not example.lines and not example.files and not example.base:
                 yield LintProblem(rule.path, example.line, f"examples: '{example.name}' has neither lines nor files")
@@ -181,7 +183,7 @@ def _check_clauses(pack: LintedPack) -> Iterator[LintProblem]:
             and entry.causes
             and entry.causes not in pack.questions
         ):
-            yield LintProblem(entry.path, entry.line, f"causes: there is no question '{entry.causes}'")
+            yield LintProblem(entry.path, entry.line, f"causes: unknown question '{entry.causes}'")
         for part in all_clauses(entry):
             yield from (LintProblem(entry.path, entry.line, message) for message in _clause_problems(part, pack))
 
@@ -193,7 +195,7 @@ def _clause_problems(part: Clause, pack: LintedPack) -> Iterator[str]:
     match part:
         case clauses.EventClause():
             unknown = [kind for kind in part.kinds if kind not in pack.kinds]
-            yield from (f"event: no signature yields '{kind}'" for kind in unknown)
+            yield from (f"event: no signature produces '{kind}'" for kind in unknown)
             missing = [name for name, _ in part.where if name not in pack.fields_of_events(part.kinds) and not unknown]
             yield from (f"where: {' or '.join(part.kinds)} has no field '{name}'" for name in missing)
         case clauses.StateClause():
@@ -203,14 +205,14 @@ def _clause_problems(part: Clause, pack: LintedPack) -> Iterator[str]:
                 yield problems[0]
             yield from (problem for problem in problems if problem.startswith("unknown") and not all(problems))
             if part.min_s is not None and part.max_s is not None and part.min_s > part.max_s:
-                yield "min: expected no more than max"
+                yield "min: the value must not be greater than max"
         case clauses.ThresholdClause() if part.distinct:
             if part.distinct not in pack.fields_of_events(part.inner.kinds):
                 yield f"distinct: {' or '.join(part.inner.kinds)} has no field '{part.distinct}'"
         case clauses.VerdictClause():
             question = pack.questions.get(part.question)
             if question is None:
-                yield f"verdict: there is no question '{part.question}'"
+                yield f"verdict: unknown question '{part.question}'"
                 return
             hypotheses = [each.name for each in question.hypotheses]
             yield from (
@@ -275,7 +277,9 @@ def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
         for remedy in rule.remedies:
             danger = why_dangerous(remedy.command)
             if danger and not remedy.caution:
-                yield LintProblem(rule.path, rule.line, f"{remedy.step}: `{remedy.command}` needs a caution: {danger}")
+                yield LintProblem(
+                    rule.path, rule.line, f"{remedy.step}: `{remedy.command}` needs a caution, because {danger}"
+                )
             yield from (LintProblem(rule.path, rule.line, problem, advice=True) for problem in remedy_problems(remedy))
 
 
@@ -290,7 +294,7 @@ def _check_todo(pack: LintedPack) -> Iterator[LintProblem]:
     for path in dict.fromkeys(each.path for each in pack.entries):
         for line, text in enumerate(Path(path).read_text(encoding="utf-8", errors="replace").splitlines(), 1):
             if "TODO" in text:
-                yield LintProblem(path, line, f"still to be written: {text.strip()[:80]}")
+                yield LintProblem(path, line, f"unfinished text: {text.strip()[:80]}")
 
 
 def _unused_signatures(pack: LintedPack) -> Iterator[LintProblem]:
@@ -299,11 +303,11 @@ def _unused_signatures(pack: LintedPack) -> Iterator[LintProblem]:
     used = kinds_read().union(*(part.kinds for part in parts if isinstance(part, clauses.EventClause)))
     for each in pack.own_signatures:
         if each.kind not in used and each.is_alarming:
-            message = f"nothing uses '{each.kind}', an error: let a finding tell it, or a benign line say why it does not count"
+            message = f"the error event '{each.kind}' is unused. Add a finding that reports it or a benign message that explains it"
         elif each.kind not in used and not each.timeline:
-            message = f"nothing uses '{each.kind}'; `timeline: true` says that it is only shown"
+            message = f"the event '{each.kind}' is unused. Set `timeline: true` if it is only meant for the timeline"
         elif each.timeline and each.is_alarming:
-            message = "long logs are not searched for an error that says `timeline: true`: leave that out"
+            message = "large logs are not searched for this error. Remove `timeline: true`"
         else:
             continue
         yield LintProblem(each.path, each.line, f"{each.id}: {message}", advice=each.is_alarming)
@@ -313,9 +317,11 @@ def _unclear_signatures(pack: LintedPack) -> Iterator[LintProblem]:
     """A signature names lines that are easily taken for its own, and says in a sentence what its line means."""
     for each in pack.own_signatures:
         if not each.not_samples:
-            yield LintProblem(each.path, each.line, f"{each.id}: there is no look-alike under `not`", advice=True)
+            yield LintProblem(
+                each.path, each.line, f"{each.id}: add a similar line that must not match under `not`", advice=True
+            )
         if not re.fullmatch(r"[A-Z].*\.", each.says):
-            message = f"{each.id}: `says` is no sentence that begins with a capital and ends with a full stop"
+            message = f"{each.id}: `says` must begin with a capital letter and end with a period"
             yield LintProblem(each.path, each.line, message, advice=True)
 
 
@@ -333,13 +339,13 @@ def _steps_never_met(pack: LintedPack) -> Iterator[LintProblem]:
             if isinstance(clause, clauses.EventClause):
                 unsearched = sorted(only_shown.intersection(clause.kinds))
                 problems += (
-                    f"event: long logs are not searched for '{kind}': leave `timeline: true` out of its signature"
+                    f"event: large logs are not searched for '{kind}'. Remove `timeline: true` from its signature"
                     for kind in unsearched
                 )
                 problems += _never(clause, values)
             elif isinstance(clause, clauses.SnapshotClause):
                 problems += (
-                    f"snapshot: no reader makes a '{kind}'" for kind in sorted(set(clause.kinds) - dump_kinds())
+                    f"snapshot: unknown snapshot kind '{kind}'" for kind in sorted(set(clause.kinds) - dump_kinds())
                 )
             yield from (LintProblem(entry.path, entry.line, problem) for problem in problems)
 
@@ -351,7 +357,7 @@ def _never(clause: clauses.EventClause, values: Mapping[tuple[str, str], frozens
             continue
         possible = frozenset({""}).union(*filter(None, given))
         for value in sorted(set(test.values) - possible):
-            yield f"where: {' or '.join(clause.kinds)} never has '{value}' as {name}; it has {', '.join(sorted(possible - {''}))}"
+            yield f"where: {' or '.join(clause.kinds)} never has '{value}' as {name}; possible values: {', '.join(sorted(possible - {''}))}"
 
 
 @cache

@@ -15,7 +15,7 @@ def write_skeleton(identity: str, class_: str, folder: str, event: str, pack: Ru
     """Write `<folder>/findings/<class>/<id>.yaml` and return its path. Raises UsageError for a wrong word, and for what is there."""
     if not re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", identity):
         raise UsageError(
-            f"{identity}: expected a name of lower-case letters, digits and hyphens, such as link-lost-twice"
+            f"{identity}: expected a name of lowercase letters, digits and hyphens, such as link-lost-twice"
         )
     if class_ not in vocabulary().classes:
         raise UsageError(f"--class {class_}: expected one of {', '.join(sorted(vocabulary().classes))}")
@@ -24,12 +24,12 @@ def write_skeleton(identity: str, class_: str, folder: str, event: str, pack: Ru
         *map(str, sorted(Path(folder).glob(f"findings/*/{identity}.yaml"))),
     ]
     if taken:
-        raise UsageError(f"{identity}: is there already: {taken[0]}; nothing was written")
+        raise UsageError(f"{identity}: this ID is already used in {taken[0]}. No file was written")
     signature = next((each for each in pack.signatures if each.kind == event and each.samples), None)
     if signature is None:
         near = " or ".join(get_close_matches(event, {each.kind for each in pack.signatures}, cutoff=0.5))
         raise UsageError(
-            f"--event {event}: no signature yields it{f' (is it {near}?)' if near else ''}; `pveforensics rules list` shows all"
+            f"--event {event}: unknown event kind{f' (did you mean {near}?)' if near else ''}. Run `pveforensics rules list` to list the signatures"
         )
     path = Path(folder) / "findings" / class_ / f"{identity}.yaml"
     details = ", ".join(("{node}", "{it.at}", *(f"{{it.fields.{name}}}" for name in signature.pattern.groupindex)))
@@ -42,9 +42,9 @@ def write_skeleton(identity: str, class_: str, folder: str, event: str, pack: Ru
         with path.open("x", encoding="utf-8") as file:
             file.write(text)
     except FileExistsError as error:
-        raise UsageError(f"{path}: is there already; nothing was written") from error
+        raise UsageError(f"{path}: the file already exists and was not overwritten") from error
     except OSError as error:
-        raise UsageError(f"{path}: cannot be written: {error.strerror or error}") from error
+        raise UsageError(f"{path}: cannot write the file: {error.strerror or error}") from error
     return path
 
 

@@ -58,9 +58,9 @@ def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:
     if not command:
         return
     if remedy.step == "look" and (danger := why_dangerous(command)):
-        yield f"look: `{command}` changes something: {danger}"
+        yield f"look: `{command}` is not read-only, because {danger}"
     if not remedy.node and "node" not in remedy.allow:
-        yield f'{remedy.step}: `{command}` does not say where to type it: add `on: "{{node}}"` (or `any node`, or `your own machine`)'
+        yield f'{remedy.step}: `{command}` does not specify where to run it. Add `on: "{{node}}"` (or `any node`, or `your own machine`)'
     bare = _QUOTED_TEXT.sub("''", command)
     for check in known_commands().refused:
         text = command if check.in_quotes else bare
@@ -73,7 +73,7 @@ def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:
             ):
                 yield f"{remedy.step}: `{program}` is not installed with Proxmox VE 7, 8 and 9"
     if many := [name for name, part in placeholders(command) if not part and name in ("nodes", "guests")]:
-        yield f"{remedy.step}: `{{{many[0]}}}` may stand for several names, and a command takes one"
+        yield f"{remedy.step}: `{{{many[0]}}}` can expand to several names, but the command accepts only one"
 
 
 def programs_of(command: str) -> tuple[str, ...]:

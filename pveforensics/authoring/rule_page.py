@@ -25,16 +25,41 @@ from pveforensics.rulepack.clauses import (
 from pveforensics.timebase import duration_words
 
 _WEIGHTS = """\
-Weights are log-odds. What an answer starts with, plus what speaks for it, minus what speaks against it, is its score; the scores of
-all answers that nothing excludes are turned into probabilities that add up to one. What the logs cannot tell weighs nothing."""
+Each answer starts with an initial likelihood. Strong, moderate or weak evidence then raises or lowers it.
+The answers that are not ruled out are compared to determine the confidence of each. Missing evidence has no effect."""
+
+# These are the lowest weights, in log-odds, that are described as strong and as moderate.
+_STRONG, _MODERATE = 4.0, 2.0
+
+_PLACEHOLDER_NAMES = {
+    "at": "time",
+    "start": "start time",
+    "end": "end time",
+    "times": "number",
+    "elsewhere": "affected nodes",
+    "quote": "log message",
+    "how": "description",
+    "what": "description",
+    "why": "reason",
+    "who": "name",
+    "card": "NIC",
+    "nic": "NIC",
+    "ifname": "interface",
+    "comm": "process",
+    "dev": "device",
+    "jobid": "job ID",
+    "sid": "HA resource",
+    "vmid": "VMID",
+}
+"""Display names for the placeholders whose own name would mean little to a reader."""
 
 _COURSES = {
-    Course.EVENT: "It happens at one time.",
-    Course.OUTAGE: "It lasts, and the logs show its end.",
-    Course.FAULT: "It lasts until it is repaired.",
+    Course.EVENT: "The finding describes a single point in time.",
+    Course.OUTAGE: "The condition persists until the logs show that it has ended.",
+    Course.FAULT: "The condition persists until it is repaired.",
 }
 
-_STEPS = {"look": "Look", "hold": "Hold: do not do this yet", "press": "Press", "later": "Later"}
+_STEPS = {"look": "Checks", "hold": "Actions to avoid", "press": "Fix", "later": "Follow-up"}
 
 
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
@@ -54,12 +79,12 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
                 if isinstance(each, Question)
                 else ""
             )
-            heading = f"\n{page.rstrip()}\n\n## As it is written\n\n" if page else ""
+            heading = f"\n{page.rstrip()}\n\n## YAML source\n\n" if page else ""
             return f"# {each.path}:{each.line}\n{heading}{_source_text(Path(each.path), each.line)}"
     for signature in pack.signatures:
         if signature.id == identity:
             return f"# {signature.path}:{signature.line}\n{_source_text(Path(signature.path), signature.line)}"
-    raise UsageError(f"no rule, question or signature is called '{identity}'; `pveforensics rules list` shows all")
+    raise UsageError(f"unknown rule, question or signature '{identity}'. Run `pveforensics rules list` to list the IDs")
 
 
 def _source_text(path: Path, line: int) -> str:
@@ -72,18 +97,19 @@ def _source_text(path: Path, line: int) -> str:
 
 
 def _rule_page(rule: Rule, pack: RulePack) -> str:
-    sure = "as its question is answered" if rule.confidence is None else f"{rule.confidence:g}"
+    confidence = "depends on the evidence" if rule.confidence is None else f"is {rule.confidence:.0%}"
     parts = [
         f"# {_plain(rule.title)}",
-        f"Rule `{rule.id}`, class `{rule.class_}`, criticality **{rule.criticality.value}**, confidence {sure}.",
+        f"The rule `{rule.id}` belongs to the class `{rule.class_}`.",
+        f"Its severity is **{rule.criticality.value}**, and its confidence {confidence}.",
         f"> {_plain(rule.summary)}",
-        "## What it means\n\n" + _plain(rule.why),
-        _section("How it is reported", [*_reporting(rule), *_headline_parts(rule)]),
-        "## How it is proven\n\n" + "\n".join(_proof(rule, pack)),
-        _section("What changes how sure or how grave it is", _conditions(rule)),
+        "## Explanation\n\n" + _plain(rule.why),
+        _section("Reporting", [*_reporting(rule), *_headline_parts(rule)]),
+        "## Detection\n\n" + "\n".join(_proof(rule, pack)),
+        _section("Severity and confidence adjustments", _conditions(rule)),
         _section("Causes", _causes(rule, pack)),
-        _section("Not to be confused with", [f"- {text}" for text in rule.not_to_confuse]),
-        _section("What to do", _remedies(rule)),
+        _section("Similar problems", [f"- {text}" for text in rule.not_to_confuse]),
+        _section("Recommended actions", _remedies(rule)),
         _section("References", [f"- {text}" for text in rule.references]),
     ]
     return "\n\n".join(filter(None, parts))
@@ -100,11 +126,11 @@ def _reporting(rule: Rule) -> Iterator[str]:
     if rule.impact != GuestEffect():
         yield f"- Impact on guests: `{rule.impact.effect}` {_plain(rule.impact.text)}".rstrip()
     if rule.proof:
-        yield f"- Quoted first: the lines of {', '.join(f'*{name}*' for name in rule.proof)}"
+        yield f"- Steps whose log lines are quoted first: {', '.join(f'`{name}`' for name in rule.proof)}"
     if rule.check:
-        yield f"- Name as a check: {rule.check}"
+        yield f"- Check name: {rule.check}"
     if rule.component:
-        yield f"- Applies only if the bundle shows the component `{rule.component}`"
+        yield f"- Required component: `{rule.component}`"
     yield f"- Manual: {manual_section(rule)}"
 
 
@@ -122,25 +148,25 @@ def _section(title: str, lines: Iterable[str]) -> str:
 def _proof(rule: Rule, pack: RulePack) -> Iterator[str]:
     """The steps in words, the answers that they rest on, and what the lines say that they look for."""
     if rule.applies:
-        yield f"It is asked only where there is {describe_clause(rule.applies.clause)}; elsewhere {rule.applies.because}.\n"
+        yield f"The rule applies only if there is a match for {describe_clause(rule.applies.clause)}. Otherwise, it is skipped because {rule.applies.because}.\n"
     questions: dict[str, VerdictClause] = {}
     for number, step in enumerate(rule.find, 1):
-        need = " (adds to the finding; it need not be there)" if step.optional else ""
-        each = " Each such match is tried." if number == 1 else ""
-        yield f"{number}. *{step.name}*: {_table_cell(describe_clause(step.clause))}{need}.{each}"
+        need = " (optional)" if step.optional else ""
+        each = " The rule is evaluated for each match." if number == 1 else ""
+        yield f"{number}. `{step.name}`{need}: {_table_cell(describe_clause(step.clause))}.{each}"
         questions |= {part.question: part for part in all_clauses(step.clause) if isinstance(part, VerdictClause)}
     if rule.per == "cluster":
-        yield "\nThe steps look at all nodes together."
+        yield "\nThe steps are evaluated across all nodes."
     if rule.merge:
         edges = (
-            "whose starts and ends agree"
+            "have the same start and end"
             if rule.merge.edges == "both"
-            else f"less than {rule.merge.within_s:g} s apart"
+            else f"are less than {rule.merge.within_s:g} s apart"
         )
-        yield f"\nOccurrences {edges} {'on any nodes' if rule.merge.on == 'any' else 'on one node'} are told as one."
+        yield f"\nOccurrences {'on any node' if rule.merge.on == 'any' else 'on the same node'} are merged into one finding if they {edges}."
     for question in pack.questions:
         if question.id in questions:
-            yield f"\nThe question `{question.id}` weighs its answers against each other. The one asked for here:\n"
+            yield f"\nThe question `{question.id}` compares several possible answers. This rule uses the following:\n"
             for row in question.hypotheses:
                 if row.name in questions[question.id].names:
                     yield from _hypothesis(row)
@@ -154,18 +180,21 @@ def _glossary(clauses: Iterable[Clause], pack: RulePack) -> Iterator[str]:
         says.setdefault(signature.kind, signature.says)
     rows = [f"| `{kind}` | {_table_cell(says[kind])} |" for kind in kinds if kind in says]
     if rows:
-        yield "\n| event | what its line says |\n|---|---|"
+        yield "\n| Event | Meaning |\n|---|---|"
         yield from rows
     states = dict.fromkeys(state for clause in clauses if isinstance(clause, StateClause) for state in clause.states)
     if states:
-        yield f"\nStates are spans that the program reconstructs from many lines; here: {', '.join(f'`{state}`' for state in states)}."
+        yield f"\nA state is a period that is reconstructed from several log lines. This rule uses {', '.join(f'`{state}`' for state in states)}."
 
 
 def _conditions(rule: Rule) -> Iterator[str]:
     for grave in rule.criticality_when:
-        yield f"- **{grave.criticality}** if {_table_cell(_plain(grave.because))}: {_table_cell(describe_clause(grave.clause))}."
+        yield f"- The severity is **{grave.criticality}** if {_table_cell(_plain(grave.because))}."
+        yield f"  - Condition: {_table_cell(describe_clause(grave.clause))}"
     for sure in rule.confidence_when:
-        yield f"- confidence {sure.weight:+g} if {_table_cell(_plain(sure.because))}: {_table_cell(describe_clause(sure.clause))}."
+        change = f"{'rises' if sure.weight > 0 else 'falls'} by {abs(sure.weight) * 100:.0f} percentage points"
+        yield f"- The confidence {change} if {_table_cell(_plain(sure.because))}."
+        yield f"  - Condition: {_table_cell(describe_clause(sure.clause))}"
 
 
 def _causes(rule: Rule, pack: RulePack) -> Iterator[str]:
@@ -174,24 +203,40 @@ def _causes(rule: Rule, pack: RulePack) -> Iterator[str]:
         question = next((each for each in pack.questions if each.id == rows), None)
         if question is None:
             return
-        yield f"Weighed by the question `{rows}`.\n"
+        yield f"The question `{rows}` determines the cause.\n"
         rows = question.hypotheses
     for row in rows:
         yield from _hypothesis(row)
 
 
+def _strength(weight: float) -> str:
+    """Describe the weight of a piece of evidence in one word."""
+    if weight >= _STRONG:
+        return "strong"
+    return "moderate" if weight >= _MODERATE else "weak"
+
+
+def _initial_likelihood(prior: float) -> str:
+    """Describe how likely an answer is before any evidence. A prior of 0 is neutral."""
+    if prior <= -_STRONG:
+        return "very low"
+    if prior <= -1:
+        return "low"
+    return "high" if prior >= 1 else "average"
+
+
 def _hypothesis(row: Hypothesis) -> Iterator[str]:
-    """One answer with its weights (log-odds), as a table."""
-    yield f"**{row.cause.replace('_', ' ')}** (`{row.name}`), before any evidence {row.prior:+g}\n"
-    reasons = [(f"{each.weight:+g}", each.because) for each in row.speaks_for]
-    reasons += [(f"{-each.weight:+g}", each.because) for each in row.against]
-    reasons += [("excluded", each.because) for each in row.excluded_by]
+    """Yield one answer with a table of the evidence for and against it."""
+    yield f"**{row.cause.replace('_', ' ')}** (`{row.name}`). The initial likelihood is {_initial_likelihood(row.prior)}.\n"
+    reasons = [(f"for ({_strength(each.weight)})", each.because) for each in row.speaks_for]
+    reasons += [(f"against ({_strength(each.weight)})", each.because) for each in row.against]
+    reasons += [("rules it out", each.because) for each in row.excluded_by]
     if reasons:
-        yield "| weight | because |\n|---|---|"
+        yield "| Weight | Evidence |\n|---|---|"
         yield from (f"| {weight} | {_table_cell(_plain(because))} |" for weight, because in reasons)
         yield ""
     if row.decided_by:
-        yield f"Decided by: {_command(row.decided_by)}\n"
+        yield f"Evidence that would confirm it: {_command(row.decided_by)}\n"
 
 
 def _remedies(rule: Rule) -> Iterator[str]:
@@ -221,9 +266,9 @@ def _question_page(question: Question, pack: RulePack) -> str:
         or any(isinstance(part, VerdictClause) and part.question == question.id for part in all_clauses(rule))
     ]
     parts = [
-        f"# The question {question.id}",
-        f"It is asked about {describe_clause(question.about.clause)} (below: *{question.about.name}*).",
-        f"Asked by {', '.join(asked)}." if asked else "",
+        f"# Question {question.id}",
+        f"The question is evaluated for {describe_clause(question.about.clause)} (step `{question.about.name}`).",
+        f"It is used by {', '.join(asked)}." if asked else "",
         _WEIGHTS,
         "## Answers\n\n" + "\n".join(line for row in question.hypotheses for line in _hypothesis(row)),
     ]
@@ -231,12 +276,12 @@ def _question_page(question: Question, pack: RulePack) -> str:
 
 
 def _plain(template: str) -> str:
+    """Return a sentence with each placeholder in angle brackets, as in the synopsis of a man page."""
 
     def word(found: re.Match[str]) -> str:
         name, _, part = found[1].partition(".")
-        if part in ("start", "end", "at"):
-            return "*time*"
-        return f"*{(part.removeprefix('fields.') or {'times': 'number'}.get(name, name)).replace('_', ' ')}*"
+        key = part.removeprefix("fields.") or name
+        return f"<{_PLACEHOLDER_NAMES.get(key, key.replace('_', ' '))}>"
 
     return re.sub(r"\{([a-z_][A-Za-z0-9_.]*)\}", word, template.replace("[[", "").replace("]]", "")).strip()
 
@@ -262,8 +307,8 @@ def describe_clause(clause: Clause) -> str:
             times = f" at least {clause.count} times" if clause.count > 1 else ""
             return f"the state {_names(clause.states)}{_where(clause.where)}{_length(clause)}{times}{_ON[clause.on]}{_window(clause.between)}"
         case clauses.AbsenceClause():
-            return f"nothing of: {describe_clause(clause.inner)}" + (
-                "" if clause.best_effort else " (and the log covers that time)"
+            return f"no match for {describe_clause(clause.inner)}" + (
+                "" if clause.best_effort else " (the log must cover that period)"
             )
         case clauses.SettingClause():
             asked = "is missing" if clause.missing or clause.test is None else describe_field_test(clause.test)
@@ -286,9 +331,9 @@ def describe_clause(clause: Clause) -> str:
 
 
 def describe_edge(edge: clauses.WindowEdge) -> str:
-    """`3 min before the start of *end*`."""
+    """Describe one end of a window, such as "3 min before the start of step `loss`"."""
     where = {"start": "the start of", "end": "the end of"}.get(edge.which, "")
-    edge_name = f"{where} *{edge.name}*".strip()
+    edge_name = f"{where} step `{edge.name}`".strip()
     if not edge.offset_s:
         return edge_name
     return f"{duration_words(abs(edge.offset_s))} {'before' if edge.offset_s < 0 else 'after'} {edge_name}"
@@ -297,12 +342,12 @@ def describe_edge(edge: clauses.WindowEdge) -> str:
 def describe_field_test(test: FieldTest) -> str:
     """What a field must hold, as a part of a sentence."""
     if test.op == "versions":
-        return f"is a version from {_value(test.values[0])} on, before {_value(test.values[1])}"
+        return f"is at least version {_value(test.values[0])} and older than {_value(test.values[1])}"
     values = " or ".join(map(_value, test.values))
     return {
         "in": "is {}",
         "not": "is not {}",
-        "has": "holds the word {}",
+        "has": "contains the word {}",
         "contains": "contains {}",
         "bit": "has bit {} set",
         "below": "is below {}",
@@ -315,7 +360,7 @@ def _value(value: str) -> str:
     if value == "{node}":
         return "the same node"
     if found := re.fullmatch(r"\{(\w+)\.(?:fields\.)?(\w+)\}", value):
-        return f"the `{found[2]}` of *{found[1]}*"
+        return f"the `{found[2]}` of step `{found[1]}`"
     return f"`{re.sub(r'[{}]', '', value).removesuffix('.0')}`" if value else "empty"
 
 

@@ -99,7 +99,7 @@ def _run(rule: Rule | BenignRule, example: Example, pack: RulePack) -> ExampleRe
     try:
         case = case_of_example(example, pack)
     except InputError as error:
-        message = "" if example.fires is None else f"nothing was read: {error}"
+        message = "" if example.fires is None else f"the example could not be read: {error}"
         return ExampleResult(rule.id, example.name, not message, message)
     except Exception as error:  # noqa: BLE001 - a failing stage is a failing example, told like the others
         return ExampleResult(rule.id, example.name, ok=False, message=f"{type(error).__name__}: {error}")
@@ -158,7 +158,12 @@ def _samples(signature: Signature, index: SignatureIndex, matcher: Matcher) -> I
         yield ExampleResult(signature.id, sample.line[:80], not message, message)
     for line in signature.not_samples:
         hit = any(each.signature == signature.id for each in _read_sample(line, index, matcher))
-        yield ExampleResult(signature.id, f"not: {line[:74]}", not hit, "it matches this signature" if hit else "")
+        yield ExampleResult(
+            signature.id,
+            f"not: {line[:74]}",
+            not hit,
+            "the line must not match this signature, but it does" if hit else "",
+        )
 
 
 def _read_sample(line: str, index: SignatureIndex, matcher: Matcher) -> tuple[MatchedLine, ...]:

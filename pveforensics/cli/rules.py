@@ -72,14 +72,18 @@ def rules_lint(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
     The exit status is 1 if a problem is found.
     """
     from pveforensics.authoring.lint import lint_pack
+    from pveforensics.authoring.wording_lint import lint_wording
     from pveforensics.rulepack import rule_folders
 
     more = _packs(rules)
     found = lint_pack(folders or (), more)
-    shipped = rule_folders((*more, *(folders or ())))[0].resolve()
+    packs = rule_folders((*more, *(folders or ())))
+    shipped = packs[0].resolve()
     warnings = [each for each in found if each.advice and not Path(each.path).resolve().is_relative_to(shipped)]
     problems = [each for each in found if each not in warnings]
-    for each in found:
+    wording = lint_wording(tuple(map(Path, folders or packs)))
+    warnings += wording
+    for each in (*found, *wording):
         typer.echo(f"{each} (warning)" if each in warnings else str(each))
     warned = f", {len(warnings)} warning{'' if len(warnings) == 1 else 's'}" if warnings else ""
     typer.echo(f"{len(problems)} problem{'' if len(problems) == 1 else 's'}{warned}")

@@ -144,12 +144,10 @@ def _tell_offsets(timeline: Timeline, shifts: Shifts, reference: str) -> Iterato
                     "gains" if offset.drift > 0 else "loses",
                     f"{abs(offset.drift):.1f}",
                 )
-                what = f"drifted by {drift} s per hour and was up to {size} off"
+                what = f"drifted by {drift} s per hour and deviated by up to {size}"
             else:
                 since = (
-                    f" from {offset.start.iso()} by its own clock"
-                    if len(errors) > 1 and offset.start is not None
-                    else ""
+                    f" from {offset.start.iso()} (node clock)" if len(errors) > 1 and offset.start is not None else ""
                 )
                 what = f"was {size} {'ahead of' if offset.seconds > 0 else 'behind'} the other nodes{since}"
             fields = {

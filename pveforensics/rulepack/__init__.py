@@ -108,9 +108,11 @@ def rule_folders(extra: Sequence[str]) -> tuple[Path, ...]:
     for name in extra:
         folder = Path(name)
         if not folder.is_dir():
-            raise UsageError(f"{name}: is no folder; a rule pack is a folder with {expected} in it")
+            raise UsageError(
+                f"{name}: not a directory. A rule pack is a directory that contains at least one of {expected}"
+            )
         if not any((folder / each).is_dir() for each in FOLDERS):
-            raise UsageError(f"{name}: holds no rules; expected at least one of {expected} in it")
+            raise UsageError(f"{name}: no rules found. The directory must contain at least one of {expected}")
         if is_shipped_pack(folder):
             found[0] = folder
         elif all(folder.resolve() != each.resolve() for each in found):

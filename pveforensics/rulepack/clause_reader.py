@@ -20,10 +20,10 @@ def parse_edge(value: Any, origin: YamlPlace) -> clauses.WindowEdge:
     """`loss.start`, `end.end + 30s`, `lock.at - 2m`."""
     found = _EDGE.fullmatch(value.strip()) if isinstance(value, str) else None
     if not found:
-        raise origin.expected("an edge such as loss.start, loss.end + 30s or loss.at - 2m", value)
+        raise origin.expected("a time such as loss.start, loss.end + 30s or loss.at - 2m", value)
     if found[1] not in origin.names:
         raise origin.error(
-            f"'{found[1]}' is bound by no step before this one"
+            f"'{found[1]}' is not the name of an earlier step"
             + (fields.suggest_word(found[1], origin.names) if origin.names else "")
         )
     offset = fields.parse_duration(found[4].strip(), origin) if found[4] else 0.0
@@ -33,7 +33,7 @@ def parse_edge(value: Any, origin: YamlPlace) -> clauses.WindowEdge:
 def parse_between(value: Any, origin: YamlPlace) -> clauses.ClauseWindow:
     """Two edges in a list."""
     if not isinstance(value, YamlList) or len(value) != 2:
-        raise origin.expected("a list of two edges", value)
+        raise origin.expected("a list of two times (start and end)", value)
     return clauses.ClauseWindow(parse_edge(value[0], origin), parse_edge(value[1], origin))
 
 
@@ -64,7 +64,7 @@ def _bound(value: Any, origin: YamlPlace) -> tuple[str, ...]:
 def _versions(value: Any, origin: YamlPlace) -> tuple[str, ...]:
     bounds = fields.parse_list(fields.parse_text)(value, origin)
     if len(bounds) != 2 or not all(map(is_version, bounds)) or compare(*bounds) >= 0:
-        raise origin.expected("a list of two versions of a package, the older first", value)
+        raise origin.expected("a list of two package versions in ascending order", value)
     return tuple(bounds)
 
 
@@ -73,7 +73,7 @@ _OPERATORS: dict[str, Callable[[Any, YamlPlace], tuple[str, ...]]] = {
     "has": fields.parse_one_or_more(parse_value),
     "contains": fields.parse_one_or_more(parse_value),
     "bit": fields.parse_one_or_more(
-        fields.accept("the number of a bit, 0 to 63", lambda value: type(value) is int and 0 <= value < 64, str)
+        fields.accept("a bit number from 0 to 63", lambda value: type(value) is int and 0 <= value < 64, str)
     ),
     "below": _bound,
     "above": _bound,
@@ -103,7 +103,7 @@ def parse_clause(data: Any, origin: YamlPlace) -> Clause:
 def split_clause_from_rest(data: Any, origin: YamlPlace, beside: Table) -> tuple[dict[str, Any], Clause]:
     """The keys beside a clause (a step's name, a weight) and the clause itself."""
     if not isinstance(data, YamlMapping):
-        raise origin.expected("a clause in a mapping", data)
+        raise origin.expected("a mapping that contains a clause", data)
     kinds = [kind for kind in CLAUSES if kind in data]
     if len(kinds) != 1:
         instead = f"got {' and '.join(kinds)}" if kinds else f"got {', '.join(data) or 'nothing'}"
@@ -131,7 +131,7 @@ def _absence(values: dict[str, Any], origin: YamlPlace) -> clauses.AbsenceClause
     inner = values["absence"]
     parts = inner.parts if isinstance(inner, clauses.AnyClause) else (inner,)
     if not all(isinstance(part, clauses.EventClause | clauses.StateClause) for part in parts):
-        raise origin.error("absence: expected an event or state clause, or any of them")
+        raise origin.error("absence: expected an event or state clause, or an `any` clause that contains them")
     return clauses.AbsenceClause(inner, best_effort=values.get("coverage") == "best_effort")
 
 
@@ -192,7 +192,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "on": _ON,
             **dict.fromkeys(
                 ("missing", "differs_between_nodes"),
-                fields.accept("true, or the key left out", lambda value: value is True),
+                fields.accept("true (otherwise, omit the key)", lambda value: value is True),
             ),
         },
         _setting,
@@ -252,18 +252,18 @@ def parse_steps(value: Any, origin: YamlPlace) -> tuple[clauses.RuleStep, ...]:
         here = replace(origin, line=line, names=names)
         each = parse_step(data, here)
         if each.name in names:
-            raise here.error(f"the name '{each.name}' is taken by a step before this one")
+            raise here.error(f"the name '{each.name}' is already used by an earlier step")
         read_steps.append(each)
     first = read_steps[0]
     if isinstance(first.clause, clauses.AbsenceClause | clauses.AllClause) or first.optional:
         raise replace(origin, line=value.lines[0]).error(
-            "the first step must be a required clause of one kind that can be found, not an absence"
+            "the first step must be a single required clause and cannot be an absence"
         )
     return tuple(read_steps)
 
 
 _ABOVE_ZERO = fields.accept(
-    "a number above 0; what speaks against stands under `against`",
+    "a number greater than 0 (list contradicting evidence under `against`)",
     lambda value: fields.is_number(value) and value > 0,
     float,
 )

@@ -56,7 +56,7 @@ def parse_mapping(table: Table, data: Any, origin: YamlPlace) -> dict[str, Any]:
             raise replace(origin, line=data.lines[key], key=key).error("unknown key" + suggest_word(key, table))
     for key, field in table.items():
         if isinstance(field, Required) and key not in data:
-            raise replace(origin, line=data.line, key=key).error("is missing")
+            raise replace(origin, line=data.line, key=key).error("this key is required")
     parsers = {
         key: field.parse if isinstance(field, Required) else field for key, field in table.items() if key in data
     }
@@ -66,7 +66,7 @@ def parse_mapping(table: Table, data: Any, origin: YamlPlace) -> dict[str, Any]:
 def suggest_word(word: str, known: Mapping[str, Any] | frozenset[str] | tuple[str, ...]) -> str:
     """`; did you mean 'x'?` or the known words."""
     close = difflib.get_close_matches(word, list(known), 1, 0.6)
-    return f"; did you mean '{close[0]}'?" if close else f"; known: {', '.join(sorted(known))}"
+    return f"; did you mean '{close[0]}'?" if close else f"; valid values: {', '.join(sorted(known))}"
 
 
 # --- scalars ---------------------------------------------------------------------------------
@@ -93,21 +93,22 @@ def accept_name(what: str, pattern: str) -> Parser:
     return accept(what, lambda value: isinstance(value, str) and re.fullmatch(pattern, value))
 
 
-parse_text = accept("a text", lambda value: isinstance(value, str) and value.strip(), str.strip)
-parse_text_or_empty = accept("a text", lambda value: isinstance(value, str))
-parse_identifier = accept_name("a name of lower-case letters, digits and hyphens", r"[a-z0-9]+(-[a-z0-9]+)*")
+parse_text = accept("a string", lambda value: isinstance(value, str) and value.strip(), str.strip)
+parse_text_or_empty = accept("a string", lambda value: isinstance(value, str))
+parse_identifier = accept_name("a name of lowercase letters, digits and hyphens", r"[a-z0-9]+(-[a-z0-9]+)*")
 parse_step_name = accept_name(
-    "a name of lower-case letters, digits and underscores other than node, nodes, times, guests",
+    "a name of lowercase letters, digits and underscores other than node, nodes, times, guests",
     rf"(?!(?:{'|'.join(WORDS)})$)[a-z][a-z0-9_]*",
 )
 parse_number = accept("a number", is_number, float)
 parse_share = accept("a number from 0 to 1", lambda value: is_number(value) and 0 <= value <= 1, float)
 parse_count = accept(
-    "a whole number from 1", lambda value: is_number(value) and isinstance(value, int) and 1 <= value <= 1_000_000
+    "an integer from 1 to 1000000",
+    lambda value: is_number(value) and isinstance(value, int) and 1 <= value <= 1_000_000,
 )
 parse_flag = accept("true or false", lambda value: isinstance(value, bool))
 parse_scalar = accept(
-    "a text",
+    "a string",
     lambda value: isinstance(value, str | int | float),
     lambda value: str(value).lower() if isinstance(value, bool) else str(value),
 )
@@ -120,7 +121,7 @@ def parse_expression(value: Any, origin: YamlPlace) -> str:
     try:
         re.compile(text)
     except re.error as error:
-        raise origin.error(f"is no regular expression: {error}") from error
+        raise origin.error(f"invalid regular expression: {error}") from error
     return text
 
 
@@ -140,7 +141,7 @@ def check_placeholders(sentence: str, origin: YamlPlace) -> None:
     for name, part in placeholders(sentence):
         known = origin.names if part else (*WORDS, *origin.names)
         if name not in known or (not part and name not in WORDS):
-            hint = "needs a part such as .start" if name in origin.names else "is no step of this rule"
+            hint = "needs a part such as .start" if name in origin.names else "does not refer to a step of this rule"
             raise origin.error(f"placeholder {{{name}{'.' + part if part else ''}}} {hint}")
 
 
@@ -192,5 +193,7 @@ def parse_entries(value: Any, origin: YamlPlace, what: str) -> list[tuple[str, A
 
 
 def parse_named_texts(value: Any, origin: YamlPlace) -> dict[str, str]:
-    """A mapping of names to texts."""
-    return {key: parse_text_or_empty(each, here) for key, each, here in parse_entries(value, origin, "names to texts")}
+    """A mapping of names to strings."""
+    return {
+        key: parse_text_or_empty(each, here) for key, each, here in parse_entries(value, origin, "names to strings")
+    }

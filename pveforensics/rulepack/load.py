@@ -56,7 +56,7 @@ def _parse_signature(data: Any, origin: YamlPlace) -> Signature:
     for word in ("source", "since", "until", "versions"):  # for who reads the file
         values.pop(word, None)
     if values.get("everyday") and values.get("storm"):
-        problem = "all lines of a storm count together: it can only be true or false"
+        problem = "the value must be true or false, because all lines of a storm are counted together"
         raise replace(origin, line=data.lines["everyday"], key="everyday").error(problem)
     try:
         anchors = required_literals(values["match"])
@@ -71,7 +71,7 @@ def _everyday(value: Any, origin: YamlPlace) -> str | None:
     """The ending by which an everyday line is told, empty for any; None if it is none."""
     ending = ("" if value else None) if isinstance(value, bool) else fields.parse_text_or_empty(value, origin)
     if ending is not None and (len(ending) > LONGEST_ENDING or not ending.isascii()):
-        raise origin.expected(f"true or an ending of up to {LONGEST_ENDING} ASCII characters", value)
+        raise origin.expected(f"true or a suffix of up to {LONGEST_ENDING} ASCII characters", value)
     return ending
 
 
@@ -133,7 +133,7 @@ def load_entries(folders: Iterable[Path], pattern: str, parse: Callable[[Any, Ya
     for data, origin in (entry for path in rule_files(folders, pattern) for entry in file_entries(path)):
         each = parse(data, origin)
         if taken := loaded.get(each.id):
-            raise origin.error(f"id: '{each.id}' is taken by {taken.path}:{taken.line}")
+            raise origin.error(f"id: '{each.id}' is already used in {taken.path}:{taken.line}")
         loaded[each.id] = each
     return loaded
 
@@ -240,7 +240,7 @@ def _hypotheses(value: Any, origin: YamlPlace) -> tuple[Hypothesis, ...]:
     read_rows: tuple[Hypothesis, ...] = fields.parse_list(_hypothesis)(value, origin)
     names = [each.name for each in read_rows]
     if len(set(names)) < len(names):
-        raise origin.error("two hypotheses have one name")
+        raise origin.error("two hypotheses have the same name")
     if not names:
         raise origin.error("expected at least one hypothesis; got an empty list")
     return read_rows
@@ -346,12 +346,12 @@ def parse_rule(data: Any, origin: YamlPlace) -> Rule:
     names = _names(find if isinstance(find, YamlList) else ())
     values = fields.parse_mapping(_RULE, data, replace(origin, names=names))
     if isinstance(values["find"][0].clause, VerdictClause) == ("confidence" in values):
-        problem = "a verdict brings its own" if "confidence" in values else "is missing"
+        problem = "omit this key, because the verdict sets it" if "confidence" in values else "this key is required"
         raise replace(origin, line=data.lines.get("confidence", data.line), key="confidence").error(problem)
     for key in ("nodes", "proof"):
         for name in values.get(key, ()):
             if name not in names:
-                raise replace(origin, line=data.lines[key], key=key).error(f"'{name}' is no step of this rule")
+                raise replace(origin, line=data.lines[key], key=key).error(f"'{name}' is not a step of this rule")
     remedies = tuple(remedy for word in _REMEDY_STEPS for remedy in values.pop(word, ()))
     return Rule(class_=values.pop("class"), remedies=remedies, path=origin.path, line=origin.line, **values)
 

@@ -23,7 +23,7 @@ def _order(version: str) -> tuple[object, ...]:
     """What sorts as versions do: epoch, then of either part text and number in turn."""
     found = _VERSION.fullmatch(version) if is_version(version) else None
     if not found:
-        raise ValueError(f"no version: {version[:40]!r}")
+        raise ValueError(f"invalid version: {version[:40]!r}")
     parts = (found["upstream"], found["revision"] or "0")
     return int(found["epoch"] or 0), *(
         [([*map(_weight, text), 0], int(number or 0)) for text, number in _PARTS.findall(part)] for part in parts

@@ -103,7 +103,7 @@ def _required_by_element(element: Any, run: frozenset[str]) -> frozenset[str] | 
     if kind is ops.ATOMIC_GROUP:
         return _best(value)
     if kind in (ops.ASSERT, ops.ASSERT_NOT, ops.GROUPREF, ops.GROUPREF_EXISTS):
-        raise NoLiteralError("look-around and back-references are not supported")
+        raise NoLiteralError("lookarounds and backreferences are not supported")
     return None
 
 
@@ -130,7 +130,7 @@ def _is_digit(sequence: Any) -> bool:
 
 def _refuse_case(flags: int) -> None:
     if flags & re.IGNORECASE:
-        raise NoLiteralError("case-insensitive matching is not supported: spell the message as the daemon does")
+        raise NoLiteralError("case-insensitive matching is not supported. Use the same case as the log message")
 
 
 def _all_texts(sequence: Iterable[Any]) -> frozenset[str] | None:

@@ -37,9 +37,7 @@ def _parse_fault(data: Any, origin: YamlPlace) -> KnownFault:
     return fault
 
 
-_version = fields.accept(
-    "a version of a package, in quotes", lambda value: isinstance(value, str) and is_version(value)
-)
+_version = fields.accept("a quoted package version", lambda value: isinstance(value, str) and is_version(value))
 
 _FAULT: Table = {
     "id": Required(fields.parse_identifier),
@@ -91,7 +89,7 @@ def _phrase(table: Table) -> Parser:
 
 _PHRASE: Table = {"because": Required(fields.parse_text), "match": Required(fields.parse_expression)}
 _LOWER_CASE = fields.accept(
-    "a text in lower case", lambda value: isinstance(value, str) and value.strip() and value == value.lower()
+    "a lowercase string", lambda value: isinstance(value, str) and value.strip() and value == value.lower()
 )
 _NAMES = fields.parse_list(_LOWER_CASE)
 _WORDS: Table = {
@@ -118,7 +116,7 @@ def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:
         values = fields.parse_mapping(_BASE, data, origin)
         name, base = values["name"], values.get("base", "")
         if name in bases:
-            raise origin.error(f"name: there is a base '{name}' already")
+            raise origin.error(f"name: the base '{name}' already exists")
         if base and base not in bases:
             raise origin.error(f"base: {unknown_base(base, bases)}")
         bases[name] = {**bases.get(base, {}), **values["files"]}
@@ -127,4 +125,4 @@ def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:
 
 def unknown_base(name: str, bases: Mapping[str, object]) -> str:
     """What to say of a base that is not there."""
-    return f"there is no base '{name}'; there are {', '.join(bases) or 'none'}"
+    return f"unknown base '{name}'; available bases: {', '.join(bases) or 'none'}"

@@ -70,12 +70,14 @@ def state_problem(kind: str, state: str, field_names: frozenset[str]) -> str:
     if kind == "setting":
         return ""
     if kind not in vocabulary().states:
-        return f"unknown subject kind '{kind}'; known: {', '.join(sorted(vocabulary().states))}"
+        return f"unknown subject kind '{kind}'; valid values: {', '.join(sorted(vocabulary().states))}"
     known = vocabulary().states[kind]
     if state not in known:
-        return f"unknown state '{kind}.{state}'; known: {', '.join(sorted(known))}"
+        return f"unknown state '{kind}.{state}'; valid values: {', '.join(sorted(known))}"
     fields = known[state].fields.split()
     unknown = sorted(field_names.difference(fields))
     return (
-        f"{kind}.{state} has no field '{unknown[0]}'; it has: {', '.join(sorted(fields)) or 'none'}" if unknown else ""
+        f"{kind}.{state} has no field '{unknown[0]}'; available fields: {', '.join(sorted(fields)) or 'none'}"
+        if unknown
+        else ""
     )

@@ -52,7 +52,7 @@ def load_yaml(path: Path) -> Any:
     try:
         data = path.read_bytes()
     except OSError as error:
-        raise RulePackError(f"{path}:1: cannot be read: {error.strerror or error}") from error
+        raise RulePackError(f"{path}:1: cannot read the file: {error.strerror or error}") from error
     return parse_yaml(data, str(path))
 
 
@@ -67,13 +67,15 @@ def parse_yaml(text: str | bytes, name: str = "<text>") -> Any:
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 1
-        raise RulePackError(f"{name}:{line}: {error.problem or error.context or 'not YAML'}") from error
+        raise RulePackError(f"{name}:{line}: {error.problem or error.context or 'invalid YAML'}") from error
     except (yaml.YAMLError, UnicodeError, RecursionError) as error:
-        raise RulePackError(f"{name}:1: not YAML: {' '.join(str(error).split()) or type(error).__name__}") from error
+        raise RulePackError(
+            f"{name}:1: invalid YAML: {' '.join(str(error).split()) or type(error).__name__}"
+        ) from error
     try:
         return _build(node, name, set()) if node is not None else None
     except (RecursionError, ValueError) as error:
-        raise RulePackError(f"{name}:1: nested too deeply, or a tag that its value does not fit") from error
+        raise RulePackError(f"{name}:1: the data is nested too deeply, or a value does not match its tag") from error
 
 
 _SCALARS: dict[str, Callable[[str], Any]] = {
@@ -89,7 +91,7 @@ def _build(node: yaml.Node, name: str, seen: set[int]) -> Any:
     """The data of a node and all below it."""
     line = _line(node)
     if id(node) in seen:
-        raise RulePackError(f"{name}:{line}: aliases (*name) are not used in rule files")
+        raise RulePackError(f"{name}:{line}: aliases (*name) are not allowed in rule files")
     seen.add(id(node))
     if isinstance(node, yaml.SequenceNode):
         items = YamlList(_build(child, name, seen) for child in node.value)
@@ -105,9 +107,9 @@ def _build(node: yaml.Node, name: str, seen: set[int]) -> Any:
     for key_node, value_node in node.value:
         line, key = _line(key_node), str(key_node.value)
         if not isinstance(key_node, yaml.ScalarNode):
-            raise RulePackError(f"{name}:{line}: a key must be text")
+            raise RulePackError(f"{name}:{line}: a key must be a string")
         if key in result:
-            raise RulePackError(f"{name}:{line}: duplicate key {key!r}, first in line {result.lines[key]}")
+            raise RulePackError(f"{name}:{line}: duplicate key {key!r} (first defined on line {result.lines[key]})")
         result[key] = _build(value_node, name, seen)
         result.lines[key] = line
     return result

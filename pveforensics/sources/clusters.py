@@ -30,8 +30,8 @@ def find_cluster(documents: Sequence[Document]) -> Cluster:
         for (mine, first), (theirs, second) in itertools.combinations([*reversed(apart.values())][:_COMPARED], 2):
             if _are_two_clusters(mine, theirs, whole=whole):
                 raise UsageError(
-                    f"bundles disagree: {first} is of cluster {mine.name!r} ({_node_examples(mine)}) and {second} of cluster {theirs.name!r} "
-                    f"({_node_examples(theirs)}); analyze each in a call of its own"
+                    f"bundles disagree: {first} is from cluster {mine.name!r} ({_node_examples(mine)}) and {second} is from cluster {theirs.name!r} "
+                    f"({_node_examples(theirs)}). Analyze each bundle separately"
                 )
     clusters = [cluster for cluster, _ in found]
     return max(

@@ -43,8 +43,12 @@ def test_a_skeleton_loads_and_holds_and_lint_says_what_is_missing(mine, run):
     linted = run("lint", mine)
     assert linted.returncode == 1
     problems = linted.stdout.splitlines()[:-1]
-    assert {problem.partition("written: ")[2].split(":")[0] for problem in problems} >= {"title", "summary", "why"}
-    assert all("seen-twice.yaml:" in problem and "still to be written: " in problem for problem in problems)
+    assert {problem.partition("unfinished text: ")[2].split(":")[0] for problem in problems} >= {
+        "title",
+        "summary",
+        "why",
+    }
+    assert all("seen-twice.yaml:" in problem and "unfinished text: " in problem for problem in problems)
 
 
 def test_a_finished_rule_has_no_problem(mine, run):
@@ -66,7 +70,7 @@ def test_in_a_checkout_the_rules_that_lie_there_are_tested(run, tmp_path):
         done = run(*arguments)
         assert done.returncode
         assert "rules/findings/fencing/self-fence.yaml" in done.stdout + done.stderr
-        assert "is taken by" not in done.stdout + done.stderr
+        assert "is already used in" not in done.stdout + done.stderr
 
 
 def test_nothing_is_overwritten(mine, run):
@@ -75,7 +79,7 @@ def test_nothing_is_overwritten(mine, run):
     for more in ((), ("--class", "fencing")):
         again = run("new", "seen-twice", "--to", "mine", *(more or ("--class", "quorum_loss")))
         assert again.returncode == 2
-        assert "nothing was written" in again.stderr
+        assert "No file was written" in again.stderr
     assert path.read_text() == before
     assert len(list(mine.rglob("*.yaml"))) == 1
 
@@ -83,20 +87,20 @@ def test_nothing_is_overwritten(mine, run):
 @pytest.mark.parametrize(
     ("arguments", "words"),
     [
-        (("new", "Not An Id"), "expected a name of lower-case letters"),
-        (("new", "self-fence"), "is there already"),
+        (("new", "Not An Id"), "expected a name of lowercase letters"),
+        (("new", "self-fence"), "is already used in"),
         (("new", "a-rule", "--class", "no_class"), "--class no_class: expected one of"),
-        (("new", "a-rule", "--event", "no_event"), "--event no_event: no signature yields it"),
+        (("new", "a-rule", "--event", "no_event"), "--event no_event: unknown event kind"),
         (("new", "a-rule", "--event", "quorum_lost"), "corosync_quorum_lost"),
-        (("lint", "no-folder"), "no-folder: is no folder"),
-        (("lint", "."), "holds no rules"),
-        (("test", "--why", "no-rule"), "no rule, question or benign line is called 'no-rule'"),
+        (("lint", "no-folder"), "no-folder: not a directory"),
+        (("lint", "."), "no rules found"),
+        (("test", "--why", "no-rule"), "unknown rule, question or benign message 'no-rule'"),
         (
             ("test", "--why", "self-fence", "--example", "none such"),
-            "self-fence has no example called 'none such'; it has: ",
+            "self-fence has no example named 'none such'. Available examples: ",
         ),
         (("test", "--example", "x"), "require --why"),
-        (("show", "no-rule"), "no rule, question or signature is called 'no-rule'"),
+        (("show", "no-rule"), "unknown rule, question or signature 'no-rule'"),
     ],
 )
 def test_wrong_use_is_one_line(run, arguments, words):
@@ -104,6 +108,15 @@ def test_wrong_use_is_one_line(run, arguments, words):
     assert (done.returncode, done.stdout) == (2, "")
     assert words in done.stderr
     assert done.stderr.count("\n") == 1
+
+
+def test_a_wording_warning_does_not_change_the_exit_code(mine, run):
+    rule = next(mine.rglob("*.yaml"))
+    rule.write_text(rule.read_text().replace("TODO Describe the fix", "Mend the link").replace("TODO ", ""))
+    done = run("lint", mine)
+    assert done.returncode == 0
+    assert "text: instead of 'Mend', write: fix, repair or restore (warning)" in done.stdout
+    assert done.stdout.endswith("0 problems, 1 warning\n")
 
 
 def test_another_packs_mistakes_are_told_with_their_place(run, tmp_path):
@@ -115,9 +128,9 @@ def test_another_packs_mistakes_are_told_with_their_place(run, tmp_path):
     done = run("lint", "mine")
     assert done.returncode == 1
     assert done.stdout.startswith(
-        "mine/events/a.yaml:1: a: nothing uses 'my_event'; `timeline: true` says that it is only shown"
+        "mine/events/a.yaml:1: a: the event 'my_event' is unused. Set `timeline: true` if it is only meant for the timeline"
     )
-    assert "a: there is no look-alike under `not` (warning)" in done.stdout
+    assert "a: add a similar line that must not match under `not` (warning)" in done.stdout
     (folder / "a.yaml").write_text("- id: a\n  kind: [\n")
     done = run("lint", "mine")
     assert (done.returncode, done.stderr) == (1, "")
@@ -128,7 +141,7 @@ def test_why_on_an_example_and_on_a_bundle(run, scenarios):
     done = run("test", "--why", "self-fence", "--example", "an ordered reboot is no fence")
     assert done.returncode == 0, done.stderr
     assert "on alpha: does not fire" in done.stdout
-    assert "manner is clean, asked is that it is unclean" in done.stdout
+    assert "manner is clean (required: a value that is unclean)" in done.stdout
     done = run("test", "--why", "self-fence", "--bundle", scenarios / "planned-reboot" / "bundle")
     assert done.returncode == 0, done.stderr
     assert "FAILED" in done.stdout

@@ -256,13 +256,13 @@ def _notes(
         book, node = books[scan.path], naming.node_of_path.get(scan.path, "unknown")
         zone = zoned.zone(node, scan.path)
         if any(map(has_no_year, stamps)) and "weak" in book.basis:
-            yield f"The year is assumed for timestamps without one in {scan.path}. Use `--year` to set it"
+            yield f"The timestamps in {scan.path} have no year, so the year was estimated. Use `--year` to set it"
         elif any(map(has_no_year, stamps)) and not book.basis:
             yield f"The year of {scan.path} is unknown, so its lines are undated. Use `--year` to set it"
         if any(stamp.month is not None and stamp.epoch_us is None and not stamp.zone for stamp in stamps):
             assumed |= {node} if zone.assumed else set()
             if "weak" in zone.basis:
-                yield f"The time zone of {scan.path} is unknown. That of the other nodes ({zone.name}) is assumed"
+                yield f"The time zone of {scan.path} is unknown. The time zone of the other nodes ({zone.name}) is assumed"
         elif stamps and all(
             stamp.uptime_us is not None and stamp.month is None and stamp.epoch_us is None for stamp in stamps
         ):

@@ -31,7 +31,7 @@ def parse_window(
     since = _edge("--since", options.since, last, zone)
     until = _edge("--until", options.until, last, zone)
     if since is not None and until is not None and since > until:
-        raise UsageError(f"--since {options.since} lies after --until {options.until}")
+        raise UsageError(f"--since {options.since} is later than --until {options.until}")
     return since, until
 
 
@@ -58,7 +58,7 @@ def _edge(option: str, text: str | None, last: Instant | None, zone: dt.tzinfo) 
     try:
         return Instant.of_datetime(_as_people_write(text.strip(), newest.astimezone(zone)))
     except (ValueError, OverflowError, TypeError, RuntimeWarning):  # the last is a zone that nobody can tell
-        raise UsageError(f"{option} {text}: give a time such as {_FORMS}") from None
+        raise UsageError(f"{option} {text}: expected a time such as {_FORMS}") from None
 
 
 def _seconds_back(text: str) -> float | None:

@@ -86,7 +86,7 @@ def find_zones(
     """The zone of every node, best evidence first. Raises UsageError if `--timezone` names no zone."""
     given = load_zone(timezone) if timezone else None
     if timezone and given is None:
-        raise UsageError(f"--timezone {timezone}: no such zone; give an IANA name such as Europe/Berlin")
+        raise UsageError(f"--timezone {timezone}: unknown time zone. Use an IANA name such as Europe/Berlin")
     proofs = {scan.path: _proven_offsets(scan.hints) for scan in scans}
     by_node = group_by_key((naming.node_of_path.get(scan.path, ""), scan) for scan in scans)
     documents_of = group_by_key((naming.node_of_path.get(document.path, ""), document) for document in documents)
@@ -115,7 +115,7 @@ def find_zones(
         for path, zone in _copies_in_other_zone(logs, messages, of_node[node], of_path) if len(logs) > 1 else ():
             of_path[path] = zone
             notes.append(
-                f"The file {path} was read in another time zone, because a log of {node} has the same messages at other hours"
+                f"The file {path} was read in another time zone, because a log of {node} has the same messages at different times"
             )
     return ZonesByNode(of_node, of_path, tuple(notes))
 
@@ -259,7 +259,7 @@ def _zone_of_same_messages(scans: Sequence[ScannedLog], messages: MessagesOfPath
 def _copies_in_other_zone(
     scans: Sequence[ScannedLog], messages: MessagesOfPath, home: NodeZone, odd: Mapping[str, NodeZone]
 ) -> Iterable[tuple[str, NodeZone]]:
-    """The logs of a node that hold the messages of another one at other hours, with the zone in which they are the same."""
+    """The logs of a node that hold the messages of another one at different times, with the zone in which they are the same."""
     known = join_messages(messages(scan).absolute for scan in scans)
     for scan in rank_by_trust(scans):
         local, zone = messages(scan).local, odd.get(scan.path, home)
@@ -287,6 +287,6 @@ def _files_in_other_zone(
         if own is not None and 2 * len(against) > len(proofs[scan.path]):
             odd[scan.path] = own
             notes.append(
-                f"The file {scan.path} was read as {own.name}, because a date in it does not fit {zone.name or 'UTC'}"
+                f"The file {scan.path} was read as {own.name}, because a date in it does not match {zone.name or 'UTC'}"
             )
     return odd, notes

@@ -55,7 +55,7 @@ def _conflicts(rules: Sequence[AffinityRule], nodes: int) -> Iterator[tuple[Sequ
     for rule in others:
         members = rule.resources
         if len(members) < 2:
-            yield [rule], "it names fewer than two resources"
+            yield [rule], "it lists fewer than two resources"
         elif rule.kind == "apart" and len(members) > nodes > 0:
             yield [rule], f"it separates {len(members)} resources, but the cluster has only {nodes} nodes"
         for other in others:

@@ -102,7 +102,7 @@ def _holder(view: TimelineIndex, guest: Guest) -> tuple[str, str, NodeTask | Non
     types, home = SETTERS.get(guest.lock, frozenset()), guest.landed or guest.node
     # set by commands that make no task, or left by several kinds: no list of tasks tells of them
     if guest.lock in {"fstrim", "mounted", "destroyed", "import", "restore"} or not types:
-        return "unknown", f"the lock `{guest.lock}` is set by commands that leave no task", None
+        return "unknown", f"the lock `{guest.lock}` is set by commands that do not create a task", None
     nodes = view.nodes if guest.lock == "migrate" else (home,)
     known = [task for node in nodes for task in tasks_of_node(view, node)]
     tasks = [task for task in known if task.type in types and _is_about(view, task, guest)]

@@ -91,7 +91,7 @@ def _judge_node(
 ) -> GuestPlacement:
     every = check_guest(estate, guest, candidate.node, now)
     top = decisive_check(every) or PlacementCheck(
-        PlacementRow.SHARED_STORAGE, "ok", "nothing ties the guest to one node"
+        PlacementRow.SHARED_STORAGE, "ok", "the guest does not depend on any local resources"
     )
     if top.verdict == "start_fails" and top.row in _DISK_IS_MISSING and not candidate.listed and bound is not None:
         why = (

@@ -76,7 +76,7 @@ def _mounts(view: TimelineIndex, estate: Estate) -> Iterator[Interval]:
         path = storage.mounted_by_hand
         for node in filter(storage.is_usable_on, estate.nodes) if path and not storage.disabled else ():
             if node not in listed:
-                why = f"whether {path} of storage {storage.id} is a file system of its own, `df` of {node} would show"
+                why = f"the `df` output of {node} is missing, so it is unknown whether {path} (storage {storage.id}) is a separate file system"
                 yield time_bomb(
                     "mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why
                 )

@@ -384,7 +384,7 @@ def _not_clean(
 
 _INDIRECT_BOOTS = {
     "ha_daemons": "both HA daemons started again after a gap in the log, and nothing else indicates a boot",
-    "uptime": "only the uptime stamps of the kernel show that it booted",
+    "uptime": "only the kernel's uptime timestamps show that the node booted",
 }
 
 

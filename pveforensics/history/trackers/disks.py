@@ -277,7 +277,7 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
         if how == "silent" and dev in gone:
             continue  # it is not there, as the kernel said before
         numbers = {
-            "sectors": f"{event.fields.get('count')} sectors that cannot be read",
+            "sectors": f"{event.fields.get('count')} unreadable sectors",
             "hot": f"{event.fields.get('degrees')} °C",
         }
         detail = numbers.get(how, what)
@@ -318,20 +318,20 @@ def _bad_signs(fields: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
     if health and not health.upper().startswith(("PASSED", "OK", "UNKNOWN")):
         yield "health", "failing", f"SMART health {health.rstrip('!')}"
     if fields.get("failing"):
-        yield "failing", "failing", f"{fields['failing']} is beyond its limit"
+        yield "failing", "failing", f"{fields['failing']} has crossed its failure threshold"
     if int(fields.get("warning") or "0", 0):
         yield "warning", "failing", f"critical warning {fields['warning']}"
     if _number(fields, "used") >= 100:
-        yield "used", "worn", f"{fields['used']} % of its life used"
+        yield "used", "worn", f"{fields['used']}% of rated endurance used"
     for name in ("pending", "uncorrectable"):
         if _number(fields, name):
             yield (
                 name,
                 "sectors",
-                f"{fields[name]} {'sectors that cannot be read' if name == 'pending' else 'uncorrectable sectors'}",
+                f"{fields[name]} {'unreadable sectors' if name == 'pending' else 'uncorrectable sectors'}",
             )
     if fields.get("self_test"):
-        yield "self_test", "sectors", "its self-test failed"
+        yield "self_test", "sectors", "a failed self-test"
     if _number(fields, "media_errors"):
         yield "media_errors", "errors", f"{fields['media_errors']} media errors"
 

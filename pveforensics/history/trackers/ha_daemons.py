@@ -201,14 +201,14 @@ def near_resets(view: TimelineIndex, node: str) -> Iterator[Interval]:
             boot = view.boot_at(node, since)
             alive = boot.end if boot is not None else view.last_sign(node)
             if alive is None or alive.us - since.us < 60 * SECOND:
-                outcome, why = "unknown", "the log ends before anything tells"
+                outcome, why = "unknown", "the log ends before the outcome is recorded"
         fields = {"outcome": outcome, "why": why, "client": " ".join(sorted(clients - {""}))}
         yield Interval(
             f"node:{node}", "watchdog_expiring", since, end, fields, first_lines((event for _, event in near), 4)
         )
     quoted = [event for event in view.events_of(node, *_RESETS) if event.at is None]
     if quoted and not any(view.dated_events(node, *_RESETS)):  # a dated line may tell of the same reset
-        fields = {"outcome": "quoted", "why": "the lines carry no time", "client": ""}
+        fields = {"outcome": "quoted", "why": "the log lines have no timestamps", "client": ""}
         yield Interval(f"node:{node}", "watchdog_expiring", None, None, fields, first_lines(quoted, 4))
 
 

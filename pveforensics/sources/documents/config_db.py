@@ -62,7 +62,7 @@ def read_config_db(data: bytes, wal: bytes = b"") -> ConfigDatabase:
     """The files in the database with the newest committed transactions of its WAL. Never raises on content."""
     pages, frames = apply_wal(data[:MOST_BYTES], wal[:MOST_WAL])
     rows, is_whole = _read_rows(pages)
-    problems = () if is_whole else (f"config.db is damaged: {len(rows)} rows could be read",)
+    problems = () if is_whole else (f"config.db is damaged, and only {len(rows)} rows could be read",)
     return ConfigDatabase(tuple(_files(rows)), rows.get(0), frames, problems)
 
 

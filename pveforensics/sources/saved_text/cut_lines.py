@@ -41,7 +41,7 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     for mark, why, option in _MARKS:
         count = sum(mark.search(line) is not None for line in longest)
         if count >= _LEAST and count * 2 > len(longest):
-            return (f"{count} or more lines are cut ({why}); export the log again with {option}",)
+            return (f"{count} or more lines are truncated ({why}); export the log again with {option}",)
     cut = [line for line, _ in pairs if len(line) == widest]
     within_words = [line for line in cut if _WITHIN_WORDS.search(line)]
     is_terminal = widest in TERMINALS
@@ -50,7 +50,7 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     is_wide = len(cut) * 3 >= len(pairs) or len(rows) > 3 * _LEAST
     is_table = is_terminal and is_varied and len(cut) >= _LEAST and len(within_words) * 2 > len(cut) and is_wide
     if is_table or are_records_cut(filled, of_export=of_export):
-        problem = f"{len(cut)} or more lines end at the width of {widest} characters and appear to be cut"
+        problem = f"{len(cut)} or more lines are exactly {widest} characters long and appear to be truncated"
         return (f"{problem}; provide the original file",)
     return ()
 
@@ -88,6 +88,6 @@ def problems_of_cut_messages(lines: list[str], *, of_export: bool) -> tuple[str,
     for texts in ([line.partition(": ")[2] for line in lines], records):
         if are_records_cut(texts, of_export=True):
             width = max(map(len, texts))
-            problem = f"{sum(len(text) == width for text in texts)} or more messages end at the length of {width} characters and appear to be cut"
-            return (f"{problem}; provide the log of the node itself, or an export with complete messages",)
+            problem = f"{sum(len(text) == width for text in texts)} or more messages are exactly {width} characters long and appear to be truncated"
+            return (f"{problem}; provide the original log from the node or an export with complete messages",)
     return ()

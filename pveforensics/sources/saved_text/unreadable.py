@@ -26,22 +26,22 @@ def reason_not_read(head: bytes, path: str = "") -> str:
     if _PARTS.search(path):
         return "a part of an Office file that is not supported; save the file as .csv or plain text (.txt)"
     if head[4:8] == b"ftyp":
-        return f"a picture or a video; {_INSTEAD}"
+        return f"an image or a video; {_INSTEAD}"
     if _TABLE_OF_LOG.match(head):
-        return "a table with times but without messages: export the column that holds the messages, too"
+        return "a table with timestamps but no messages; include the message column in the export"
     if head.startswith(b"BM") and b"\0" in head[:32]:  # a word that begins so is no picture
-        return f"a picture; {_INSTEAD}"
+        return f"an image; {_INSTEAD}"
     if _BASE64.match(head):
         return "a base64-encoded file; decode it first, for example with `base64 -d`"
     begin = head[:16].decode("latin-1")
     kind = next(
         (reason for reason, starts in _TABLE["kinds"].items() if begin.startswith(tuple(starts))),
-        "unknown kind of file",
+        "unknown file type",
     )
     kind = kind.format(instead=_INSTEAD)
     if is_unread_log(head):
         kind = f"possibly a log in an unsupported or incomplete format; {_INSTEAD}"
-    return f"{kind}; its lines seem to be wrapped: provide the original file" if _seems_wrapped(head) else kind
+    return f"{kind}; the lines appear to be wrapped, so provide the original file" if _seems_wrapped(head) else kind
 
 
 def _seems_wrapped(head: bytes) -> bool:

@@ -15,15 +15,15 @@ from pveforensics.rulepack.fields import YamlPlace
         ("{event: [lost, gone], on: other, count: 2}", "`lost` or `gone` at least 2 times on another node"),
         (
             "{event: lost, between: [x.start - 3m, x.end + 90s]}",
-            "`lost`, between 3 min before the start of *x* and 90 s after the end of *x*",
+            "`lost`, between 3 min before the start of step `x` and 90 s after the end of step `x`",
         ),
-        ("{event: lost, between: [x.at, x.at]}", "`lost`, at *x*"),
+        ("{event: lost, between: [x.at, x.at]}", "`lost`, at step `x`"),
         (
             "{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s}",
             "the state `node.inquorate` whose `opened_by` is not `start` for at least 60 s",
         ),
-        ("{absence: {event: lost}, coverage: required}", "nothing of: `lost` (and the log covers that time)"),
-        ("{absence: {event: lost}, coverage: best_effort}", "nothing of: `lost`"),
+        ("{absence: {event: lost}, coverage: required}", "no match for `lost` (the log must cover that period)"),
+        ("{absence: {event: lost}, coverage: best_effort}", "no match for `lost`"),
         ("{setting: totem.token, above: 10000}", "the setting `totem.token` is above `10000`"),
         ("{setting: totem.token, missing: true}", "the setting `totem.token` is missing"),
         ("{setting: totem.token, differs_between_nodes: true}", "the setting `totem.token` differs between the nodes"),
@@ -38,7 +38,7 @@ from pveforensics.rulepack.fields import YamlPlace
         ),
         (
             "{event: lost, where: {who: '{node}', pid: '{x.fields.pid}', why: ''}}",
-            "`lost` whose `who` is the same node and `pid` is the `pid` of *x* and `why` is empty",
+            "`lost` whose `who` is the same node and `pid` is the `pid` of step `x` and `why` is empty",
         ),
         ("{all: [{event: a}, {event: b}]}", "all of: `a`; `b`"),
     ],

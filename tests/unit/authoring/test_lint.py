@@ -35,27 +35,27 @@ def test_a_good_rule_passes(tmp_path):
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("expect: {fires: true}", "expect: {fires: false}", "there is none that fires"),
-        ("name: fires,", "name: fires, base: no-such,", "there is no base 'no-such'; there are none"),
-        ("expect: {fires: false}", "expect: {fires: true}", "there is none that does not fire"),
-        ("expect: {could_not_check: true}", "expect: {fires: false}", "there is none that cannot be checked"),
+        ("expect: {fires: true}", "expect: {fires: false}", "add an example that fires"),
+        ("name: fires,", "name: fires, base: no-such,", "unknown base 'no-such'; available bases: none"),
+        ("expect: {fires: false}", "expect: {fires: true}", "add an example that does not fire"),
+        ("expect: {could_not_check: true}", "expect: {fires: false}", "add an example that cannot be checked"),
         ("state: node.inquorate", "state: node.inqorate", "unknown state 'node.inqorate'"),
         (
             "state: node.inquorate",
             "state: node.inquorate, where: {colour: red}",
             "node.inquorate has no field 'colour'",
         ),
-        ("state: node.inquorate", "event: c", "no signature yields 'c'"),
+        ("state: node.inquorate", "event: c", "no signature produces 'c'"),
         ("state: node.inquorate", "event: b, where: {pid: 3}", "b has no field 'pid'"),
         (
             "state: node.inquorate",
             "threshold: {event: b}, count: 2, within: 5s, distinct: pid",
             "distinct: b has no field 'pid'",
         ),
-        ("id: a-rule", "id: b-rule", "expected the file's name 'a-rule'"),
-        ("class: quorum_loss", "class: fencing", "the rule is stored in quorum_loss/, its class is 'fencing'"),
+        ("id: a-rule", "id: b-rule", "expected the file name 'a-rule'"),
+        ("class: quorum_loss", "class: fencing", "the rule is stored in quorum_loss/, but its class is 'fencing'"),
         ("class: quorum_loss", "class: lost", "class: expected one of"),
-        ("why:", "causes: no-such\nwhy:", "there is no question 'no-such'"),
+        ("why:", "causes: no-such\nwhy:", "unknown question 'no-such'"),
         ("{x.start}", "{x.fields.colour}", "the step has no field 'colour'"),
         ("why:", 'severity_reason: "{x.fields.colour}"\nwhy:', "the step has no field 'colour'"),
         ("why:", 'impact: {text: "{x.fields.colour}"}\nwhy:', "the step has no field 'colour'"),
@@ -69,7 +69,11 @@ def test_a_good_rule_passes(tmp_path):
             "node.inquorate}\n  - {as: y, event: a, between: [x.end + 5s, x.start]}",
             "the window ends before it begins",
         ),
-        ("state: node.inquorate", "state: node.inquorate, min: 60s, max: 30s", "min: expected no more than max"),
+        (
+            "state: node.inquorate",
+            "state: node.inquorate, min: 60s, max: 30s",
+            "min: the value must not be greater than max",
+        ),
     ],
 )
 def test_each_mistake_is_named(tmp_path, old, new, message):
@@ -104,7 +108,7 @@ def test_a_broken_file_does_not_hide_the_others(tmp_path):
     found = [str(problem) for problem in lint(tmp_path)]
     assert len(found) == 2
     assert "broken.yaml" in found[0]
-    assert found[1].endswith("list.yaml:1: event: no signature yields 'zz'")
+    assert found[1].endswith("list.yaml:1: event: no signature produces 'zz'")
 
 
 def test_a_caution_or_a_harmless_command_is_enough(tmp_path):

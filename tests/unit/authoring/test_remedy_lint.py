@@ -27,7 +27,7 @@ def problems(command, step="look", node="{node}", **more):
         ("press", "systemctl daemon-reload; systemctl start x", "&&"),
         ("look", "sensors", "not installed"),
         ("look", "timeout -k 5 20 iostat -x 5 3", "not installed"),
-        ("look", "qm unlock {x.fields.vmid}", "changes something"),
+        ("look", "qm unlock {x.fields.vmid}", "is not read-only"),
         ("look", "ping -c 3 {nodes}", "several names"),
     ],
 )
@@ -51,7 +51,7 @@ def test_what_can_be_typed_as_it_stands_is_fine(command):
 
 
 def test_every_command_says_where_to_type_it():
-    assert "where to type it" in problems("uptime", node="")[0]
+    assert "where to run it" in problems("uptime", node="")[0]
 
 
 def test_a_check_that_does_not_fit_is_allowed_with_its_reason():

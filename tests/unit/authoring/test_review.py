@@ -55,10 +55,10 @@ def test_what_nobody_tells_and_what_nothing_can_meet_is_named(tmp_path):
     ]
     rules = {"a-rule": "event: drawer_open", "b-rule": "event: lid_open", "c-rule": "snapshot: zpool_staus"}
     assert problems(tmp_path, signatures, rules) == [
-        "door-open: nothing uses 'door_open', an error: let a finding tell it, or a benign line say why it does not count",
-        "drawer-open: long logs are not searched for an error that says `timeline: true`: leave that out",
-        "event: long logs are not searched for 'drawer_open': leave `timeline: true` out of its signature",
-        "event: long logs are not searched for 'lid_open': leave `timeline: true` out of its signature",
-        "snapshot: no reader makes a 'zpool_staus'",
-        "window-open: nothing uses 'window_open'; `timeline: true` says that it is only shown",
+        "door-open: the error event 'door_open' is unused. Add a finding that reports it or a benign message that explains it",
+        "drawer-open: large logs are not searched for this error. Remove `timeline: true`",
+        "event: large logs are not searched for 'drawer_open'. Remove `timeline: true` from its signature",
+        "event: large logs are not searched for 'lid_open'. Remove `timeline: true` from its signature",
+        "snapshot: unknown snapshot kind 'zpool_staus'",
+        "window-open: the event 'window_open' is unused. Set `timeline: true` if it is only meant for the timeline",
     ]

@@ -16,8 +16,8 @@ PACK = load_pack()
 def test_a_rule_is_shown_in_words_and_as_it_is_written(rule):
     text = show_entry(rule.id)
     assert text.startswith(f"# {rule.path}:{rule.line}\n")
-    words, _, written = text.partition("\n## As it is written\n\n")
-    for part in ("## What it means", "## How it is proven", "## What to do"):
+    words, _, written = text.partition("\n## YAML source\n\n")
+    for part in ("## Explanation", "## Detection", "## Recommended actions"):
         assert part in words
     assert "{" not in words.replace("${", "")
     assert f"\nid: {rule.id}\n" in f"\n{written}\n"
@@ -32,8 +32,18 @@ def test_what_a_finding_carries_in_docs_leads_to_its_rule():
 
 def test_a_question_is_shown_with_its_weights():
     text = show_entry("boot-end")
-    assert "| weight | because |" in text
+    words = text.partition("## YAML source")[0]
+    for part in ("| for (strong) |", "| for (moderate) |", "| against (weak) |", "The initial likelihood is low."):
+        assert part in words
+    assert not re.search(r"log-odds| [+-]\d+(\.\d)?\s", re.sub(r"`.*?`", "", words))
     assert "`self-fence`" in text
+
+
+def test_placeholders_are_shown_in_angle_brackets():
+    words = show_entry("self-fence").partition("## YAML source")[0]
+    assert "# <node> " in words
+    assert "<start time>" in words
+    assert not re.search(r"(?<!\*)\*\w+\*(?!\*)", words)
 
 
 def test_a_signature_is_shown_alone():
@@ -41,17 +51,17 @@ def test_a_signature_is_shown_alone():
     text = show_entry(first.id)
     assert f"id: {first.id}" in text
     assert f"id: {second.id}" not in text
-    with pytest.raises(UsageError, match="no rule, question or signature is called 'no-such'"):
+    with pytest.raises(UsageError, match="unknown rule, question or signature 'no-such'"):
         show_entry("no-such")
 
 
 def test_the_page_shows_how_a_rule_is_reported(tmp_path):
     write_skeleton("my-rule", "quorum_loss", str(tmp_path), "corosync_quorum_lost", load_pack())
-    page = show_entry("my-rule", [str(tmp_path)]).partition("## As it is written")[0]
+    page = show_entry("my-rule", [str(tmp_path)]).partition("## YAML source")[0]
     for part in (
         "Course: `event`",
         "Severity: medium, because",
-        "Name as a check:",
+        "Check name:",
         "Manual: https://pve.proxmox.com/",
     ):
         assert part in page

@@ -134,7 +134,9 @@ def test_samples_must_match_their_own_signature(pack):
     wrong = replace(signature, not_samples=(signature.samples[0].line,))
     changed = tuple(wrong if each is signature else each for each in pack.signatures)
     said = run_examples(pack._replace(signatures=changed), alone._replace(signatures=(wrong,)))
-    assert [result.message for result in said if not result.ok] == ["it matches this signature"]
+    assert [result.message for result in said if not result.ok] == [
+        "the line must not match this signature, but it does"
+    ]
 
 
 def test_kinds_have_the_fields_of_all_their_signatures(pack):

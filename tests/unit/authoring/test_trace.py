@@ -22,7 +22,7 @@ def told(rule, second, *things, questions=(), **more):
     ("second", "things", "why"),
     [
         ("{as: y, event: expired}", (), "no such event in the bundle"),
-        ("{as: y, event: expired}", (event("expired", "beta", 610),), "no such event on alpha; it is on beta"),
+        ("{as: y, event: expired}", (event("expired", "beta", 610),), "no such event on alpha; it was found on beta"),
         (
             "{as: y, event: expired, between: [x.at, x.at + 1m]}",
             (event("expired", second=700), event("expired", second=1000)),
@@ -31,20 +31,24 @@ def told(rule, second, *things, questions=(), **more):
         (
             "{as: y, event: changed, where: {to: lost_agent_lock}}",
             (event("changed", second=610, to="active"),),
-            "a field differs: `to` is `active`, asked is that it is `lost_agent_lock`",
+            "a field differs: `to` is `active` (required: a value that is `lost_agent_lock`)",
         ),
         (
             "{as: y, event: changed, where: {to: lost}, between: [x.at, x.at + 1m]}",
             (event("changed", second=610, to="active"), event("changed", second=500, to="lost")),
-            "with the right fields it stands outside the window",
+            "the fields match, but the event is outside the window",
         ),
-        ("{as: y, event: expired, count: 3}", (event("expired", second=610),), "only 1 times, asked for 3"),
-        ("{as: y, state: node.inquorate, min: 60s}", (span("node:alpha", "inquorate", 590, 620),), "it lasts 30 s"),
-        ("{as: y, absence: {event: expired}}", (event("expired", second=610),), "it is there: expired on alpha"),
+        ("{as: y, event: expired, count: 3}", (event("expired", second=610),), "found 1 of the 3 required occurrences"),
+        (
+            "{as: y, state: node.inquorate, min: 60s}",
+            (span("node:alpha", "inquorate", 590, 620),),
+            "the state lasted 30 s",
+        ),
+        ("{as: y, absence: {event: expired}}", (event("expired", second=610),), "found expired on alpha"),
         (
             "{as: y, threshold: {event: flap}, count: 3, within: 10s}",
             (event("flap", second=600), event("flap", second=700)),
-            "2 in the whole window, never 3 of one node within 10 s",
+            "the window contains 2, but no node has 3 within 10 s",
         ),
         ("{as: y, any: [{event: expired}, {event: died}]}", (), "`died`: no such event in the bundle"),
         ("{as: y, all: [{event: lost}, {event: died}]}", (), "`died`: no such event in the bundle"),
@@ -77,7 +81,7 @@ def test_a_window_on_a_step_that_found_nothing(rule):
   - {as: z, event: died, between: [y.at, y.at + 1m]}
 """
     (trial,) = trace_rule(rule(text), (), facts(event("lost", second=600)))
-    assert "its window rests on 'y', which found nothing" in trial.steps[2].why
+    assert "the window depends on step 'y', which has no match" in trial.steps[2].why
 
 
 def test_a_first_step_that_matches_nowhere_is_told_node_by_node(rule):
@@ -101,7 +105,7 @@ hypotheses:
     trials = trace_rule(rule(text), (asked,), facts(span("node:alpha", "ended", 600, 700, manner="unclean")))
     assert "the answer is power 0.73, watchdog 0.27" in trials[0].steps[0].why
     trials = trace_rule(rule(text), (asked,), facts(span("node:alpha", "ended", 600, 700, manner="clean")))
-    assert "`manner` is `clean`, asked is that it is `unclean`" in trials[0].steps[0].why
+    assert "`manner` is `clean` (required: a value that is `unclean`)" in trials[0].steps[0].why
     ((_, answer),) = trace_questions(
         asked,
         (asked,),

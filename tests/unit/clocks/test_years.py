@@ -27,7 +27,7 @@ def test_a_stamp_after_the_file_time_is_of_the_year_before():
     timeline = run(log("alpha/syslog", bsd("Nov 22 09:00:00"), mtime="2026-03-01T00:00:00"))
     assert moments(timeline) == ["2025-11-22T09:00:00"]
     assert timeline.clocks["alpha"].year_basis == "file time only (weak)"
-    assert any("year is assumed" in note for note in timeline.notes)
+    assert any("year was estimated" in note for note in timeline.notes)
 
 
 @pytest.mark.parametrize(

@@ -40,8 +40,8 @@ def test_files_of_an_example_replace_those_of_its_base(tmp_path):
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("base: node", "base: nodes", r"bases\.yaml:4: .*there is no base 'nodes'; there are node"),
-        ("name: node-in-berlin", "name: node", r"bases\.yaml:4: .*there is a base 'node' already"),
+        ("base: node", "base: nodes", r"bases\.yaml:4: .*unknown base 'nodes'; available bases: node"),
+        ("name: node-in-berlin", "name: node", r"bases\.yaml:4: .*the base 'node' already exists"),
         ("  files: {alpha/etc/timezone: Europe/Berlin}\n", "", r"bases\.yaml:4: .*files"),
     ],
 )

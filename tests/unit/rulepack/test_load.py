@@ -26,13 +26,16 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         (("why:", "wy:"), "a-rule.yaml:7: wy: unknown key; did you mean 'why'?"),
         (("class: quorum_loss", "class: loss"), "a-rule.yaml:3: class: expected one of"),
         (("confidence: 0.8", "confidence: 8"), "a-rule.yaml:8: confidence: expected a number from 0 to 1; got 8"),
-        (("confidence: 0.8\n", ""), "confidence: is missing"),
-        (('title: "{node} lost it"\n', ""), "title: is missing"),
-        (("{node} lost", "{nide} lost"), "a-rule.yaml:4: title: placeholder {nide} is no step of this rule"),
+        (("confidence: 0.8\n", ""), "confidence: this key is required"),
+        (('title: "{node} lost it"\n', ""), "title: this key is required"),
+        (
+            ("{node} lost", "{nide} lost"),
+            "a-rule.yaml:4: title: placeholder {nide} does not refer to a step of this rule",
+        ),
         (("class:", "phrases: {x.start: {a: b}}\nclass:"), "x.start: expected a step's field"),
         (
             ("class:", "phrases: {y.fields.a: {a: b}}\nclass:"),
-            "y.fields.a: placeholder {y.fields.a} is no step of this rule",
+            "y.fields.a: placeholder {y.fields.a} does not refer to a step of this rule",
         ),
         (("{x.start}.", "{x}."), "summary: placeholder {x} needs a part such as .start"),
         (("{x.start}.", "{x.begin}."), "summary: expected placeholders"),
@@ -53,22 +56,25 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         (("state: node.inquorate", "state: node.inquorate, where: {a: {below: x}}"), "a.below: expected a number"),
         (
             ("state: node.inquorate", "state: node.inquorate, where: {a: '{y.start}'}"),
-            "a: placeholder {y.start} is no step of this rule",
+            "a: placeholder {y.start} does not refer to a step of this rule",
         ),
         (
             ("state: node.inquorate", "setting: totem.token, missing: false"),
-            "missing: expected true, or the key left out; got False",
+            "missing: expected true (otherwise, omit the key); got False",
         ),
         (("as: x, state", "as: node, state"), "as: expected a name"),
         (("- {as: x, state: node.inquorate}", "- {as: x, absence: {event: a}}"), "find: the first step must be"),
-        (("node.inquorate}", "node.inquorate}\n  - {as: x, event: a}"), "a-rule.yaml:11: find: the name 'x' is taken"),
+        (
+            ("node.inquorate}", "node.inquorate}\n  - {as: x, event: a}"),
+            "a-rule.yaml:11: find: the name 'x' is already used",
+        ),
         (
             ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [z.start, x.end]}"),
-            "between: 'z' is bound by no step",
+            "between: 'z' is not the name of an earlier step",
         ),
         (
             ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [y.start, x.end]}"),
-            "between: 'y' is bound by no step",
+            "between: 'y' is not the name of an earlier step",
         ),
         (
             ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: [x.start - soon, x.end]}"),
@@ -76,7 +82,7 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         ),
         (
             ("node.inquorate}", "node.inquorate}\n  - {as: y, event: a, between: x.start}"),
-            "between: expected a list of two edges",
+            "between: expected a list of two times",
         ),
         (("node.inquorate}", "node.inquorate}\ncauses: [{name: a, cause: rain, prior: 0}]"), "cause: expected one of"),
         (
@@ -84,13 +90,13 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
                 "node.inquorate}",
                 "node.inquorate}\ncauses: [{name: a, cause: network, prior: 0, for: [{weight: 2, event: a}]}]",
             ),
-            "because: is missing",
+            "because: this key is required",
         ),
         (
             ("node.inquorate}", "node.inquorate}\nexamples: [{name: a, lines: {}, expect: {fire: true}}]"),
             "fire: unknown key; did you mean 'fires'?",
         ),
-        (("node.inquorate}", "node.inquorate}\nnodes: z"), "nodes: 'z' is no step of this rule"),
+        (("node.inquorate}", "node.inquorate}\nnodes: z"), "nodes: 'z' is not a step of this rule"),
         (("find:\n  - {as: x, state: node.inquorate}\n", "find: []\n"), "find: expected a list of steps"),
     ],
 )
@@ -103,13 +109,13 @@ def test_what_is_wrong_is_told_with_its_place(change, message):
 
 
 def test_a_verdict_has_no_confidence_of_its_own():
-    with pytest.raises(RulePackError, match="confidence: a verdict brings its own"):
+    with pytest.raises(RulePackError, match="confidence: omit this key"):
         parsed(GOOD.replace("state: node.inquorate", "verdict: a, is: b"), parse_rule)
 
 
 def test_a_question_needs_weights_with_reasons():
     text = "id: a\nabout: {as: end, state: node.ended}\nhypotheses:\n  - {name: a, cause: unknown, prior: 0, for: [{weight: -1, because: x, event: a}]}\n"
-    with pytest.raises(RulePackError, match=r"a-rule.yaml:4: .*weight: expected a number above 0"):
+    with pytest.raises(RulePackError, match=r"a-rule.yaml:4: .*weight: expected a number greater than 0"):
         parsed(text, parse_question)
 
 
@@ -128,7 +134,7 @@ def test_the_shipped_pack_loads_and_ids_are_unique(tmp_path):
     other = tmp_path / "findings" / "quorum_loss"
     other.mkdir(parents=True)
     (other / "again.yaml").write_text(Path(rules[0].path).read_text())
-    with pytest.raises(RulePackError, match=f"id: '{rules[0].id}' is taken by"):
+    with pytest.raises(RulePackError, match=f"id: '{rules[0].id}' is already used in"):
         load_folder([folder, tmp_path], "findings")
 
 

@@ -41,7 +41,7 @@ def test_a_version_is_as_old_as_itself_whatever_its_zeros():
 @pytest.mark.parametrize("text", ["", "unknown", "not correctly installed", "3.1 5", "v3"])
 def test_what_is_no_version(text):
     assert not is_version(text)
-    with pytest.raises(ValueError, match="no version"):
+    with pytest.raises(ValueError, match="invalid version"):
         compare(text, "1.0")
 
 

@@ -44,12 +44,12 @@ def test_entries_come_in_order_of_files_and_lines_and_general_ones_last(tmp_path
     ("old", "new", "message"),
     [
         ("kind: corosync_quorum_lost", "kin: x", r"3: kin: unknown key"),
-        ("says: The node has lost quorum.", "says: [a]", r"4: says: expected a text; got a list"),
-        ("  source: corosync/corosync:exec/vsf_quorum.c\n", "", r"2: source: is missing"),
+        ("says: The node has lost quorum.", "says: [a]", r"4: says: expected a string; got a list"),
+        ("  source: corosync/corosync:exec/vsf_quorum.c\n", "", r"2: source: this key is required"),
         (
             r"'\[QUORUM\] This node is within the non-primary component'" + "\n  source",
             "'(unclosed'\n  source",
-            r"6: match: is no regular expression",
+            r"6: match: invalid regular expression",
         ),
         (
             r"'\[QUORUM\] This node is within the non-primary component'" + "\n  source",
@@ -69,19 +69,19 @@ def test_entries_come_in_order_of_files_and_lines_and_general_ones_last(tmp_path
         (
             r"'\[QUORUM\] This node is within the non-primary component'" + "\n  source",
             "'lost (?=quorum)quorum'\n  source",
-            r"6: match: look-around",
+            r"6: match: lookarounds",
         ),
         (
             "says: The",
             "everyday: ' longer than 8'\n  says: The",
-            r"4: everyday: expected true or an ending of up to 8 ASCII",
+            r"4: everyday: expected true or a suffix of up to 8 ASCII",
         ),
         (
             "says: The",
             "storm: true\n  everyday: ': OK'\n  says: The",
-            r"5: everyday: all lines of a storm count together",
+            r"5: everyday: the value must be true or false",
         ),
-        ("says: The", "id: again\n  says: The", r"4: duplicate key 'id', first in line 2"),
+        ("says: The", "id: again\n  says: The", r"4: duplicate key 'id' \(first defined on line 2\)"),
     ],
 )
 def test_a_wrong_entry_is_told_with_file_and_line(tmp_path, old, new, message):
@@ -91,7 +91,7 @@ def test_a_wrong_entry_is_told_with_file_and_line(tmp_path, old, new, message):
 
 
 def test_an_id_is_taken_once(tmp_path):
-    with pytest.raises(RulePackError, match=r"b\.yaml:2: id: 'quorum.lost' is taken by .*a\.yaml:2"):
+    with pytest.raises(RulePackError, match=r"b\.yaml:2: id: 'quorum.lost' is already used in .*a\.yaml:2"):
         load_signatures(pack(tmp_path, a=ENTRY, b=ENTRY))
 
 

@@ -33,7 +33,7 @@ def test_each_key_and_element_knows_its_line():
 
 
 def test_a_duplicate_key_names_both_lines():
-    with pytest.raises(RulePackError, match=r"^<text>:3: duplicate key 'a', first in line 1$"):
+    with pytest.raises(RulePackError, match=r"^<text>:3: duplicate key 'a' \(first defined on line 1\)$"):
         parse_yaml("a: 1\nb: 2\na: 3\n")
 
 
@@ -57,7 +57,7 @@ def test_what_is_not_plain_yaml_is_an_error_with_file_and_line(text):
 
 
 def test_a_file_that_cannot_be_read_is_an_error_too(tmp_path):
-    with pytest.raises(RulePackError, match="cannot be read"):
+    with pytest.raises(RulePackError, match="cannot read the file"):
         load_yaml(tmp_path / "absent.yaml")
 
 

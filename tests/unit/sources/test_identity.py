@@ -212,7 +212,7 @@ def test_the_newest_configuration_counts():
 def test_two_clusters_are_refused():
     one = document("a/corosync.conf", "alpha", clusters=(config("alpha", "beta", "gamma", "delta"),))
     other = document("b/corosync.conf", "gamma", clusters=(config("gamma", "delta", name="other", start=9),))
-    says = r"a/corosync\.conf is of cluster 'lab' \(alpha, beta, gamma, \.\.\.\) and b/corosync\.conf of cluster 'other' \(gamma, delta\)"
+    says = r"a/corosync\.conf is from cluster 'lab' \(alpha, beta, gamma, \.\.\.\) and b/corosync\.conf is from cluster 'other' \(gamma, delta\)"
     with pytest.raises(UsageError, match=f"bundles disagree: {says}"):
         name_nodes([], [one, other])
 
@@ -246,7 +246,7 @@ def test_status_dumps_tell_of_two_clusters_but_parts_of_one_do_not():
 
     parts = [status("alpha", "lab", "192.0.2.1", "192.0.2.2"), status("gamma", "lab", "192.0.2.3")]
     assert name_nodes([log("alpha/syslog", "alpha", alpha=9)], parts).nodes
-    with pytest.raises(UsageError, match=r"of cluster 'lab'.*of cluster 'other'"):
+    with pytest.raises(UsageError, match=r"from cluster 'lab'.*from cluster 'other'"):
         name_nodes([], [*parts, status("delta", "other", "192.0.2.9")])
 
 

@@ -106,7 +106,7 @@ def test_a_binary_journal_that_lost_its_head_is_known_by_its_name():
     result = read_sources(FakeBundle(a=LINE, j=FakeMember("alpha/system.journal~", bytes(8) + b"\1" * 300)), SIGNATURES)
     (skipped,) = result.not_read
     assert skipped.damage
-    assert skipped.reason == "its header is damaged; 0 entries were recovered by scanning"
+    assert skipped.reason == "the journal header is damaged, but 0 entries were recovered by scanning"
 
 
 @pytest.mark.parametrize(
@@ -165,7 +165,7 @@ def test_damage_inside_a_log_is_told():
 
 
 def test_nothing_recognized_is_an_input_error():
-    with pytest.raises(InputError, match=r"no file was recognized \(u: unknown kind of file\)"):
+    with pytest.raises(InputError, match=r"no file was recognized \(u: unknown file type\)"):
         read_sources(FakeBundle(u=b"nothing\n"), SIGNATURES)
 
 

@@ -36,7 +36,7 @@ def read(page: DocumentPage) -> DocumentReading:
         elif _SILENT.search(text):
             if not dump.text:
                 dump.line, dump.text, dump.fields["health"] = output.number, text, "silent"
-            what = "its monitors do not answer"
+            what = "the Ceph monitors are not responding"
         elif inside:
             what = text.strip()
         if what:

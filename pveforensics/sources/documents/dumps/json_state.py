@@ -35,7 +35,7 @@ def read(page: DocumentPage) -> DocumentReading:
     """The snapshot of the file; a file that is cut or flipped leaves a problem."""
     value = page.parse_json()
     make = _find_maker(value, page)
-    return make(value, page) if make else DocumentReading(problems=("the JSON text ends early or is damaged",))
+    return make(value, page) if make else DocumentReading(problems=("the JSON data is truncated or damaged",))
 
 
 def _find_maker(value: Any, page: DocumentPage) -> _Maker | None:

@@ -173,7 +173,7 @@ def read_binary(page: DocumentPage) -> DocumentReading:
     logins = {row["record"] for row in [row for row in rows if row["type"] in ("6", "7", "8")][-MOST_LOGINS:]}
     telling = [row for row in rows if row["type"] in ("1", "2", "3", "4") or row["record"] in logins][-MOST_ROWS:]
     tail = len(page.data) % layout.size
-    problems = (f"last record of wtmp is cut ({tail} of {layout.size} bytes)",) if tail else ()
+    problems = (f"the last wtmp record is truncated ({tail} of {layout.size} bytes)",) if tail else ()
     return _reading(telling, f"wtmp with {len(rows)} records", problems)
 
 
@@ -228,7 +228,7 @@ def read_database(page: DocumentPage) -> DocumentReading:
             query = "SELECT Type, User, Login, Logout, TTY, RemoteHost FROM wtmp ORDER BY Login DESC"
             found = connection.execute(query).fetchmany(MOST_ROWS) if has_table(connection, "wtmp") else []
     except DAMAGE as error:
-        return DocumentReading(problems=(f"wtmpdb database is damaged ({type(error).__name__})",))
+        return DocumentReading(problems=(f"the wtmpdb database is damaged ({type(error).__name__})",))
     rows: list[dict[str, str]] = []
     running = "still"
     for kind, user, login, logout, tty, host in found:

@@ -48,7 +48,7 @@ def _read_rrd(page: DocumentPage) -> DocumentReading:
     try:
         return _read(_rrd_samples, page)
     except struct.error:
-        return DocumentReading(problems=("damaged metrics (RRD)",))
+        return DocumentReading(problems=("the RRD metrics file is damaged",))
 
 
 def _rrd_samples(page: DocumentPage) -> Iterator[Sample]:

@@ -72,7 +72,7 @@ def read(page: DocumentPage) -> DocumentReading:
     """The cluster and all settings. A file that is cut is read as far as it goes and leaves a problem."""
     root, open_section = _parse(page)
     settings = tuple(_settings(root))
-    problems = (f"corosync.conf ends inside section {open_section!r}",) if open_section else ()
+    problems = (f"corosync.conf ends before section {open_section!r} is closed",) if open_section else ()
     if not settings:
         return DocumentReading(problems=problems)
     cluster = _cluster(root, page)

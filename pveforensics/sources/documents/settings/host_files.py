@@ -73,7 +73,7 @@ def read_localtime(page: DocumentPage) -> DocumentReading:
     if found := _ZONEINFO.search(page.link_target):
         return DocumentReading(timezone=found["name"] if load_zone(found["name"]) is not None else "")
     if zone_of_bytes(page.data) is None:
-        return DocumentReading(problems=("the zone file is damaged",))
+        return DocumentReading(problems=("the time zone file is damaged",))
     return DocumentReading(zone_file=page.data)
 
 

@@ -88,12 +88,12 @@ def _problems(
     if unpacker.skipped:
         yield f"{unpacker.skipped:,} compressed fields were not searched, because the size limit was reached"
     if header is None:
-        yield f"its header is damaged; {entries:,} entries were recovered by scanning"
+        yield f"the journal header is damaged, but {entries:,} entries were recovered by scanning"
         return
     if header.unknown:
-        yield f"its header names features that are not known ({header.unknown:#x}); {entries:,} entries were recovered by scanning"
+        yield f"the journal uses unknown features ({header.unknown:#x}), but {entries:,} entries were recovered by scanning"
     if header.stated_size > size:
-        yield f"cut off: {size:,} of {header.stated_size:,} bytes are present, with {entries:,} entries"
+        yield f"the file is truncated ({size:,} of {header.stated_size:,} bytes, {entries:,} entries)"
     if entries < header.entries:
         yield f"{header.entries - entries:,} of {header.entries:,} entries are lost or damaged"
     elif entries < shapes:
@@ -106,7 +106,7 @@ def _clock_step_records(
     """A step of the wall clock, which its difference to the monotonic clock proves: no line needs to tell it."""
     for step in steps:
         at, host = int(entries.at[step.row]), fields.text(int(entries.fields[step.row][3]))
-        text = f"(between entries {step.row} and {step.row + 1} the wall clock moved by {step.seconds:+.6f} s against the monotonic clock)"
+        text = f"(between entries {step.row} and {step.row + 1} the wall clock moved by {step.seconds:+.6f} s relative to the monotonic clock)"
         size = {"seconds": f"{step.seconds:.6f}"}
         stamp = WrittenStamp(str(at), epoch_us=at, resolution_us=1)
         yield MatchedLine(

@@ -70,7 +70,7 @@ class FieldUnpacker:
         """Eight bytes of size and one raw block: unpacked as a whole, so its size must be one that the block can give."""
         size = int.from_bytes(data[:8], "little")
         if not 0 < size <= min(_MEMORY, _LZ4_RATIO * len(data)):
-            raise ValueError("impossible size")
+            raise ValueError("invalid size")
         self._budget -= size
         unpacked: bytes = lz4.block.decompress(data[8:], uncompressed_size=size)
         return unpacked[:LONGEST]

@@ -88,7 +88,7 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
     if scan.collector.lost:
         problems.append(f"{scan.collector.lost} further events were skipped, because the limit per file was reached")
     if scan.coverage.full:
-        problems.append("the timestamps jump too often to determine the whole period covered")
+        problems.append("the timestamps jump too often to determine the full period that the log covers")
     everyday = scan.collector.everyday
     if everyday is not None and everyday.lost:
         problems.append(f"{everyday.lost} further routine lines were skipped")

@@ -23,7 +23,7 @@ class HyperscanMatcher:
     ) -> None:
         """Raises ImportError where hyperscan is missing or would not run, and its own errors for what it refuses."""
         if not cpu.runs_hyperscan():
-            raise ImportError("this processor lacks what hyperscan needs")
+            raise ImportError("this CPU lacks the instructions that Hyperscan requires")
         import hyperscan  # noqa: PLC0415 - on another processor the import itself may crash
 
         self._engine: Any = hyperscan

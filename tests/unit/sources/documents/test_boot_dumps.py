@@ -99,7 +99,7 @@ def test_wtmp_of_both_machines(size: int) -> None:
     assert (rows[0]["epoch"], rows[0]["start"]) == ("1773385200", "2026-03-13T07:00:00Z")
     cut = read(data[:-20], "alpha/var/log/wtmp")
     assert len(cut.snapshots[0].rows) == 4
-    assert "cut" in cut.problems[0]
+    assert "truncated" in cut.problems[0]
 
 
 def test_wtmpdb_shows_a_crash_as_a_boot_without_logout() -> None:

@@ -119,7 +119,7 @@ def test_votes_as_corosync_counts_them(quorum: str, expected: int, two_node: boo
 
 def test_a_cut_corosync_conf_says_that_it_is_cut() -> None:
     document = read(COROSYNC[: COROSYNC.index("ring1_addr: 198.51.100.12")], "corosync.conf")
-    assert "ends inside section 'node'" in document.problems[0]
+    assert "ends before section 'node'" in document.problems[0]
     assert document.clusters[0].members[1].addresses == ("192.0.2.12",)
 
 

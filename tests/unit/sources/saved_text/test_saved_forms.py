@@ -312,7 +312,7 @@ def test_lines_cut_without_a_mark_are_told():
     text = "".join(f"{line[:70]}\n" for line in LINES)
     member = restore_member(MadeMember("log.txt", text.encode(), None, ""))
     assert isinstance(member, RestoredMember)
-    assert "width of 70" in member.problems[0]
+    assert "exactly 70 characters" in member.problems[0]
 
 
 LONG_LOG = [
@@ -524,7 +524,7 @@ def test_a_long_line_takes_no_time(part):
 
 
 def test_a_table_without_messages_is_named():
-    assert "export the column" in reason_not_read(b'"timestamp","source"\n"2026-02-03 04:11:20","kestrel"\n')
+    assert "include the message column" in reason_not_read(b'"timestamp","source"\n"2026-02-03 04:11:20","kestrel"\n')
 
 
 @pytest.mark.parametrize(
@@ -535,7 +535,7 @@ def test_a_table_without_messages_is_named():
         ("notes.one", b"\xe4R\\{\x8c\xd8\xa7M", "OneNote"),
         ("xl/worksheets/sheet1.bin", b"\x81\x01", ".csv"),
         ("Index/Document.iwa", b"\0\x10", "plain text"),
-        ("other.bin", b"\x81\x01", "unknown kind"),
+        ("other.bin", b"\x81\x01", "unknown file type"),
     ],
 )
 def test_what_cannot_be_read_is_named_with_what_to_send_instead(path, begin, told):

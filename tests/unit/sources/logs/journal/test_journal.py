@@ -185,7 +185,7 @@ def test_half_a_journal_gives_all_entries_before_the_cut(tmp_path, compact):
     cut = data.index(int(entries[3000]["__REALTIME_TIMESTAMP"]).to_bytes(8, "little"))
     whole, half = scan(data), scan(data[:cut])
     assert half.lines == 3000
-    assert any(problem.startswith("cut off: ") for problem in half.problems)
+    assert any(problem.startswith("the file is truncated") for problem in half.problems)
     assert told([half]) == told([whole])[: len(half.records)]
 
 

@@ -1,0 +1,42 @@
+# Wording that `rules lint` warns about in the prose of findings, questions, benign messages and events.
+# `word` is a regular expression that matches complete words in any case. `write` is the suggested replacement.
+# Text in backticks or double quotes and placeholders are not checked. Words with a common correct use are not listed.
+- {word: 'mend(s|ed|ing)?', write: 'fix, repair or restore'}
+- {word: '(?-i:See) (whether|which|what|who|how|why|where)', write: 'Check that, Check which or List'}
+- {word: '(?-i:Start|Write|Pull|Restart|Change) (no|nothing)', write: 'Do not ...'}
+- {word: 'mind(?=:)', write: Caution}
+- {word: 'surely|surer', write: 'confirmed or likely'}
+- {word: '(?<!SD )(?<!graphics )(?<!management )cards?', write: 'NIC, HBA or controller'}
+- {word: 'trouble', write: 'errors, failure or degraded'}
+- {word: '(do|does|did) not answer|no longer answers?|stopped answering', write: 'respond, time out or unresponsive'}
+- {word: 'the others', write: 'the other nodes, or their names'}
+- {word: 'tells?|told|untold', write: 'show, report, indicate or determine'}
+- {word: '(no|enough|more|make|of) room', write: free space}
+- {word: '(ran|runs?) full', write: fill up}
+- {word: '(go|goes|went) on', write: 'resume or continue'}
+- {word: '(goes|went) off', write: 'go down'}
+- {word: 'switch(es|ed)? off', write: 'power off (a host) or disable (a feature)'}
+- {word: '(lies?|lay) (on|in|beside)', write: 'is stored on'}
+- {word: '(stands?|stood|standing) (in|before|beside|behind)', write: 'appear in, or is logged before'}
+- {word: '(stands?|stood|standing) still', write: 'hang, stall or stop rising'}
+- {word: '(is|are|was|were) (away|gone)', write: 'is unreachable, missing or offline'}
+- {word: 'by itself', write: automatically}
+- {word: 'by hand', write: manually}
+- {word: 'anew', write: again}
+- {word: 'for ever', write: indefinitely}
+- {word: 'mostly', write: usually}
+- {word: 'beside', write: 'next to, or in addition to'}
+- {word: 'multiplexer', write: watchdog-mux}
+- {word: 'halves', write: 'partitions or split-brain'}
+- {word: 'folders?', write: directory}
+- {word: 'stamps?', write: timestamp}
+- {word: '(?<!baseboard )management controllers?', write: BMC}
+- {word: 'in good order', write: cleanly}
+- {word: 'on purpose', write: 'planned or intentionally'}
+- {word: '(was|were) hit', write: was affected}
+- {word: '(hears?|heard) (each other|nothing)|(do|does|did) not hear', write: 'reach, or lose connectivity'}
+- {word: 'come and go', write: flap}
+- {word: 'be got', write: 'be acquired'}
+- {word: 'status dumps?', write: command output}
+- {word: 'harmless lines?', write: benign message}
+- {word: 'time bombs?', write: configuration risk}
