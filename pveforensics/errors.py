@@ -1,25 +1,25 @@
-"""Everything pveforensics raises on purpose.
+"""The exceptions that pveforensics raises for expected errors.
 
 PveForensicsError
- +- UsageError         the command line, an option or a configuration: exit 2
- +- RulePackError      a rule file; the message always begins with file:line: exit 2
- +- InputError         the bundle cannot be opened or holds nothing we know: exit 3
+ +- UsageError         The command line or the configuration is invalid (exit status 2).
+ +- RulePackError      A rule file is invalid (exit status 2). The message begins with file:line.
+ +- InputError         The bundle cannot be opened or contains no recognized file (exit status 3).
 
-A damaged member, an undecodable line or a failing tracker is not an exception
-but a note in the case: a post-mortem with a hole beats no post-mortem.
+A damaged file, an undecodable line or a failing tracker does not raise an exception.
+It is recorded as a note, because an incomplete report is more useful than none.
 """
 
 
 class PveForensicsError(Exception):
-    """Root of all errors whose message is meant for the user: one line, what, where and what to do."""
+    """The base class of errors shown to the user. The one-line message states the problem and how to fix it."""
 
 
 class UsageError(PveForensicsError):
-    """The call is wrong: an option, a time, a path that does not exist, bundles that disagree."""
+    """An option, a time or a path is invalid, or the bundles belong to different clusters."""
 
 
 class RulePackError(PveForensicsError):
-    """A rule file breaks the rule format; the message names file and line."""
+    """A rule file violates the rule format. The message names the file and the line."""
 
 
 class InputError(PveForensicsError):

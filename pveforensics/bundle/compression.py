@@ -122,7 +122,7 @@ def _decompress_streams(
             data = source.take(FEED)
             if not data:
                 yield StreamFault(
-                    f"{codec.name} data ends early at byte {source.position - start:,}: the data before that point was read"
+                    f"{codec.name} data ends early at byte {source.position - start:,}, so only the data up to that point was read"
                 )
                 return
             try:
@@ -146,8 +146,8 @@ def _decompress_streams(
 def _describe_damage(error: Exception, codec: Codec, at: int, limits: Limits) -> str:
     text = str(error)
     if "emory" in text or isinstance(error, MemoryError):
-        return f"limit: its {codec.name} data needs more than {size_words(limits.xz_memory)} of memory to unpack"
-    return f"{codec.name} data is damaged before byte {at:,}: the data before the damage was read"
+        return f"limit: the {codec.name} data needs more than {size_words(limits.xz_memory)} of memory to unpack"
+    return f"{codec.name} data is damaged before byte {at:,}, so only the data before the damage was read"
 
 
 Item = TypeVar("Item")

@@ -85,7 +85,7 @@ def _link(root: str, path: Path, relative: str, info: os.stat_result) -> Archive
     with contextlib.suppress(OSError, ValueError, RuntimeError):
         inside = path.resolve().is_relative_to(Path(root).resolve())
         if not inside and path.is_file() and not relative.endswith("etc/localtime"):
-            problem = "note: a symbolic link that leads out of the directory is not followed"
+            problem = "note: this symbolic link points outside the directory and was not followed"
     return ArchiveEntry(
         name_of_file(relative), SYMLINK, sane_mtime(info.st_mtime), link=name_of_file(target), problem=problem
     )

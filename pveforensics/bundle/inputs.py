@@ -107,7 +107,7 @@ def open_bundles(paths: Sequence[str], limits: Limits = Limits(), *, by_thread: 
         problem = _problem(path)
         real = path if path == STDIN or problem else str(Path(path).resolve())
         if real in seen:
-            ledger.note(printable(path), "note: given twice; read once", damage=False)
+            ledger.note(printable(path), "note: this input was specified twice and was read only once", damage=False)
         elif problem:
             problems.append(f"{printable(path)}: {problem}")
             ledger.note(printable(path), problem)
@@ -115,7 +115,9 @@ def open_bundles(paths: Sequence[str], limits: Limits = Limits(), *, by_thread: 
             usable.append(path)
         seen.add(real)
     if not usable:
-        raise InputError(problems[0] if problems else "no bundle given: name an archive, a folder or a log file")
+        raise InputError(
+            problems[0] if problems else "No bundle was specified. Specify an archive, a directory or a log file."
+        )
     with contextlib.closing(Bundle(usable, ledger)) as bundle:
         yield bundle
 
@@ -132,7 +134,7 @@ def _problem(path: str) -> str:
             with Path(path).open("rb"):
                 pass
         elif not stat.S_ISFIFO(mode):
-            return "is a device or socket: give an archive, a folder or a file"
+            return "is a device or socket, not an archive, a directory or a regular file"
     except FileNotFoundError:
         return "does not exist"
     except (OSError, ValueError) as error:

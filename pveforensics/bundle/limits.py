@@ -49,7 +49,7 @@ class Budget(Struct):
         self.expanded += size
         if not self.exhausted and self.expanded > self.limits.total:
             self.exhausted = (
-                f"limit: more than {size_words(self.limits.total)} unpacked in total; the rest was not read"
+                f"limit: the unpacked data exceeds {size_words(self.limits.total)} in total, so the rest was not read"
             )
         return self.exhausted
 
@@ -57,7 +57,7 @@ class Budget(Struct):
         """Count one entry of an archive or folder; the reason to stop, or an empty string."""
         self.members += 1
         if not self.exhausted and self.members > self.limits.members:
-            self.exhausted = f"limit: more than {self.limits.members:,} members; the rest was not read"
+            self.exhausted = f"limit: the bundle has more than {self.limits.members:,} files, so the rest was not read"
         return self.exhausted
 
 
@@ -75,5 +75,5 @@ class ExpansionMeter(Struct):
         self.out += size
         self.ratio = self.out / max(consumed, 1) * (self.outer.ratio if self.outer else 1.0)
         if self.out > limits.ratio_from and self.ratio > limits.ratio:
-            return f"limit: grows more than {limits.ratio:,}-fold when unpacked; the rest was not read"
+            return f"limit: the compression ratio exceeds {limits.ratio:,}:1, so the rest was not read"
         return self.budget.spend(size)

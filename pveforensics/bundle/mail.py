@@ -55,7 +55,9 @@ def walk_mails(reader: StreamReader, mtime: float | None, budget: Budget, note: 
     """
     data = reader.read(_LONGEST).removeprefix(b"\xef\xbb\xbf").lstrip()
     if reader.peek(1):
-        note(f"limit: only {size_words(_LONGEST)} of a mail or mailbox are read; provide the attachments as files")
+        note(
+            f"limit: only the first {size_words(_LONGEST)} of an email or mailbox are read, so provide the attachments as files"
+        )
         reader.skip()
     texts: list[bytes] = []
     written = mtime
@@ -72,7 +74,7 @@ def walk_mails(reader: StreamReader, mtime: float | None, budget: Budget, note: 
                     texts.append(content)
                     written = sent
         except Exception as error:  # noqa: BLE001 - Python's reader of mails fails in many ways; it costs this mail only
-            note(f"a mail in it is damaged ({type(error).__name__}): provide the attachments as files")
+            note(f"an email in this file is damaged ({type(error).__name__}), so provide the attachments as files")
     for name, sent, content in [("text.txt", written, b"\n".join(texts)), *others]:
         if content.strip():
             yield ArchiveEntry(name, FILE, sent, body=StreamReader(iter((content,)), [], ExpansionMeter(budget)))

@@ -94,7 +94,7 @@ class BundleMember:
     def defer(self) -> tuple[ReadJob, SizeAndHash]:
         """Leave the reading to somebody else, who is to tell size and hash. Raises ValueError if it cannot be left."""
         if not self.deferrable_size:
-            raise ValueError(f"{self.path}: cannot be left to anybody")
+            raise ValueError(f"{self.path}: reading cannot be deferred")
         self._tally.is_left = True
         self._open = False
         return ReadJob(self._tally.file, self._origin, self._reader.meter.budget.limits), self._tally
@@ -113,12 +113,12 @@ class BundleMember:
 
     def _take(self, size: int) -> bytes:
         if not self._open:
-            raise ValueError(f"{self.path}: read after the next member was asked for")
+            raise ValueError(f"{self.path}: the member was read after the next one had been requested")
         if not self._size:
             self._head = self._reader.peek(HEAD)
         piece = self._reader.take(min(size, self._limit - self._size)) if self._size < self._limit else b""
         if not piece and self._size >= self._limit and self._reader.peek(1):
-            reason = f"limit: larger than {size_words(self._limit)}; the rest was not read"
+            reason = f"limit: the file is larger than {size_words(self._limit)}, so the rest was not read"
             if not any(fault.reason == reason for fault in self._reader.faults):
                 self._reader.faults.append(StreamFault(reason))
         self._size += len(piece)

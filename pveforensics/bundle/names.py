@@ -39,12 +39,12 @@ def shorten_for_message(text: str) -> str:
 def normalised(name: str, limit: int) -> str:
     """The relative path of a member, without `.` and empty parts. Raises UnsafeNameError for `..`, an empty name and one over the limit."""
     if len(name) > limit or len(name.encode("utf-8", "surrogatepass")) > limit:
-        raise UnsafeNameError(f"limit: its name is longer than {limit:,} bytes")
+        raise UnsafeNameError(f"limit: the file name is longer than {limit:,} bytes")
     parts = [part for part in name.split("/") if part not in ("", ".")]
     if ".." in parts:
-        raise UnsafeNameError("unsafe name: it leads out of the bundle with '..'")
+        raise UnsafeNameError("unsafe name: the path contains '..' and points outside the bundle")
     if not parts:
-        raise UnsafeNameError("unsafe name: it is empty")
+        raise UnsafeNameError("unsafe name: the file name is empty")
     return printable("/".join(parts))
 
 

@@ -46,12 +46,14 @@ def walk_tar(reader: StreamReader, note: NoteProblem) -> Iterator[ArchiveEntry]:
         is_ended = _skip_zeros(reader)
         passed = lost + _skip_to_header(reader)
         if passed and is_ended and not lost:
-            note(f"note: {passed:,} bytes after the end of the tar were ignored", damage=False)
+            note(f"note: {passed:,} bytes after the end of the tar archive were ignored", damage=False)
         elif passed and not reader.faults:
-            note(f"tar is damaged or cut off: {passed:,} bytes before byte {reader.position:,} were skipped")
+            note(
+                f"the tar archive is damaged or cut off, so {passed:,} bytes before byte {reader.position:,} were skipped"
+            )
         if not reader.peek(1):
             if not (is_ended or is_cut or passed or reader.faults):
-                note(f"tar ends without its end marker at byte {reader.position:,}: it may be cut off")
+                note(f"the tar archive ends at byte {reader.position:,} without an end marker and may be cut off")
             return
         lost, is_cut = yield from _entries(reader)
 
@@ -151,7 +153,7 @@ def _fill_holes(body: StreamReader, pieces: list[tuple[int, int]], size: int) ->
     at = 0
     for offset, length in (*filter(any, pieces), (size, 0)):
         if offset < at or offset + length > size:
-            yield StreamFault("its sparse map is damaged")
+            yield StreamFault("the sparse map is damaged")
             return
         while at < offset + length:
             data = bytes(min(offset - at, PIECE)) if at < offset else body.take(min(offset + length - at, PIECE))

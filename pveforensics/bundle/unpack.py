@@ -31,7 +31,7 @@ UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
     (b"Rar!\x1a\x07", "a RAR archive"),
     (b"\x1f\x9d", "compress (.Z) data"),
     (b"\x89LZO\0\r\n\x1a\n", "lzop data"),
-    (b"\x02\x21\x4c\x18", "lz4 data of the legacy format"),
+    (b"\x02\x21\x4c\x18", "lz4 data in the legacy format"),
     (b"LZIP\x01", "lzip data"),
 )
 
@@ -63,11 +63,11 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
         if codec or kind:
             stored.counts = first is reader  # nobody asks for the hash of what is no file of evidence
         if codec:
-            ledger.note(path, f"limit: compressed more than {ledger.limits.depth} times over")
+            ledger.note(path, f"limit: the file has more than {ledger.limits.depth} layers of compression")
         elif kind:
             yield from _archive(ledger, origin, layers[-1], kind)
         elif name := next((name for magic, name in UNSUPPORTED if head.startswith(magic)), ""):
-            ledger.note(path, f"{name} is not supported: unpack it and provide the directory")
+            ledger.note(path, f"{name} is not supported, so unpack it and provide the directory")
         else:
             path = ledger.unique(path)
             yield from _leaf(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
@@ -82,7 +82,7 @@ def _leaf(member: BundleMember) -> Iterator[BundleMember]:
 def _archive(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader, kind: str) -> Iterator[BundleMember]:
     note = functools.partial(ledger.note, origin.path)
     if origin.depth >= ledger.limits.depth:
-        note(f"limit: an archive more than {ledger.limits.depth} archives deep")
+        note(f"limit: archives are nested more than {ledger.limits.depth} levels deep")
     elif kind == "tar":
         yield from walk(ledger, origin, tar.walk_tar(reader, note))
     elif kind == "mail":
@@ -92,7 +92,7 @@ def _archive(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader, k
             try:
                 file, size = _at_random(reader, spool, ledger)
             except OSError as error:
-                note(f"no free space for a temporary copy of the zip: {error.strerror or error}")
+                note(f"a temporary copy of the zip archive could not be written: {error.strerror or error}")
                 return
             yield from walk(ledger, origin, zip_.walk_zip(file, size, ledger.budget, note))
 
@@ -132,9 +132,9 @@ def walk(ledger: ReadingRecord, origin: StreamPlace, entries: Iterator[ArchiveEn
             link = replace(inside, path=ledger.unique(path))
             yield from _leaf(BundleMember(link, nothing, (nothing, SizeAndHash()), shorten_for_message(entry.link)))
         elif entry.kind == HARDLINK:
-            ledger.note(path, f"note: another name of {shorten_for_message(entry.link)}", damage=False)
+            ledger.note(path, f"note: this is a hard link to {shorten_for_message(entry.link)}", damage=False)
         elif entry.kind == SPECIAL:
-            ledger.note(path, f"note: {SPECIAL}", damage=False)
+            ledger.note(path, f"note: this {SPECIAL} was skipped", damage=False)
 
 
 def read_deferred_file(
@@ -176,7 +176,7 @@ class ReadingRecord:
         """List a member as not read, or not to its end. The list itself has a limit, and says when it is reached."""
         if len(self.not_read) == self.limits.notes:
             reason, damage = (
-                f"limit: more than {self.limits.notes:,} members not read; further ones are not listed",
+                f"limit: more than {self.limits.notes:,} files were not read, and the remaining ones are not listed",
                 True,
             )
         if len(self.not_read) <= self.limits.notes:
@@ -201,7 +201,7 @@ class ReadingRecord:
         self.paths.setdefault(changed, 1)
         self.note(
             changed,
-            f"note: the bundle contains another member named {shorten_for_message(path)}; both were read",
+            f"note: the bundle contains another file named {shorten_for_message(path)}, and both were read",
             damage=False,
         )
         return changed

@@ -53,9 +53,9 @@ def walk_zip(file: BinaryIO, size: int, budget: Budget, note: NoteProblem) -> It
         file.seek(min(max(member.header_offset, 0), size))
         header = file.read(_HEADER.size)
         if len(header) < _HEADER.size or not header.startswith(LOCAL):
-            yield _unreadable_entry(member, "zip header is damaged")
+            yield _unreadable_entry(member, "the zip header is damaged")
         elif member.header_offset < end:
-            yield _unreadable_entry(member, "unsafe: its data overlaps that of another member")
+            yield _unreadable_entry(member, "unsafe: the data overlaps another file in the archive")
         else:
             start = member.header_offset + _HEADER.size + sum(_HEADER.unpack(header)[-2:])
             end = start + member.compress_size
@@ -99,10 +99,12 @@ def _entry(file: BinaryIO, member: zipfile.ZipInfo, start: int, length: int, bud
     if _name(member).endswith("/"):
         return ArchiveEntry(_name(member), DIRECTORY)
     if member.flag_bits & _IS_ENCRYPTED:
-        return _unreadable_entry(member, "encrypted: unpack it with its password and provide the directory")
+        return _unreadable_entry(
+            member, "the file is encrypted, so unpack it with its password and provide the directory"
+        )
     method = member.compress_type
     if method and method not in _CODECS:
-        problem = f"zip method {method} is not supported: unpack it and pack it again as tar, or provide the directory"
+        problem = f"zip method {method} is not supported, so provide the files as a tar archive or a directory"
         return _unreadable_entry(member, problem)
     file.seek(start)
     tally = SizeAndHash()
@@ -133,7 +135,7 @@ def _checked(body: StreamReader, packed: StreamReader, member: zipfile.ZipInfo) 
         if body is not packed:
             faults.extend((*packed.faults, *body.faults))
         if not faults and crc != member.CRC and (member.CRC or not member.flag_bits & _IS_STREAMED):
-            faults.append(StreamFault("damaged: its content does not match its checksum"))
+            faults.append(StreamFault("damaged: the content does not match the checksum"))
 
     return StreamReader(pieces(), faults, body.meter)
 

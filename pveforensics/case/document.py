@@ -168,26 +168,29 @@ def _indented(value: Any) -> bytes:
 MOST_BYTES = 1 << 30  # a document that unpacks to more is none that this program wrote
 
 
-def load_document(data: bytes, name: str = "the case document") -> schema.Document:
+def load_document(data: bytes, name: str = "The JSON report") -> schema.Document:
     """The document that `document_json` wrote, checked and completed. Raises UsageError, one line, if it is anything else."""
     try:
         if data.startswith(b"\x1f\x8b\x08"):
             data = gzip.GzipFile(fileobj=io.BytesIO(data)).read(MOST_BYTES)
         document = json.loads(data.decode("utf-8-sig"), parse_constant=_no_constant)
     except (EOFError, OSError, zlib.error) as error:
-        raise UsageError(f"{name}: is damaged: {_one_line(error)}") from error
+        raise UsageError(f"{name} is damaged: {_one_line(error)}") from error
     except (ValueError, RecursionError) as error:
-        raise UsageError(f"{name}: is no JSON document of pveforensics: {_one_line(error)}") from error
+        raise UsageError(f"{name} cannot be parsed as JSON: {_one_line(error)}") from error
     if not isinstance(document, dict) or not str(document.get("schema", "")).startswith("pveforensics.case/"):
         raise UsageError(
-            f"{name}: is no case document (its schema is not {schema.SCHEMA}); make one with: pveforensics analyze --json"
+            f"{name} is not a JSON report with the schema {schema.SCHEMA}. "
+            "To create one, run: pveforensics analyze BUNDLE --json FILE"
         )
     if document["schema"] != schema.SCHEMA:
-        raise UsageError(f"{name}: has schema {str(document['schema'])[:60]!r}, this version draws {schema.SCHEMA}")
+        raise UsageError(
+            f"{name} has the schema {str(document['schema'])[:60]!r}, but this version requires {schema.SCHEMA}."
+        )
     return parse_document(document, name)
 
 
-def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "the case document") -> schema.Document:
+def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "The JSON report") -> schema.Document:
     """The document with types. Raises UsageError, one line, where a part has the wrong type."""
     if isinstance(document, schema.Document):
         return document
@@ -197,11 +200,11 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "t
         problem = re.sub(
             r"`str` matching regex .* - at", "a time - at", str(error)
         )  # times are the only texts with a form
-        raise UsageError(f"{name}: is damaged: {_one_line(problem)}") from error
+        raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
 
 
 def _no_constant(word: str) -> None:
-    raise ValueError(f"{word} is no JSON number")
+    raise ValueError(f"{word} is not a valid JSON number")
 
 
 def _one_line(error: Exception | str) -> str:

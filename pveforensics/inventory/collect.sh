@@ -1,12 +1,14 @@
 #!/bin/sh
-# pveforensics collect @VERSION@: gathers the evidence of one Proxmox VE node (6 to 9) into one archive. Run as root.
+# pveforensics collect @VERSION@: collects the evidence of one Proxmox VE node (6 to 9) into an archive. Run it as root.
 #
-# It only reads. It writes into one new folder of its own, which it removes, and the archive. It needs no quorum and no
-# storage: every command runs under a time limit of its own, one that hangs in the kernel is left behind, and nothing looks
-# at the mount points of storages. Secrets stay on the node: of /etc/pve only known files are taken, with passwords, keys,
-# tokens and notes masked, never priv/ nor config.db. Logs are taken as they are; read them before you give them away.
+# The script does not change the node. It writes only the archive and a temporary directory, which it removes afterward.
+# It works without quorum and does not access the mount points of storages. Every command has a time limit. A command that
+# hangs in the kernel is left running.
 #
-# PVEFORENSICS_ROOT is put before every path; it exists for tests.
+# Secrets stay on the node. Only known files are copied from /etc/pve, and their passwords, keys, tokens and notes are masked.
+# priv/ and config.db are never included. Logs are copied unchanged, so review them before you share the archive.
+#
+# For tests, PVEFORENSICS_ROOT sets a prefix for every path.
 
 set -u
 umask 077
@@ -18,24 +20,30 @@ usage() {
 Usage: sh collect.sh [-o FILE] [--since WHEN] [--access-logs]
                      [--limit SECONDS] [--command-limit SECONDS] [--max-size MIB]
 
-Gathers the evidence of this Proxmox VE node into one .tgz for `pveforensics analyze`.
+Collect the evidence of this Proxmox VE node into a .tgz archive for
+`pveforensics analyze`.
 
-  -o, --output FILE    the archive; '-' is stdout; default <node>-evidence-<time>.tgz here
-      --since WHEN     logs from here on, in words of date -d; default '14 days ago'
-      --access-logs    with the web access log and auth.log (addresses, user names)
-      --limit SECONDS  for all commands together; default 300
+  -o, --output FILE    Write the archive to FILE, or to standard output if FILE
+                       is '-' (default: ./<node>-evidence-<time>.tgz).
+      --since WHEN     Collect logs from this time onward, in any format that
+                       `date -d` accepts (default: '14 days ago').
+      --access-logs    Include the web access log and auth.log, which contain
+                       IP addresses and user names.
+      --limit SECONDS  Total time limit for all commands (default: 300).
       --command-limit SECONDS
-                       for each of them; default 60, many have less
-      --max-size MIB   of logs before they are compressed; default 2048, and never
-                       more than half of the free space beside the archive
-  -h, --help           this text
+                       Time limit for each command (default: 60). Many commands
+                       have a shorter built-in limit.
+      --max-size MIB   Maximum size of the uncompressed logs (default: 2048).
+                       The size is also limited to half of the free space in
+                       the output directory.
+  -h, --help           Show this help and exit.
 
-From another machine, into one file for each node:
+To collect from another machine, run this command for each node:
   pveforensics collect | ssh root@NODE sh -s -- -o - > NODE.tgz
 END
 }
 
-# --- what is told --------------------------------------------------------------------------------
+# --- messages ------------------------------------------------------------------------------------
 
 say() { printf 'collect: %s\n' "$*" >&2; }
 
@@ -46,30 +54,30 @@ fail() {
 
 stamp() { date '+%Y-%m-%dT%H:%M:%S%z'; }
 
-# Seconds of a clock that nobody can set: the wall clock may step during an outage.
+# Print the seconds of a monotonic clock, because the wall clock may jump during an outage.
 now() {
     if read -r uptime _ </proc/uptime; then echo "${uptime%%.*}"; else date +%s; fi
 }
 
-# note OUTCOME WHAT WHY: one row of the manifest. Names with control characters never come so far.
+# note OUTCOME WHAT WHY: Add a row to the manifest. Names with control characters have already been filtered out.
 note() { printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$base/collect/manifest.tsv"; }
 
 # --- limits --------------------------------------------------------------------------------------
 
-# bounded SECONDS OUTPUT ERRORS COMMAND...: runs it with no input and its output in a new file, ends it at its limit, and leaves
-# behind one that not even a kill ends (it hangs in the kernel, state D; timeout would wait for it for ever).
-# Sets $code: 124 or 137 at the limit, `none` left behind.
+# bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output to a new file and stop it at its time limit.
+# A command that hangs in the kernel (state D) is left running, because timeout would wait for it indefinitely.
+# $code is set to the exit status: 124 or 137 after a timeout, or `none` if the command was left running.
 bounded() {
     seconds=$1 out=$2 errors=$3
     shift 3
-    [ "$out" = /dev/null ] || rm -f "$out" # one that was left behind may still hold the last one
+    [ "$out" = /dev/null ] || rm -f "$out" # A hung command may still have the previous file open.
     left=$((deadline - $(now)))
     [ "$left" -lt "$seconds" ] && seconds=$left
     [ "$seconds" -lt 1 ] && seconds=1
     round=$((round + 1))
     result=$work/result.$round
     (
-        # nothing of ours may stay open in one that is left behind: ssh would wait for it
+        # A hung command must not keep our descriptors open, or ssh would wait for it.
         exec </dev/null >>"$out" 2>>"$errors"
         trap 'kill "$job"; exit 143' TERM
         timeout -k 2 "$seconds" "$@" &
@@ -88,7 +96,7 @@ bounded() {
     child=
 }
 
-# run NAME SECONDS COMMAND...: what a command says, with when and how it ended, as commands/NAME.txt.
+# run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
 run() {
     name=commands/$1.txt
     limit=$2
@@ -99,7 +107,7 @@ run() {
         return
     fi
     if [ "$(now)" -ge "$deadline" ]; then
-        note skipped "$name" "the limit for all commands was reached before $*"
+        note skipped "$name" "$*: skipped because the total time limit was reached"
         return
     fi
     file=$base/$name
@@ -110,9 +118,9 @@ run() {
     took=$(($(now) - began))
     case $code in
     0) outcome=ok why=$* ;;
-    124 | 137) outcome=limit why="$*: stopped at its limit after $took s" ;;
-    none) outcome=hangs why="$*: hangs in the kernel; left behind after $took s" ;;
-    *) outcome=failed why="$*: exit $code" ;;
+    124 | 137) outcome=limit why="$*: timed out after $took s" ;;
+    none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
+    *) outcome=failed why="$*: failed with exit status $code" ;;
     esac
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
     printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
@@ -121,11 +129,11 @@ run() {
 
 # --- secrets -------------------------------------------------------------------------------------
 
-# What names a secret, and how its value may be written. `token` is left out where it may be the time of corosync.
+# These patterns match the name and the value of a secret. `token` is omitted because it is also a corosync timeout.
 secret='pass(word|wd|phrase|code)?|secret|credentials?|(api|access|private|encryption|auth)[_-]?key'
 value="(\"[^\"]*\"|'[^']*'|[^],;&[:space:]\"')}]+)"
 
-# Credentials in addresses, mounts, headers and command lines, keys and hashes.
+# Mask private keys, hashes and the credentials in URLs, mount options, headers and command lines.
 mask_words() {
     sed -E \
         -e '/-----BEGIN .*PRIVATE KEY-----$/,/-----END/ { /-----/! s/.+/(masked)/; }' \
@@ -145,7 +153,7 @@ mask_words() {
         -e 's/([$](2[abxy]|gy|y|[0-9])[$])[^:[:space:]]{8,}/\1(masked)/g'
 }
 
-# The same, the values of all keys of a configuration that are or may be secrets, and what people write beside them.
+# In addition to mask_words, mask configuration values and comments that may contain secrets.
 mask() {
     sed -E \
         -e 's/^([[:space:]]*[A-Za-z0-9_.-]*(pass|secret|token|credential|chap|sshkeys|psk|keyring|lxc\.environment)[A-Za-z0-9_.-]*[[:space:]:=]+).*/\1(masked)/I' \
@@ -154,13 +162,13 @@ mask() {
         -e 's/#.*(pass|secret|token|credential|key).*/#(notes left out)/I' | mask_words
 }
 
-# As mask, for corosync.conf, whose `token` is a time; `key` is the only secret that it can hold.
+# Mask corosync.conf. Its only secret is `key`, whereas `token` is a timeout.
 mask_corosync() { sed -E 's/^([[:space:]]*key[[:space:]]*:[[:space:]]*).*/\1(masked)/I'; }
 
-# As mask, and without the notes that people write into a guest's or the datacenter's configuration.
+# In addition to mask, remove the notes from a guest or datacenter configuration.
 mask_notes() { sed -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space:]]*:[[:space:]]*).*/\1(notes left out)/' | mask; }
 
-# keep FILE PATH: a masked copy of a small text file; its time stays.
+# keep FILE PATH: Store a masked copy of a small text file and preserve its modification time.
 keep() {
     mkdir -p "$base/${2%/*}"
     case $2 in
@@ -170,10 +178,10 @@ keep() {
     esac
     "$filter" <"$1" >"$base/$2" || return
     touch -r "$1" "$base/$2"
-    if cmp -s "$1" "$base/$2"; then note taken "$2" ''; else note masked "$2" 'passwords, keys, tokens or notes'; fi
+    if cmp -s "$1" "$base/$2"; then note taken "$2" ''; else note masked "$2" 'passwords, keys, tokens or notes were masked'; fi
 }
 
-# take PATH...: small files of the node itself, as far as they are there.
+# take PATH...: Copy small local files if they exist.
 take() {
     for path in "$@"; do
         case $path in *[[:cntrl:]]*) continue ;; esac
@@ -182,14 +190,14 @@ take() {
         elif [ -f "$path" ] && [ -r "$path" ]; then
             bounded 5 "$work/small" /dev/null cat "$path"
             touch -r "$path" "$work/small"
-            if [ "$code" = 0 ]; then keep "$work/small" "$path"; else note failed "$path" "not read: exit $code"; fi
+            if [ "$code" = 0 ]; then keep "$work/small" "$path"; else note failed "$path" "$path could not be read (exit status $code)"; fi
         fi
     done
 }
 
 # --- /etc/pve ------------------------------------------------------------------------------------
 
-# Whether a file of /etc/pve is known to be of use and without secrets once masked. What nobody knows stays on the node.
+# Check whether a file in /etc/pve is useful and free of secrets after masking. Unknown files stay on the node.
 wanted() {
     case $1 in
     *..* | */priv/* | priv/* | *.key | *.pem | *.pw) return 1 ;;
@@ -208,7 +216,7 @@ etc_pve() {
     [ "$limit" -le "$longest" ] || limit=$longest
     bounded "$limit" "$work/listed" /dev/null find etc/pve -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%P\n'
     if [ "$code" != 0 ] || ! [ -s "$work/listed" ]; then
-        note failed etc/pve "not readable (find: exit $code); a copy of config.db is asked instead"
+        note failed etc/pve "/etc/pve could not be read (find exit status $code), so the script fell back to config.db"
         from_database
         return
     fi
@@ -216,14 +224,14 @@ etc_pve() {
         if wanted "$path"; then
             printf '%s\0' "$path"
         else
-            note 'left out' "etc/pve/$path" 'not on the list of files known to hold no secret'
+            note 'left out' "etc/pve/$path" 'the file is not known to be free of secrets'
         fi
     done <"$work/listed" >"$work/wanted"
     (cd "$work/raw" && mkdir -p etc/pve)
     # shellcheck disable=SC2016  # the inner shell expands them
     bounded 30 /dev/null /dev/null xargs -0 -r -a "$work/wanted" \
         sh -c 'cd etc/pve && exec cp --parents --preserve=timestamps -t "$0" -- "$@"' "$work/raw/etc/pve"
-    [ "$code" = 0 ] || note failed etc/pve "some files could not be read: exit $code"
+    [ "$code" = 0 ] || note failed etc/pve "some files in /etc/pve could not be read (exit status $code)"
     keep_raw
 }
 
@@ -233,15 +241,15 @@ keep_raw() {
     rm -rf "$work/raw"
 }
 
-# The files of /etc/pve where pmxcfs does not answer: from a copy of its database, which itself never leaves the node.
+# If pmxcfs does not respond, read /etc/pve from a copy of its database. The database itself never leaves the node.
 from_database() {
     if ! command -v sqlite3 >/dev/null 2>&1; then
-        note failed etc/pve 'sqlite3 is not installed, so config.db could not be asked either'
+        note failed etc/pve 'sqlite3 is not installed, so config.db could not be read'
         return
     fi
     mkdir -p "$work/database" "$work/raw/etc/pve"
     if ! [ -f var/lib/pve-cluster/config.db ]; then
-        note failed etc/pve 'there is no config.db either'
+        note failed etc/pve 'config.db does not exist'
         return
     fi
     for piece in config.db config.db-wal; do
@@ -267,8 +275,8 @@ from_database() {
 
 # --- logs ----------------------------------------------------------------------------------------
 
-# choose FIND-ARGUMENTS...: logs for the archive, newest first, as far as the size limit allows. They are not copied: tar reads
-# them where they are.
+# choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
+# The logs are not copied, because tar reads them in place.
 choose() {
     bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
     sort -rn "$work/found" >"$work/sorted"
@@ -300,7 +308,7 @@ logs() {
     if [ -n "$access" ]; then
         choose var/log/pveproxy var/log -maxdepth 1 \( -name 'access.log*' -o -name 'auth.log*' \) -newermt "@$since"
     else
-        note 'left out' 'var/log/pveproxy/access.log, var/log/auth.log' 'addresses and user names; --access-logs takes them'
+        note 'left out' 'var/log/pveproxy/access.log, var/log/auth.log' 'these logs contain IP addresses and user names (use --access-logs to include them)'
     fi
 }
 
@@ -313,12 +321,12 @@ files() {
         etc/cron.d/pve-zsync etc/vzdump.conf etc/multipath.conf var/lib/pve-zsync/sync_state \
         var/lib/pve-manager/pve-replication-state.json proc/cmdline proc/loadavg proc/mdstat proc/meminfo proc/pressure/* \
         proc/self/mounts proc/net/bonding/* sys/class/watchdog/watchdog*/identity sys/class/watchdog/watchdog*/timeout
-    note 'left out' 'etc/pve/priv, etc/corosync/authkey, *.key, user.cfg' 'secrets'
-    note 'left out' 'var/lib/pve-cluster/config.db' 'holds the secrets of /etc/pve'
+    note 'left out' 'etc/pve/priv, etc/corosync/authkey, *.key, user.cfg' 'these files contain secrets'
+    note 'left out' 'var/lib/pve-cluster/config.db' 'the database contains the secrets of /etc/pve'
 }
 
-# Cluster first: what is most telling is also what is asked before the limit for all of them is reached. Never wdctl: to open
-# the watchdog arms it.
+# The cluster commands are the most important, so they run first, before the total time limit is reached.
+# Do not add wdctl, because opening the watchdog device arms it.
 commands() {
     run pvecm-status 10 pvecm status
     run corosync-quorumtool 10 corosync-quorumtool -siH
@@ -374,22 +382,22 @@ commands() {
     done <"$work/disks"
 }
 
-# --- the whole -----------------------------------------------------------------------------------
+# --- main ----------------------------------------------------------------------------------------
 
 tidy() {
     trap '' HUP INT TERM
-    [ -n "$child" ] && kill "$child" 2>/dev/null && wait "$child" # or it might write once more where all is removed
+    [ -n "$child" ] && kill "$child" 2>/dev/null && wait "$child" # Otherwise it could write to the removed directory.
     [ -n "$part" ] && rm -f "$part"
     [ -n "$work" ] && rm -rf "$work"
 }
 
-# The archive on stdout: what was written here, and the logs where they are, all under the node's name.
+# Write the archive to standard output. It contains the collected files and the logs in a directory named after the node.
 pack() {
     exec timeout -k 5 1800 tar -cz --owner=0 --group=0 --numeric-owner --ignore-failed-read --warning=no-file-changed \
         --transform "s,^\\./,$node/,S" -C "$work/archive" "$node" -C "$root" --no-recursion --null -T "$work/logs"
 }
 
-# packed: the archive to our stdout. tar's 1 is a log that grew while it was read.
+# Run pack and wait for it. tar exits with status 1 if a log grew while it was being read, which is not an error.
 packed() {
     pack &
     child=$!
@@ -414,7 +422,7 @@ options() {
             set -- '' "$option" "$value" "$@"
             ;;
         -o | --output | --since | --limit | --command-limit | --max-size)
-            [ $# -ge 2 ] || fail 2 "$1: a value is missing; see --help"
+            [ $# -ge 2 ] || fail 2 "The option $1 requires a value. See --help."
             case $1 in
             --since) since=$2 ;;
             --limit) total=$2 ;;
@@ -424,14 +432,14 @@ options() {
             esac
             shift
             ;;
-        *) fail 2 "$1: unknown option; see --help" ;;
+        *) fail 2 "Unknown option $1. See --help." ;;
         esac
         shift
     done
-    since=$(date -d "$since" +%s 2>/dev/null) || fail 2 "--since: expected a time such as '2 days ago' or 2026-11-22"
+    since=$(date -d "$since" +%s 2>/dev/null) || fail 2 "The option --since requires a time such as '2 days ago' or 2026-11-22."
     for number in "$total" "$longest" "$most"; do
         case $number in
-        '' | *[!0-9]* | ???????*) fail 2 "--limit, --command-limit, --max-size: expected a whole number" ;;
+        '' | *[!0-9]* | ???????*) fail 2 "The options --limit, --command-limit and --max-size require an integer from 0 to 999999." ;;
         esac
     done
 }
@@ -441,7 +449,7 @@ main() {
     options "$@"
     root=${PVEFORENSICS_ROOT:-/}
     [ "$root" = / ] && PATH=$PATH:/usr/sbin:/usr/bin:/sbin:/bin
-    [ "$root" != / ] || [ "$(id -u)" = 0 ] || say 'not root: much cannot be read'
+    [ "$root" != / ] || [ "$(id -u)" = 0 ] || say 'Warning: The script is not running as root, so many files cannot be read.'
     node=$(uname -n)
     node=$(printf %s "${node%%.*}" | tr -cd 'A-Za-z0-9-')
     [ -n "$node" ] || node=node
@@ -450,27 +458,27 @@ main() {
     - | /*) ;;
     *) output=$PWD/$output ;;
     esac
-    [ "$output" = - ] || [ ! -d "$output" ] || fail 2 "$output: is a folder; give the name of a file"
-    [ "$output" = - ] || [ ! -s "$output" ] || fail 2 "$output: is there already and may be evidence; give a new name"
+    [ "$output" = - ] || [ ! -d "$output" ] || fail 2 "$output is a directory. Specify a file name."
+    [ "$output" = - ] || [ ! -s "$output" ] || fail 2 "$output already exists and may be evidence. Choose a different file name."
     most=$((most * 1024))
     trap tidy EXIT
     trap 'exit 130' HUP INT TERM
-    work=$(mktemp -d "${TMPDIR:-/tmp}/pveforensics.XXXXXX") || fail 1 'no temporary folder can be made'
+    work=$(mktemp -d "${TMPDIR:-/tmp}/pveforensics.XXXXXX") || fail 1 'Cannot create a temporary directory.'
     deadline=$(($(now) + total))
     if [ "$output" != - ]; then
-        part=$(mktemp "${output%/*}/.pveforensics.XXXXXX") || fail 1 "$output: cannot be written there"
+        part=$(mktemp "${output%/*}/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
         free=$(df -Pk "$part" 2>/dev/null | awk 'NR == 2 { print $4 }')
         [ -n "$free" ] && [ $((free / 2)) -lt "$most" ] && most=$((free / 2))
     fi
     base=$work/archive/$node
     readonly work root node base output since access most total longest
     mkdir -p "$base/collect" "$base/commands"
-    cd "$root" || fail 1 "$root: cannot be entered"
+    cd "$root" || fail 1 "Cannot change to the directory $root."
     {
         printf '# pveforensics collect @VERSION@ on %s\n# began %s\n' "$node" "$(stamp)"
         printf 'outcome\twhat\twhy\n'
     } >"$base/collect/manifest.tsv"
-    say "reading $node; commands take at most $total s"
+    say "Collecting evidence from $node. The commands take up to $total seconds."
     files
     etc_pve
     commands
@@ -478,14 +486,14 @@ main() {
     logs
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
     if [ "$output" = - ]; then
-        packed || fail 1 'the archive could not be written'
+        packed || fail 1 'Cannot write the archive.'
     else
-        packed >"$part" || fail 1 "$output: could not be written"
-        mv -f "$part" "$output" || fail 1 "$output: could not be written"
+        packed >"$part" || fail 1 "Cannot write $output."
+        mv -f "$part" "$output" || fail 1 "Cannot write $output."
         part=''
-        say "$output, sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
+        say "Created $output with sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
     fi
-    say "not obtained: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"); the archive's collect/manifest.tsv tells what and why"
+    say "Items that could not be collected: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"). See collect/manifest.tsv in the archive for details."
 }
 
 main "$@"

@@ -91,13 +91,13 @@ def _summary(inventory: Inventory) -> list[str]:
         count_words(len(inventory.sources), "file"),
         count_words(sum(source.lines for source in inventory.sources), "line"),
     )
-    logs = f"logs of {sum(node.has_log for node in nodes)} of {count_words(len(nodes), 'node')}"
+    logs = f"logs from {sum(node.has_log for node in nodes)} of {count_words(len(nodes), 'node')}"
     text = wrap_lines(
         f"{join_names([bundle.name for bundle in inventory.bundles])}: {files} read, {lines}, {logs}", WIDTH
     )
     if spans:
         text += wrap_lines(
-            f"{stamp_words(min(spans).us)} to {stamp_words(max(spans).us)} UTC, each node by its own clock", WIDTH
+            f"{stamp_words(min(spans).us)} to {stamp_words(max(spans).us)} UTC (clock offsets not corrected)", WIDTH
         )
     wide = min(24, max((len(as_one_line(node.name)) for node in nodes), default=0))
     for node in nodes:
@@ -108,23 +108,23 @@ def _summary(inventory: Inventory) -> list[str]:
         text += [" " * (wide + 4) + line for line in state]
     homeless = sum(source.node not in {node.name for node in nodes} for source in inventory.sources)
     return (
-        [*text, *_wrapped(f"{count_words(homeless, 'file')} that nothing ties to a node", hanging="")]
+        [*text, *_wrapped(f"{count_words(homeless, 'file')} could not be assigned to a node", hanging="")]
         if homeless
         else text
     )
 
 
 def _state(node: NodeInventory) -> str:
-    stranger = "" if node.member is not False else "; not named by corosync.conf"
+    stranger = "" if node.member is not False else "; not listed in corosync.conf"
     if not node.files:
-        return f"nothing of it is in the bundle{stranger}"
+        return f"no files in the bundle{stranger}"
     if not node.coverage:
-        return f"{'no log' if not node.has_log else 'no log with a time'}, {count_words(node.files, 'file')}{stranger}"
+        return f"{'no log' if not node.has_log else 'no dated log'}, {count_words(node.files, 'file')}{stranger}"
     clock = node.clock
-    zone = f"{clock.timezone} ({clock.timezone_basis})" if clock.timezone else "zone unknown, read as UTC"
+    zone = f"{clock.timezone} ({clock.timezone_basis})" if clock.timezone else "time zone unknown, UTC assumed"
     gaps = f", {count_words(len(node.gaps), 'gap')}" if node.gaps else ""
     shown = node.whole or node.coverage
-    partial = "" if node.whole else ", no log of all programs"
+    partial = "" if node.whole else ", no complete system log"
     return f"{_minute(shown[0][0])} to {_minute(shown[-1][1])} UTC{gaps}{partial}; {zone}{stranger}"
 
 
@@ -141,25 +141,25 @@ def _of_node(node: NodeInventory) -> list[str]:
     for gap in node.gaps[:MOST_GAPS]:
         length = duration_words(gap.end.seconds_since(gap.start))
         span = f"{stamp_words(gap.start.us)} to {stamp_words(gap.end.us)}"
-        lines.append(_alert(f"  gap {span}: {length}{', a boot follows' * gap.boot}"))
+        lines.append(_alert(f"  gap {span}: {length}{', then a boot' * gap.boot}"))
     if len(node.gaps) > MOST_GAPS:
         lines.append(f"  ... and {count_words(len(node.gaps) - MOST_GAPS, 'more gap')}")
     if node.boots:
-        more = f" and {len(node.boots) - 3} before" if len(node.boots) > 3 else ""
+        more = f" and {len(node.boots) - 3} earlier" if len(node.boots) > 3 else ""
         lines += _wrapped(f"boots: {', '.join(stamp_words(boot.us) for boot in node.boots[-3:])}{more}")
     others = [
         f"{each.kind}{f' x{each.files}' if each.files > 1 else ''}" for each in node.holdings if each.first is None
     ]
-    return [*lines, *_wrapped(f"state and settings: {', '.join(others)}")] if others else lines
+    return [*lines, *_wrapped(f"status and configuration: {', '.join(others)}")] if others else lines
 
 
 def _collect(inventory: Inventory) -> list[str]:
     """What is asked for, the same for several nodes in one; at the end the command that gets all of it."""
     if not inventory.asked:
-        return [_bold("Nothing that is wanted is missing.")]
+        return [_bold("The bundle contains all recommended evidence.")]
     present = [node.name for node in inventory.nodes if node.files]
     lines = []
-    for decisive, heading in ((True, "Collect next time: what a verdict rests on"), (False, "Also of use")):
+    for decisive, heading in ((True, "Missing evidence (essential)"), (False, "Missing evidence (optional)")):
         wants = {each.id: each for each in inventory.asked if each.decisive is decisive}
         lines += [_bold(heading)] if wants else []
         for want in wants.values():
@@ -167,11 +167,11 @@ def _collect(inventory: Inventory) -> list[str]:
             nodes = [each.node for each in group if each.node]
             names = "every node" if len(nodes) > 1 and set(nodes) == set(present) else join_names(nodes, 6)
             where = f"{names}: " if nodes else ""
-            lines += _wrapped(f"{where}{want.what}. {want.question}{f' ({want.why})' if decisive else ''}")
+            lines += _wrapped(f"{where}{want.question} Collect {want.what}.{f' {want.why}' if decisive else ''}")
             lines += [line for command in dict.fromkeys(each.command for each in group) for line in _command(command)]
     if any(each.id != ALL_OF_A_NODE.id for each in inventory.asked):
         everything = collect_command(present[0] if len(present) == 1 else "NODE")
-        lines += [_bold("All of this from a node at once, read-only and without secrets"), *_command(everything)]
+        lines += [_bold("To collect all of this from a node in one read-only step, run:"), *_command(everything)]
     return lines
 
 

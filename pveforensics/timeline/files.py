@@ -26,7 +26,7 @@ def writer_for(path: str) -> Callable[[BinaryIO, pa.Schema, Batches], None]:
     """What writes a file of this name. Raises UsageError for a suffix that means none of the formats."""
     suffix = PurePath(path).suffix.lower()
     if suffix not in WRITERS:
-        raise UsageError(f"{path}: expected a name that ends in {', '.join(list(WRITERS)[:-1])} or {list(WRITERS)[-1]}")
+        raise UsageError(f"{path}: The file name must end in {', '.join(list(WRITERS)[:-1])} or {list(WRITERS)[-1]}.")
     return WRITERS[suffix]
 
 

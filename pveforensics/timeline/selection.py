@@ -84,7 +84,7 @@ def make_selection(
     for node in request.nodes:
         if node.lower() not in names:
             raise UsageError(
-                f"--node {node}: no such node here; expected one of {', '.join(known) or 'none: no node is known'}"
+                f"--node {node}: The bundle has no node with this name. Known nodes: {', '.join(known) or 'none'}."
             )
     try:
         pc.match_substring_regex(pa.array([""]), request.grep)

@@ -199,8 +199,8 @@ class BatchSpool:
             self._failed = error
         if self._failed is not None:
             raise UsageError(
-                f"{self._folder}: no room for the lines while they are put in order: {self._failed.strerror or self._failed}; "
-                "set TMPDIR to a folder with as much free space as the logs have text"
+                f"Cannot write the temporary file for sorting to {self._folder}: {self._failed.strerror or self._failed}. "
+                "Set TMPDIR to a directory with enough free space for the uncompressed logs."
             )
 
     def _source(self, file: IO[bytes]) -> pa.Buffer | pa.PythonFile:

@@ -403,7 +403,7 @@ def test_inventory_prints_what_is_there_and_writes_only_its_document(tmp_path, s
     done = run("inventory", scenarios / "missing-node" / "bundle", "--json", "held.json", "--now", NOW, cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     assert [file.name for file in tmp_path.iterdir()] == ["held.json"]
-    assert "nothing of it is in the bundle" in done.stdout
+    assert "no files in the bundle" in done.stdout
     assert "pveforensics collect | ssh root@" in done.stdout
     assert "\x1b" not in done.stdout
     assert max(map(len, done.stdout.splitlines())) <= 80

@@ -67,11 +67,11 @@ def test_analyze_writes_its_events_as_a_table(tmp_path, bundle):
 @pytest.mark.parametrize(
     ("arguments", "word"),
     [
-        (["-o", "x.xlsx"], "expected a name that ends in .parquet"),
+        (["-o", "x.xlsx"], "must end in .parquet"),
         (["-o", "no/such/x.csv"], "does not exist"),
         (["--grep", "("], "--grep ("),
         (["--since", "some day"], "--since some day"),
-        (["--node", "delta"], "no such node here; expected one of alpha, beta, gamma"),
+        (["--node", "delta"], "Known nodes: alpha, beta, gamma"),
         (["--timezone", "Nowhere"], "--timezone Nowhere"),
     ],
 )

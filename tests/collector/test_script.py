@@ -46,9 +46,9 @@ def test_a_sick_node_gives_a_bundle_that_tells_what_failed(sick):
     told = manifest(files)
     assert told["commands/pvecm-status.txt"][0] == "ok"
     assert told["commands/pvecm-nodes.txt"][0] == "limit"
-    assert told["commands/pvecm-nodes.txt"][1].startswith("pvecm nodes: stopped at its limit after ")
+    assert told["commands/pvecm-nodes.txt"][1].startswith("pvecm nodes: timed out after ")
     assert told["commands/pvesr-status.txt"][0] == "limit"
-    assert told["commands/pvesm-status.txt"] == ("failed", "pvesm status: exit 255")
+    assert told["commands/pvesm-status.txt"] == ("failed", "pvesm status: failed with exit status 255")
     assert told["commands/last.txt"] == ("absent", "last is not installed")
     first, second, *output, last = files["alpha/commands/pvecm-status.txt"].decode().splitlines()
     assert first == "### [alpha] pvecm status ###"
@@ -153,7 +153,7 @@ def test_a_command_that_not_even_a_kill_ends_is_left_behind(make_node, tmp_path)
     files = members(node.bundle("alpha.tgz"))
     outcome, why = manifest(files)["commands/pvecm-status.txt"]
     assert outcome == "hangs"
-    assert "left behind" in why
+    assert "left running" in why
     assert manifest(files)["commands/pvecm-nodes.txt"][0] == "ok"
     os.kill(int((tmp_path / "hung").read_text()), signal.SIGKILL)  # it still ran, and nobody waited for it
 

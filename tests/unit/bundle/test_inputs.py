@@ -180,7 +180,7 @@ def test_a_member_read_too_late_says_so(tmp_path):
     (tmp_path / "b.tar").write_bytes(tar_of(TREE))
     with open_bundles([str(tmp_path / "b.tar")]) as bundle:
         members = list(bundle.members())
-        with pytest.raises(ValueError, match="next member"):
+        with pytest.raises(ValueError, match="after the next one"):
             members[0].read(10)
 
 

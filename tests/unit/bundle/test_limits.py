@@ -13,7 +13,7 @@ def test_members(tmp_path):
     for data in (tar_of(tree), zip_of(tree)):
         taken = take_bytes(tmp_path, data, limits=Limits(members=5))
         assert len(taken.files) == 5
-        assert taken.reason("bundle.bin") == "limit: more than 5 members; the rest was not read"
+        assert taken.reason("bundle.bin") == "limit: the bundle has more than 5 files, so the rest was not read"
         assert taken.damage == ["bundle.bin"]
     taken = take(write_tree(tmp_path / "folder", tree), limits=Limits(members=5))
     assert len(taken.files) == 5
@@ -23,7 +23,7 @@ def test_members(tmp_path):
 def test_bytes_of_a_member(tmp_path):
     taken = take_bytes(tmp_path, tar_of({"a": b"a" * 5000, "b": b"b\n"}), limits=Limits(member=1000))
     assert taken.files == {"a": b"a" * 1000, "b": b"b\n"}
-    assert taken.reason("a") == "limit: larger than 1000 bytes; the rest was not read"
+    assert taken.reason("a") == "limit: the file is larger than 1000 bytes, so the rest was not read"
     assert take_bytes(tmp_path, b"a" * 1000, limits=Limits(member=1000)).not_read == ()
 
 
@@ -40,7 +40,7 @@ def test_ratio(tmp_path):
     zeros = lzma.compress(bytes(30 * MIB))
     taken = take_bytes(tmp_path, tar_of({"lastlog.xz": zeros, "b": b"b\n"}), limits=Limits(ratio_from=MIB))
     assert MIB <= len(taken.files["lastlog.xz"]) < 30 * MIB
-    assert "2,000-fold" in taken.reason("lastlog.xz")
+    assert "2,000:1" in taken.reason("lastlog.xz")
     assert taken.files["b"] == b"b\n"
     assert take_bytes(tmp_path, zeros, "lastlog.xz").not_read == ()
 
@@ -48,7 +48,7 @@ def test_ratio(tmp_path):
 def test_ratio_counts_through_all_compressions(tmp_path):
     bomb = gzip.compress(gzip.compress(bytes(30 * MIB)))
     taken = take_bytes(tmp_path, bomb, "bomb.gz", limits=Limits(ratio_from=MIB))
-    assert "2,000-fold" in taken.reason("bomb.gz")
+    assert "2,000:1" in taken.reason("bomb.gz")
 
 
 def test_depth(tmp_path):
@@ -59,7 +59,7 @@ def test_depth(tmp_path):
     assert "a.tar/a.tar/a.tar/a.tar/beside" in taken.files
     assert len(taken.files) == 5
     assert taken.damage == ["a.tar/a.tar/a.tar/a.tar/a.tar"]
-    assert "5 archives deep" in taken.not_read[0].reason
+    assert "5 levels deep" in taken.not_read[0].reason
 
 
 def test_compressions_around_one_another(tmp_path):
@@ -69,7 +69,7 @@ def test_compressions_around_one_another(tmp_path):
     assert take_bytes(tmp_path, data, "x.gz").files == {"x.gz": LOG}
     taken = take_bytes(tmp_path, gzip.compress(data), "x.gz")
     assert taken.files == {}
-    assert "compressed more than 5 times" in taken.reason("x.gz")
+    assert "more than 5 layers of compression" in taken.reason("x.gz")
 
 
 def test_the_list_of_what_was_not_read_is_bounded(tmp_path):

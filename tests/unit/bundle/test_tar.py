@@ -242,7 +242,7 @@ def test_sparse_members_are_expanded(tmp_path):
     [
         ([(600, 3), (512, 2)], 2048, "damaged"),
         ([(0, 5)], 3, "damaged"),
-        ([(0, 5)], 1 << 32, "2,000-fold"),
+        ([(0, 5)], 1 << 32, "2,000:1"),
     ],
 )
 def test_sparse_maps_that_lie(tmp_path, extents, size, reason):

@@ -86,7 +86,7 @@ def test_deflate64_says_what_to_do(tmp_path):
     taken = take_bytes(tmp_path, bytes(data))
     if taken.not_read:
         assert "method 9 " in taken.reason("big.log")
-        assert "pack it again" in taken.reason("big.log")
+        assert "provide the files as a tar archive" in taken.reason("big.log")
 
 
 def test_overlapping_members_are_read_once(tmp_path):

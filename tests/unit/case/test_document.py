@@ -229,7 +229,7 @@ def test_many_events_are_bounded_and_cited_ones_stay():
 def test_a_foreign_or_broken_document_is_a_usage_error_of_one_line(data):
     with pytest.raises(UsageError) as raised:
         document.load_document(data, "case.json")
-    assert str(raised.value).startswith("case.json: ")
+    assert str(raised.value).startswith("case.json ")
     assert "\n" not in str(raised.value)
 
 
@@ -239,7 +239,7 @@ def test_a_text_in_place_of_a_time_is_refused_with_its_place(text):
     whole["nodes"][0]["boots"][0]["next_start"] = text
     with pytest.raises(UsageError) as raised:
         document.load_document(document.document_json(whole), "case.json")
-    assert str(raised.value) == "case.json: is damaged: Expected a time - at `$.nodes[0].boots[0].next_start`"
+    assert str(raised.value) == "case.json is damaged: Expected a time - at `$.nodes[0].boots[0].next_start`"
 
 
 def test_a_packed_document_is_read_and_a_damaged_one_is_a_usage_error():
@@ -247,7 +247,7 @@ def test_a_packed_document_is_read_and_a_damaged_one_is_a_usage_error():
     packed = gzip.compress(data)
     assert document.load_document(packed) == document.load_document(data)
     for broken in (packed[:-100], packed[:40] + b"????" + packed[44:], packed[:5]):
-        with pytest.raises(UsageError, match=r"^case\.json\.gz: is damaged"):
+        with pytest.raises(UsageError, match=r"^case\.json\.gz is damaged"):
             document.load_document(broken, "case.json.gz")
 
 

@@ -91,22 +91,22 @@ def test_nodes_that_are_there_half_there_and_missing(take):
     everything = next(each for each in found.asked if each.node == "gamma")
     assert everything.command == "pveforensics collect | ssh root@gamma sh -s -- -o - > gamma.tgz"
     text = inventory_text(found)
-    assert "logs of 1 of 3 nodes" in text
-    assert re.search(r"gamma +nothing of it is in the bundle", text)
+    assert "logs from 1 of 3 nodes" in text
+    assert re.search(r"gamma +no files in the bundle", text)
     assert re.search(r"beta +no log, 1 file", text)
 
 
 def test_a_central_log_is_of_every_node_that_it_holds(take):
     found = take({"central.log": log("alpha", *QUIET) + log("beta", *QUIET) + log("beta", *BOOT)})
     assert [(node.name, node.has_log, node.files) for node in found.nodes] == [("alpha", True, 1), ("beta", True, 1)]
-    assert "nothing of it" not in inventory_text(found)
+    assert "no files in" not in inventory_text(found)
 
 
 def test_files_that_name_no_node_are_no_node(take):
     logs = {f"{node}/var/log/syslog": log(node, *QUIET) for node in ("alpha", "beta")}
     found = take({**logs, "replication.cfg": "local: 100-0\n\ttarget beta\n"})
     assert [(node.name, node.member) for node in found.nodes] == [("alpha", None), ("beta", None)]
-    assert "1 file that nothing ties to a node" in inventory_text(found)
+    assert "1 file could not be assigned to a node" in inventory_text(found)
     assert wanted.collect_command("unknown") == wanted.collect_command("NODE")
 
 
@@ -121,7 +121,7 @@ def test_a_log_that_shows_the_boot_before_is_asked_for_none(take):
     assert ("boot-before", "alpha") not in asked(found)
     (gap,) = found.nodes[0].gaps
     assert (gap.start.iso(), gap.end.iso(), gap.boot) == ("2026-03-15T06:05:00.000Z", "2026-03-15T08:30:00.000Z", True)
-    assert "gap 2026-03-15 06:05:00 to 2026-03-15 08:30:00: 2 h 25 min, a boot follows" in inventory_text(found)
+    assert "gap 2026-03-15 06:05:00 to 2026-03-15 08:30:00: 2 h 25 min, then a boot" in inventory_text(found)
 
 
 def test_a_log_that_begins_in_the_middle_of_a_boot_is_asked_for_none(take):

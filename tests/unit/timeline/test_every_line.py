@@ -401,6 +401,6 @@ def test_a_full_disk_is_told_in_one_line(tmp_path):
     folder = bundle(tmp_path, {"alpha/var/log/syslog": text_of(3)})
     with (
         mock.patch.object(sink.pa, "PythonFile", side_effect=OSError(28, "No space left on device")),
-        pytest.raises(UsageError, match="no room for the lines"),
+        pytest.raises(UsageError, match="Cannot write the temporary file"),
     ):
         every_line(folder)

@@ -205,7 +205,7 @@ def test_a_window_that_begins_within_a_storm_holds_it():
 
 
 def test_a_suffix_that_means_nothing_is_told():
-    with pytest.raises(UsageError, match=r"expected a name that ends in \.parquet, \.csv or \.jsonl"):
+    with pytest.raises(UsageError, match=r"must end in \.parquet, \.csv or \.jsonl"):
         writer_for("x.xlsx")
 
 
