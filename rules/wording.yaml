@@ -6,11 +6,11 @@
 - {word: '(?-i:Start|Write|Pull|Restart|Change) (no|nothing)', write: 'Do not ...'}
 - {word: 'mind(?=:)', write: Caution}
 - {word: 'surely|surer', write: 'confirmed or likely'}
-- {word: '(?<!SD )(?<!graphics )(?<!management )cards?', write: 'NIC, HBA or controller'}
+- {word: '(?<!SD )(?<!expansion )(?<!graphics )(?<!management )cards?', write: 'NIC, HBA or controller'}
 - {word: 'trouble', write: 'errors, failure or degraded'}
 - {word: '(do|does|did) not answer|no longer answers?|stopped answering', write: 'respond, time out or unresponsive'}
 - {word: 'the others', write: 'the other nodes, or their names'}
-- {word: 'tells?|told|untold', write: 'show, report, indicate or determine'}
+- {word: '(tells?|told)(?!( \w+){0,3} apart)|untold', write: 'show, report, indicate or determine'}
 - {word: '(no|enough|more|make|of) room', write: free space}
 - {word: '(ran|runs?) full', write: fill up}
 - {word: '(go|goes|went) on', write: 'resume or continue'}

@@ -3,12 +3,17 @@
 import pytest
 
 from pveforensics.authoring.wording_lint import lint_wording
+from pveforensics.resources import rules_folder
 
 
 def warnings_of(pack, kind, text):
     (pack / kind).mkdir()
     (pack / kind / "entry.yaml").write_text(text)
     return [(each.line, each.message) for each in lint_wording([pack])]
+
+
+def test_the_shipped_pack_has_no_warning():
+    assert list(map(str, lint_wording([rules_folder()]))) == []
 
 
 def test_a_warning_has_the_line_the_key_and_the_replacement(tmp_path):
@@ -39,6 +44,7 @@ def test_all_prose_is_checked(tmp_path, kind, text):
     "text",
     [
         "title: We recommend an amendment",
+        "title: List the expansion cards to tell them apart",
         "title: The `card` of {x.fields.card} in /dev/dri/card",
         'title: The log reports "in trouble"',
         "look: [{command: echo by hand}]",
