@@ -808,9 +808,9 @@ class AtEnd(Struct, frozen=True):
 class ImpactRow(Struct, frozen=True):
     """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration.
 
-    `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers), `earliest` or `latest`.
-    `restart` is `not_logged` if no later
-    line shows a start, and `recovered_to` is the node to which HA recovered such a guest.
+    `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers), `earliest` or `latest`. `restart` is
+    `not_logged` if no later line shows a start, `unknown` if the log that would is missing, and `doubled` if a second
+    instance was started. `recovered_to` is the node to which HA recovered a guest without a logged start.
     """
 
     guest: str

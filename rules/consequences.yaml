@@ -18,6 +18,7 @@
   effect_rules: [quorum-forced, both-halves]
   shared: same
   within: 1m
+  only_related: true
   because: quorum was forced on a node that had lost it
 
 - causes: quorum_loss
@@ -52,6 +53,7 @@
   shared: any
   within: 1m
   while_it_lasts: true
+  only_related: true
   because: a network failure can separate the cluster into partitions
 
 - causes: network_failure
@@ -268,6 +270,15 @@
   shared: same
   within: 3m
   because: without quorum, the LRM cannot renew its lock, and the watchdog expires after 60 s
+
+- causes: [quorum_loss, node_lost]
+  effects: ha_failure
+  cause_rules: [lost-quorum, vanished]
+  effect_rules: recovered-without-majority
+  shared: any
+  within: 10m
+  only_related: true
+  because: HA recovers the guests of nodes that it cannot reach
 
 - causes: quorum_loss
   effects: [fencing, ha_failure, ha_replication_mismatch]
@@ -586,7 +597,8 @@
 - causes: [fencing, unclean_boot, node_lost]
   effects: ha_failure
   except_rules:
-    [migration-fails, moved-back, stop-fails, stuck-in-queue, stuck-in-freeze, watchdog-not-fed, rounds-fail]
+    [migration-fails, moved-back, stop-fails, stuck-in-queue, stuck-in-freeze, watchdog-not-fed, rounds-fail,
+     recovered-without-majority]
   shared: any
   within: 10m
   because: HA tries to fence a node that it has lost and to recover its guests
@@ -750,7 +762,7 @@
 
 - causes: quorum_loss
   effects: ha_failure
-  effect_rules: recovered-without
+  effect_rules: recovered-without-fence
   except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: other
   because: HA assumes that the watchdog has reset a node without quorum, and then recovers its guests

@@ -123,14 +123,14 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to, seen_by: any}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to unseen_on, seen_by: any}
     running: {fields: node basis, seen_by: any}
     listed: {fields: node status, seen_by: any}
     error: {fields: node source, seen_by: any}
     unplaced: {fields: node source, seen_by: any}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
-    doubled: {fields: guest vmid other by, seen_by: any}
+    doubled: {fields: guest vmid other by kept surplus rejoined forced basis, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node, seen_by: any}
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}

@@ -9,6 +9,7 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
 from pveforensics.model import GuestImpact, GuestState, ImpactRow, Interval
 from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import list_nodes
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
 _DETECTION_S = 15.0
@@ -49,6 +50,8 @@ def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestIm
     first = downs[0] if has_gaps else downs[-1]
     row = _with_bound(_with_start(index, view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
     has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in view.findings)
+    if row.restart == "unknown":
+        return replace(row, text=_describe_unseen_restart(downs[-1]))
     return replace(row, text=_describe(row, hits, first, has_node_ended=has_node_ended))
 
 
@@ -64,6 +67,8 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
         return row
     if state is GuestState.DOWN and down.end is None:
         return replace(row, ongoing=True)
+    if down.fields.get("unseen_on"):
+        return replace(row, restart="unknown")
     return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
 
 
@@ -133,6 +138,11 @@ def _describe(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, *, h
         effect = "Down"
     caveat = " (its state before the outage is unknown)" if first.fields.get("presumed") == "yes" else ""
     return effect + _describe_restart(row, hits[-1].node_after) + caveat
+
+
+def _describe_unseen_restart(down: Interval) -> str:
+    node, unseen = down.fields["node_before"], list_nodes(down.fields["unseen_on"].split())
+    return f"Stopped on {node}. Whether HA started it elsewhere is unknown without logs from {unseen}"
 
 
 def _describe_restart(row: ImpactRow, node: str) -> str:

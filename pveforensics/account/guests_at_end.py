@@ -100,6 +100,8 @@ def _state_after_going_down(guest: str, down: Interval, nodes: Mapping[str, Node
     is_watched = node.state in _RUNNING_NODES
     if down.fields.get("planned") == "yes":
         state = GuestState.STOPPED if is_watched or node.state is NodeState.SHUT_DOWN else GuestState.UNKNOWN
+    elif down.fields.get("unseen_on"):
+        state = GuestState.UNKNOWN
     elif down.fields.get("state") == "error" or node.is_unavailable:
         state = GuestState.DOWN
     elif down.fields.get("state") == "ended" and down.fields.get("planned") == "no" and is_watched:

@@ -34,12 +34,25 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
     rows = []
     for guest in sort_names([*downs, *naming]):
-        if guest in downs:
+        if twice := _second_instances(index, guest, naming.get(guest, ())):
+            row = replace(_row_of_findings(index, view, guest, twice), restart="doubled")
+        elif guest in downs:
             row = row_of_downtime(index, view, downs[guest])
         else:
             row = _row_of_named_guest(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
     return [_with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
+
+
+def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[Finding]:
+    """Return the findings by which a guest ran on both sides of a forced split, which is worse than any downtime."""
+    return [
+        finding
+        for finding in findings
+        for node in finding.nodes
+        for each in index.intervals(f"guest:{guest}@{node}", "doubled")
+        if each.fields["by"] == "forced" and each.start == finding.start
+    ]
 
 
 def _row_of_named_guest(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
@@ -159,6 +172,7 @@ def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[st
 
 
 _SENTENCES = {
+    "doubled": ("{guests} ran on two nodes at once.", "{guests} ran on two nodes at once."),
     "old_data": (
         "{guests} was restarted with data that was {age} old.",
         "{guests} were restarted with data that was {age} old.",
@@ -166,6 +180,7 @@ _SENTENCES = {
     "still_down": ("{guests} is still down.", "{guests} are still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
     "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
+    "unseen": ("It is unknown whether HA restarted {guests}.", "It is unknown whether HA restarted {guests}."),
     "recovered": (
         "HA recovered {guests} to {nodes}; its start is not in the logs.",
         "HA recovered {guests} to {nodes}; their starts are not in the logs.",
@@ -178,14 +193,14 @@ _SENTENCES = {
 
 def _outcome(row: ImpactRow) -> str:
     if row.effect != "down":
-        return row.effect
+        return "doubled" if row.restart == "doubled" else row.effect
     if row.end is not None:
         return "old_data" if row.data_age_s else "was_down"
     if row.ongoing:
         return "still_down"
     if row.recovered_to:
         return "recovered"
-    return "no_restart" if row.restart == "not_logged" else "was_down"
+    return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")
 
 
 def _joint_duration(rows: Sequence[ImpactRow]) -> str:

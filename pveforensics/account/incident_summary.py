@@ -52,7 +52,7 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
 def summarize_impact(rows: Sequence[ImpactRow]) -> str:
     """Return the impact in a few sentences. Without a row it is unknown, because silence does not prove no impact."""
     sentences = describe_impact(rows)
-    if named := [row.guest for row in rows if row.effect == "unknown"]:
+    if named := [row.guest for row in rows if row.effect == "unknown" and row.restart != "doubled"]:
         sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
     return " ".join(sentences) or "The effect of this incident on guests is unknown."
 

@@ -17,7 +17,7 @@ from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Ending, Finding, join_names
-from pveforensics.rulepack.clauses import MergeRule, Rule, StateClause
+from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import sort_names
 
@@ -147,7 +147,11 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     headline = {name: wording.fill(text) for name, text in asdict(rule.headline).items() if isinstance(text, str)}
     headline["reason_elsewhere"] = with_names.fill(rule.headline.reason)
     # The problem was a state, and the logs show its end.
-    over = isinstance(rule.find[0].clause, StateClause) and finding.end is not None and finding.end != finding.start
+    first = rule.find[0].clause
+    is_state = all(
+        isinstance(each, StateClause) for each in (first.parts if isinstance(first, AnyClause) else (first,))
+    )
+    over = is_state and finding.end is not None and finding.end != finding.start
     over = over and finding.ending is not Ending.LAPSED
     written = replace(
         finding,

@@ -10,6 +10,7 @@ from pveforensics.history.evidence import distinct_lines, evidence_of_row
 from pveforensics.history.rings import orderly_leaves
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.forced_splits import unproven_fence
 from pveforensics.history.trackers.ha_daemons import DaemonStates, events_and_boot_ends
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
@@ -127,8 +128,14 @@ def _node_of(view: TimelineIndex, event: Event) -> str:
     return view.resolve(event.fields.get("node") or event.fields.get("from", ""))
 
 
+def _is_valid_claim(view: TimelineIndex, claim: _LostNode) -> bool:
+    """Return whether a claim came to a fence, and not to one across a forced split, which proves nothing."""
+    at = claim.acknowledged or claim.fence
+    return at is not None and unproven_fence(view, claim.events[-1].node, claim.node, at) is None
+
+
 def _claim_interval(view: TimelineIndex, claim: _LostNode) -> Iterator[Interval]:
-    if claim.fence is None and claim.acknowledged is None:
+    if not _is_valid_claim(view, claim):
         return
     seconds = (
         claim.acknowledged.seconds_since(claim.unknown)

@@ -10,6 +10,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.forced_splits import unproven_fence
 from pveforensics.model import Boot, Event, Evidence, Interval
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import SECOND, Instant
@@ -193,7 +194,12 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     taken = [interval for found in by_guest.values() for interval in _taken_from_the_living(view, found)]
     known = {interval.subject for interval in taken}
     return (
-        *taken,
+        # Across a forced split, the watchdog had no reason to reset the node. Those guests have their own tracker.
+        *(
+            each
+            for each in taken
+            if not (each.start and unproven_fence(view, each.node, each.fields["other"], each.start))
+        ),
         *(
             interval
             for found in by_guest.values()
@@ -253,7 +259,7 @@ def _taken_from_the_living(view: TimelineIndex, changes: list[GuestWord]) -> Ite
     for taken in changes:
         if taken.what != "recovered" or taken.was == taken.node:
             continue
-        start = _start_after_recovery(changes, taken)
+        start = start_after_recovery(changes, taken)
         there = [word for word in changes if word.node == taken.was]
         ends = (word for word in there if word.what in _PROCESS_ENDED and word.at.us >= taken.at.us - RECOVERY_US)
         end = next(ends, None)
@@ -264,7 +270,8 @@ def _taken_from_the_living(view: TimelineIndex, changes: list[GuestWord]) -> Ite
             yield _doubled_by_recovery(taken, start, end, boot)
 
 
-def _start_after_recovery(changes: list[GuestWord], taken: GuestWord) -> GuestWord | None:
+def start_after_recovery(changes: list[GuestWord], taken: GuestWord) -> GuestWord | None:
+    """Return the start of a guest on the node to which HA recovered it."""
     after = (word for word in changes if taken.at.us <= word.at.us <= taken.at.us + RECOVERY_US)
     return next((word for word in after if word.node == taken.node and word.what == "started"), None)
 

@@ -9,7 +9,10 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.by_node import remembered
+from pveforensics.history.rings import ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.forced_splits import unproven_fence
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
@@ -17,6 +20,7 @@ from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
+from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
 from pveforensics.model import Boot, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant
 
@@ -30,6 +34,8 @@ _WATCHDOG_S = 60
 """An isolated node keeps running its guests for this long after it lost quorum."""
 _RESET_AFTER_FENCE_STATE_S = 10
 """The CRM sets `fence` 60 s after its last round with the node, which may be one round before the loss."""
+_LOCK_HOLDS_US = 120 * SECOND
+"""The lock of a lost node expires after this time, and its watchdog before that."""
 _END_BASES = {"started": "start_logged", "seen": "seen_running"}
 _MOST_LINES = 4
 _UNPLANNED_STATES = ("error", "killed", "crashed")
@@ -156,6 +162,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     deaths, configured = find_node_deaths(view), configured_guests(view)
     ends = [death for death in deaths if death.sure]
     changes = sorted((*guest_kills(view), *guest_changes(view), *guest_sightings(view)), key=lambda word: word.at.us)
+    changes = without_second_copies(view, changes)
     missed = _nodes_missed_by_crm(view)
     guests = {name: _TrackedGuest(name, deaths, missed) for name in (*(word.guest for word in changes), *configured)}
     _read_in_order(guests, changes, ends)
@@ -164,8 +171,10 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         if name in configured:
             _left_behind(guest, configured[name])
         guest.end_is_unknown()
-    found = tuple(_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
+    downs = (_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
+    found = tuple(_with_missing_logs(view, down) for down in downs)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
+    starts += [start for name, start in remaining_starts(view, changes).items() if not guests[name].found]
     return (
         *found,
         *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
@@ -245,6 +254,25 @@ def _planned_with_node(view: TimelineIndex, down: Interval) -> Interval:
     return replace(down, fields={**down.fields, "planned": "yes"})
 
 
+def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
+    """Name the nodes without a log on which HA may have restarted a guest, if no log shows what the HA manager did."""
+    since, guest = down.start, down.subject.removeprefix("guest:")
+    if since is None or down.end is not None or down.fields["state"] != "node" or guest not in _ha_guests(view):
+        return down
+    decisions = view.events_of_all("crm_service_state_changed", "crm_node_state_changed")
+    if any(at.us > since.us for at, _ in decisions):
+        return down
+    others = view.without_doubles(member.name for member in view.cluster.members) - {down.fields["node_before"]}
+    unseen = sorted(node for node in others if view.last_sign(node) is None)
+    return replace(down, fields={**down.fields, "unseen_on": " ".join(unseen)}) if unseen else down
+
+
+@remembered
+def _ha_guests(view: TimelineIndex) -> frozenset[str]:
+    events = view.events_of_all("ha_service_started", "ha_service_added", "crm_service_state_changed")
+    return frozenset(event.fields.get("sid", "") for _, event in events)
+
+
 def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:
     """The configurations of guests that are in the bundle, by `vm:100`."""
     dumps = (dump for dump in view.dumps("guest_config") if dump.fields.get("vmid"))
@@ -322,11 +350,18 @@ def _start_at_node_end(guest: _TrackedGuest) -> None:
         return
     # The CRM notices a loss last, so its report counts only if nothing else shows the end of the node.
     signs = (*reversed(guest.deaths), *reversed(guest.missed))
-    gone = next((death for death in signs if death.node == guest.before and death.holds(since)), None)
+    holding = (death for death in signs if death.node == guest.before and death.holds(since))
+    gone = _end_after_fence_state(guest, since) or next(holding, None)
     if gone is not None:
         guest.since, guest.start_basis = gone.at, "ha_state" if gone in guest.missed else "node_end"
         guest.lag_s = gone.lag_s
         guest.evidence[:0] = gone.evidence[:1]
+
+
+def _end_after_fence_state(guest: _TrackedGuest, since: Instant) -> NodeDeath | None:
+    """Return the end of a node that was still logging, and so running its guests, when HA marked it for fencing."""
+    near = [each for each in guest.deaths if each.node == guest.before and abs(each.at.us - since.us) <= _LOCK_HOLDS_US]
+    return near[0] if near and near[0].at.us > since.us else None
 
 
 def _take_word(guest: _TrackedGuest, word: GuestWord) -> None:
@@ -466,6 +501,8 @@ def _take_down_state(guest: _TrackedGuest, word: GuestWord) -> None:
 
 _BEFORE_RING_US = 60 * SECOND
 """The links to a dead node go down before the others form a ring without it."""
+_SAME_RING_US = 10 * SECOND
+"""Both sides of a cut form their new rings within this time of each other."""
 _HOLDS_US = 600 * SECOND
 """HA takes the guests of a node for down within this time, even if the node is up again by then."""
 
@@ -520,6 +557,16 @@ def _line_of_end(view: TimelineIndex, boot: Boot, end: Instant) -> tuple[Evidenc
     return boot.evidence[-1:]
 
 
+def _has_outlasted(view: TimelineIndex, gone: Interval, start: Instant) -> bool:
+    """Return whether the node's log shows one corosync run from before its peers lost it until they had it back."""
+    end = gone.end
+    if end is None or view.starts_of_boots(gone.node).any_between(start.us - _BEFORE_RING_US, end.us):
+        return False
+    rings = [ring.at.us for ring in ring_memberships(view, gone.node)]
+    has_both_edges = all(any(abs(at - edge.us) <= _SAME_RING_US for at in rings) for edge in (start, end))
+    return has_both_edges and end.us - start.us > 2 * _SAME_RING_US
+
+
 def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) -> NodeDeath | None:
     """The end of a node whose own log does not tell it; None if that log does, or goes on: then the node was only cut off."""
     node, start, end = gone.node, gone.start, gone.end
@@ -535,22 +582,36 @@ def _as_peers_tell(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) ->
         if start.us - _BEFORE_RING_US <= at.us and (end is None or at.us < end.us)
     ]
     # a node that lost its peers and is reset by its watchdog writes for so much longer at most
-    if any(at.us > start.us + 180 * SECOND for at in written):
+    if any(at.us > start.us + 180 * SECOND for at in written) or _has_outlasted(view, gone, start):
         return None
-    heard = []  # by each peer, when its last link to the node went down, before the ring was formed anew
+    last, evidence = _last_heard(view, gone, start)
+    last_sign = max((last, *written, *_log_ends_during(view, gone, start)), key=lambda at: at.us)
+    lag_s = max(0, round(start.seconds_since(last_sign)) + _WATCHDOG_S)
+    return NodeDeath(last_sign, node, end, evidence, sure=_was_fenced_during(view, gone, start), lag_s=lag_s)
+
+
+def _last_heard(view: TimelineIndex, gone: Interval, start: Instant) -> tuple[Instant, tuple[Evidence, ...]]:
+    """Return when the first peer lost its last link to a node, which is before the new ring is formed."""
+    heard = []
     for peer in gone.fields.get("seen_by", "").split():
-        outages = [outage for outage in link_outages(view, peer) if outage.subject.split("/")[1] == node]
+        outages = [outage for outage in link_outages(view, peer) if outage.subject.split("/")[1] == gone.node]
         downs = [(outage.start, outage.evidence[:1]) for outage in outages if outage.start is not None]
         if near := [down for down in downs if 0 <= start.us - down[0].us <= _BEFORE_RING_US]:
             heard.append(max(near, key=lambda down: down[0].us))
-    last, evidence = min(heard, key=lambda sign: sign[0].us, default=(start, gone.evidence[:1]))
-    # HA got its lock while it was away: its watchdog has reset it, if nothing else had ended it
-    fences = [
-        at
+    return min(heard, key=lambda sign: sign[0].us, default=(start, gone.evidence[:1]))
+
+
+def _log_ends_during(view: TimelineIndex, gone: Interval, start: Instant) -> list[Instant]:
+    """Return the ends of a lost node's logs that lie before its lock expired. It was running until then."""
+    ends = (each.end for each in view.coverage_of(gone.node) if 0 <= each.end.us - start.us <= _LOCK_HOLDS_US)
+    return [at for at in ends if gone.end is None or at.us < gone.end.us]
+
+
+def _was_fenced_during(view: TimelineIndex, gone: Interval, start: Instant) -> bool:
+    """Return whether HA got the lock of a lost node. Its watchdog has reset it by then, if nothing else ended it."""
+    return any(
+        start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
         for at, event in view.events_of_all("node_fence_acknowledged")
-        if view.resolve(event.fields.get("node", "")) == node
-    ]
-    sure = any(start.us <= at.us and (end is None or at.us <= end.us) for at in fences)
-    last_sign = max((last, *written), key=lambda at: at.us)
-    lag_s = max(0, round(start.seconds_since(last_sign)) + _WATCHDOG_S)
-    return NodeDeath(last_sign, node, end, evidence, sure=sure, lag_s=lag_s)
+        if view.resolve(event.fields.get("node", "")) == gone.node
+        and not unproven_fence(view, event.node, gone.node, at)
+    )

@@ -1,6 +1,6 @@
 """Windows in which a node was without quorum, and the times when it had lost its quorum device."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct, field
 from msgspec.structs import replace
@@ -9,7 +9,7 @@ from pveforensics.history.by_node import first_lines, for_every_node, group_neig
 from pveforensics.history.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.quorum_votes import needed_votes, quorum_by_votes, votes_of
-from pveforensics.history.rings import ring_memberships
+from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
@@ -376,27 +376,29 @@ def _is_inside(window: Interval, at: Instant) -> bool:
 
 
 def _forced_quorum(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Quorum that came without a node, until more are there again: somebody lowered the expected votes (`pvecm expected`)."""
+    """Yield the times from a lowering of the expected votes (`pvecm expected`) until more nodes joined."""
+    for window, members, grown in forced_quorums(view, node):
+        fields = {"votes": window.fields["votes"], "needed": window.fields["needed"], "members": join_names(members)}
+        yield Interval(f"node:{node}", "quorum_forced", window.end, grown, fields, window.evidence[-3:])
+
+
+def forced_quorums(view: TimelineIndex, node: str) -> Iterator[tuple[Interval, tuple[str, ...], Instant | None]]:
+    """Yield each loss of quorum that ended without enough votes, the members at that time, and when more joined."""
     rings = [ring for ring in ring_memberships(view, node) if ring.by_corosync]
     for window in windows_without_quorum(view, node):
-        if (
-            window.end is None
-            or window.start is None
-            or window.fields["closed_by"] != "gained"
-            or window.fields["opened_by"] != "lost"
-        ):
+        is_regained = (window.fields["opened_by"], window.fields["closed_by"]) == ("lost", "gained")
+        if window.end is None or window.start is None or not is_regained:
             continue
         before = [ring for ring in rings if ring.at.us <= window.end.us + _LAG_US]
         members = before[-1].members if before else ()
         could_be = quorum_by_votes(view.cluster, members)
         if not members or could_be.quorate is not False or not could_be.firm:
             continue
-        grown = next(
-            (ring.at for ring in rings if ring.at.us > window.end.us + _LAG_US and len(ring.members) > len(members)),
-            None,
-        )
-        fields = {"votes": window.fields["votes"], "needed": window.fields["needed"], "members": join_names(members)}
-        yield Interval(f"node:{node}", "quorum_forced", window.end, grown, fields, window.evidence[-3:])
+        yield window, members, _next_growth(rings, window.end, len(members))
+
+
+def _next_growth(rings: Sequence[RingMembership], since: Instant, size: int) -> Instant | None:
+    return next((ring.at for ring in rings if ring.at.us > since.us + _LAG_US and len(ring.members) > size), None)
 
 
 def _qdevice(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -16,6 +16,8 @@ _MOVING_STATES = ("migrate", "relocate")
 _STOPPING_STATES = ("request_stop", "stopped")
 _WRITES_UNTIL_RESET_US = 180 * SECOND
 """A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
+_LEAVE_SEEN_US = 3 * SECOND
+"""Peers log a clean leave within this time after the last line of the node's corosync."""
 
 
 class _Whereabouts(Struct):
@@ -127,13 +129,21 @@ def _basis(arrival: GuestWord) -> str:
     return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
 
 
+def _is_logged_leave(gone: Interval, last_sign: Instant | None) -> bool:
+    """Return whether a node stopped corosync within its own log, which would also show a stop of its guests."""
+    if gone.fields["manner"] != "clean" or gone.start is None or last_sign is None:
+        return False
+    return last_sign.us >= gone.start.us - _LEAVE_SEEN_US
+
+
 def _has_node_ended(view: TimelineIndex, node: str, since: Instant) -> bool:
     """Return whether the node went down after that time, or left the cluster while no log shows that it stayed up."""
     if view.starts_of_boots(node).after(since.us) is not None:
         return True
     if view.ends_of_boots(node, "clean", "unclean").after(since.us - 1) is not None:
         return True
-    departures = (gone.start for gone in unreachable_nodes(view) if gone.node == node and gone.start is not None)
     last_sign = view.last_sign(node)
+    losses = (gone for gone in unreachable_nodes(view) if gone.node == node and not _is_logged_leave(gone, last_sign))
+    departures = (gone.start for gone in losses if gone.start is not None)
     silent_from_us = last_sign.us - _WRITES_UNTIL_RESET_US if last_sign is not None else 0
     return any(departure.us > since.us and departure.us >= silent_from_us for departure in departures)

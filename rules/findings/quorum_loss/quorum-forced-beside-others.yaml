@@ -9,9 +9,9 @@ headline:
   since: "has been in a split-brain with the other nodes"
   now: "is in a split-brain with the other nodes"
   recovered: "rejoined the cluster"
-  because: "quorum was forced (`pvecm expected`)"
+  because: "quorum was forced[[ on {forced.fields.members}]] (`pvecm expected`)"
   consequence: "Both partitions can change /etc/pve and start the same guests."
-  weight: 45
+  weight: 80
 criticality: catastrophic
 severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
@@ -25,6 +25,7 @@ find:
       - {state: node.quorum_forced, on: same}
   - {as: apart, state: node.unreachable, where: {side: quorate, manner: [vanished, unknown]}, on: same, between: [forced.start, forced.start]}
   - {as: back, state: node.inquorate, where: {closed_by: gained}, on: same, between: [apart.start - 1m, forced.start], pick: last}
+  - {as: joined, event: corosync_members, on: same, between: [apart.end - 1s, apart.end + 1s], optional: true}
 proof: [forced, apart]
 start: back.end
 end: apart.end
@@ -32,6 +33,9 @@ look:
   - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
+  - text: "Check who lowered the expected votes, because corosync does not log the user"
+    on: "{node}"
+    command: "grep -H 'pvecm e' /root/.bash_history; journalctl --no-pager -t sshd -t login -t sudo | tail -n 40"
 hold:
   - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
     while: lasting
@@ -39,7 +43,7 @@ hold:
   - text: "Do not start a guest that may be running in the other partition"
     while: lasting
 press:
-  - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
+  - text: "Back up /etc/pve on {node}, and stop only those of its guests that are also running in the other partition. Then reconnect the partitions"
     while: lasting
     haste: overwritten
 why: |

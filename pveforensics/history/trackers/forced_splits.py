@@ -1,0 +1,145 @@
+"""Partitions whose quorum was forced, and what a fence across their border proves.
+
+HA takes a node for reset once it holds that node's lock. That is sound only with one quorate partition. With two, each
+side has its own copy of the locks, renews its own, and finds those of the other side expired.
+"""
+
+from collections.abc import Iterator
+
+from msgspec import Struct
+
+from pveforensics.history.by_node import remembered
+from pveforensics.history.rings import ring_memberships
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
+from pveforensics.history.trackers.quorum import forced_quorums
+from pveforensics.model import Event, Evidence, Interval
+from pveforensics.timebase import SECOND, Instant
+
+_MERGE_US = 30 * SECOND
+"""The HA daemons notice within this time that the other side's /etc/pve has replaced theirs."""
+_RESET_S = (55, 110)
+"""A node that finds its lock taken when it rejoins is reset by its watchdog, and missed by its peers, within this span."""
+
+
+class ForcedSplit(Struct, frozen=True):
+    """`members` lost quorum at `cut`, were quorate without a majority from `start`, and met other nodes at `healed`.
+
+    `is_inferred` means that the forced node has no log. `evidence` then holds its peers' lines.
+    """
+
+    members: tuple[str, ...]
+    cut: Instant
+    start: Instant
+    healed: Instant | None
+    is_inferred: bool = False
+    evidence: tuple[Evidence, ...] = ()
+
+
+@remembered
+def forced_splits(view: TimelineIndex) -> tuple[ForcedSplit, ...]:
+    """Return each forced quorum, once for every node that logged it."""
+    logged = (split for node in view.nodes for split in _splits_of(view, node))
+    return (*logged, *filter(None, (_inferred_split(view, gone) for gone in unreachable_nodes(view))))
+
+
+def _inferred_split(view: TimelineIndex, gone: Interval) -> ForcedSplit | None:
+    """Return the split of a node without a log that outlasted its fence and was only reset after it had rejoined.
+
+    Its watchdog works, so it must have renewed its lock while it was cut off, and that takes quorum.
+    """
+    node, cut, healed = gone.node, gone.start, gone.end
+    if cut is None or healed is None or gone.fields["side"] != "quorate" or view.last_sign(node) is not None:
+        return None
+    reset = _reset_after_rejoin(view, node, healed)
+    fences = (at for at, event in view.events_of_all("node_fence_acknowledged") if _is_about(view, event, node))
+    if reset is None or not any(cut.us <= at.us <= healed.us for at in fences):
+        return None
+    lines = _lines_of_same_process(_pmxcfs_processes(view, node), cut, healed, reset)
+    return ForcedSplit((node,), cut, cut, healed, is_inferred=True, evidence=lines) if lines else None
+
+
+def _reset_after_rejoin(view: TimelineIndex, node: str, healed: Instant) -> Instant | None:
+    losses = (each.start for each in unreachable_nodes(view) if each.node == node and each.fields["manner"] != "clean")
+    return next((at for at in losses if at and _RESET_S[0] <= at.seconds_since(healed) <= _RESET_S[1]), None)
+
+
+def _lines_of_same_process(
+    processes: list[tuple[Instant, str, Evidence]], cut: Instant, healed: Instant, reset: Instant
+) -> tuple[Evidence, ...]:
+    """Return the lines that list one pmxcfs process before and after a split, or nothing if it may have restarted."""
+    before = [(pid, line) for at, pid, line in processes if at.us < cut.us][-1:]
+    between = [(pid, line) for at, pid, line in processes if healed.us - SECOND <= at.us < reset.us][:1]
+    after = [pid for at, pid, _ in processes if at.us > reset.us + _MERGE_US][:1]
+    # A node may get the same process id after every boot. Then the id proves nothing.
+    if not before or not between or before[0][0] != between[0][0] or after == [before[0][0]]:
+        return ()
+    return before[0][1], between[0][1]
+
+
+def _is_about(view: TimelineIndex, event: Event, node: str) -> bool:
+    return view.resolve(event.fields.get("node", "")) == node
+
+
+def _pmxcfs_processes(view: TimelineIndex, node: str) -> list[tuple[Instant, str, Evidence]]:
+    """Return the process ids of a node's pmxcfs as its peers list them, by time."""
+    found = []
+    for at, event in view.events_of_all("pmxcfs_members"):
+        members = (member.partition("/") for member in event.fields.get("members", "").split(", "))
+        found += [(at, pid, event.evidence[0]) for number, _, pid in members if view.resolve(number) == node]
+    return sorted(found, key=lambda each: each[0].us)
+
+
+def _splits_of(view: TimelineIndex, node: str) -> Iterator[ForcedSplit]:
+    for window, members, grown in forced_quorums(view, node):
+        if window.start is not None and window.end is not None:
+            restart = view.starts_of_boots(node).after(window.end.us)  # A restart restores the expected votes.
+            yield ForcedSplit(members, window.start, window.end, min(filter(None, (grown, restart)), default=None))
+
+
+def unproven_fence(view: TimelineIndex, manager: str, node: str, at: Instant) -> ForcedSplit | None:
+    """Return the split across which an HA manager fenced a node, unless something else shows that the node went down."""
+    for split in forced_splits(view):
+        is_current = split.start.us <= at.us and (split.healed is None or at.us <= split.healed.us)
+        is_across = (manager in split.members) != (node in split.members)
+        if is_current and is_across and not _has_gone_down(view, split, node, at):
+            return split
+    return None
+
+
+def _has_gone_down(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
+    if view.starts_of_boots(node).any_between(split.cut.us, at.us) or is_off_on_purpose(view, node, at):
+        return True
+    for boot in view.boots_of(node):
+        is_off = boot.next_start is None or boot.next_start.us > at.us
+        if boot.manner == "unclean" and boot.end is not None and boot.end.us <= at.us and is_off:
+            return True
+    return node not in split.members and _is_lost_to_majority(view, node, at)
+
+
+def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
+    return any(
+        gone.start is not None and gone.start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
+        for gone in unreachable_nodes(view)
+        if gone.node == node and gone.fields["side"] == "quorate"
+    )
+
+
+def is_shown_running(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
+    """Return whether a node was still up at a time, by its own log, a peer that kept it as a member, or the merge."""
+    for observer in view.nodes:
+        boot = view.boot_at(observer, at)
+        if boot is None or boot.end is None or (boot.start is not None and boot.start.us > split.cut.us):
+            continue
+        rings = [ring for ring in ring_memberships(view, observer) if ring.at.us <= at.us]
+        if observer == node or (rings and node in rings[-1].members):
+            return True
+    return view.last_sign(node) is None and _has_lost_merge(view, split)
+
+
+def _has_lost_merge(view: TimelineIndex, split: ForcedSplit) -> bool:
+    """Return whether the forced side lost its locks when it rejoined, which takes another side that kept writing."""
+    if split.healed is None:
+        return False
+    first, last = split.healed.us, split.healed.us + _MERGE_US
+    return any(view.events_between(node, first, last, "ha_lock_lost") for node in split.members)

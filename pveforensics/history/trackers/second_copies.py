@@ -1,0 +1,162 @@
+"""Guests that HA started a second time across a forced split, and which of the two instances remained."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.by_node import remembered
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running, unproven_fence
+from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes, start_after_recovery
+from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.model import Evidence, Interval, join_names
+from pveforensics.timebase import SECOND, Instant
+
+_FENCE_STATES = ("fence", "recovery")
+_ENDS = ("ended", "unit_ended", "stopped")
+_SAME_END_US = 30 * SECOND
+"""The LRM, systemd and qmeventd all report the end of one process within this time."""
+
+
+class _Instance(Struct, frozen=True):
+    """One process of a guest, with its end and the line that shows it, if the logs have one."""
+
+    node: str
+    end: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class _SecondCopy(Struct, frozen=True):
+    """A guest that HA took from a node that was not known to be down. `start` is None if no line shows the start."""
+
+    split: ForcedSplit
+    taken: GuestWord
+    start: GuestWord | None
+    remaining: _Instance
+    surplus: _Instance
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `guest:<sid>@<second node>` doubled, `by` `forced` or, if one instance is not shown, `forced_unseen`."""
+    return tuple(_doubled(view, copy) for copy in _second_copies(view))
+
+
+def _doubled(view: TimelineIndex, copy: _SecondCopy) -> Interval:
+    taken, begin = copy.taken, copy.start or copy.taken
+    is_shown = copy.start is not None and is_shown_running(view, copy.split, taken.was, begin.at)
+    fields = {
+        "guest": taken.guest,
+        "vmid": taken.guest.partition(":")[2],
+        "other": taken.was,
+        "by": "forced" if is_shown else "forced_unseen",
+        "forced": "" if copy.split.is_inferred else join_names(copy.split.members),
+        "basis": "inferred" if copy.split.is_inferred else "logged",
+        "kept": copy.remaining.node,
+        "surplus": copy.surplus.node,
+        "rejoined": "no" if copy.split.healed is None else "yes",
+    }
+    lines = tuple(dict.fromkeys((*taken.evidence, *begin.evidence, *copy.split.evidence, *copy.surplus.evidence)))
+    return Interval(f"guest:{taken.guest}@{taken.node}", "doubled", begin.at, copy.surplus.end, fields, lines)
+
+
+@remembered
+def _second_copies(view: TimelineIndex) -> tuple[_SecondCopy, ...]:
+    if not forced_splits(view):
+        return ()
+    by_guest = group_by_key((word.guest, word) for word in guest_changes(view))
+    return tuple(copy for changes in by_guest.values() for copy in _copies_of_guest(view, changes))
+
+
+def _copies_of_guest(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[_SecondCopy]:
+    for taken in changes:
+        split = _split_of_recovery(view, taken)
+        if split is None:
+            continue
+        start = start_after_recovery(changes, taken)
+        begin = (start or taken).at
+        if _has_stopped(changes, taken.was, begin):
+            continue
+        old, new = (_instance(view, changes, node, begin) for node in (taken.was, taken.node))
+        # The instance that ends first is the surplus one. While both run, it is the one on the forced side.
+        surplus, remaining = sorted((old, new), key=lambda each: _order_of_ends(each, split))
+        yield _SecondCopy(split, taken, start, remaining, surplus)
+
+
+def _order_of_ends(instance: _Instance, split: ForcedSplit) -> tuple[float, bool]:
+    return instance.end.us if instance.end else float("inf"), instance.node not in split.members
+
+
+def _split_of_recovery(view: TimelineIndex, word: GuestWord) -> ForcedSplit | None:
+    return unproven_fence(view, word.node, word.was, word.at) if word.what == "recovered" else None
+
+
+def _has_stopped(changes: Sequence[GuestWord], node: str, at: Instant) -> bool:
+    """Return whether the last thing that a node logged of a guest before a time is its end or its migration."""
+    own = [
+        word.what
+        for word in changes
+        if word.node == node and word.at.us <= at.us and word.what in (*_ENDS, "moved", "started")
+    ]
+    return bool(own) and own[-1] != "started"
+
+
+def _instance(view: TimelineIndex, changes: Sequence[GuestWord], node: str, since: Instant) -> _Instance:
+    """Return the instance on a node, which ends with its process or with the node."""
+    ends = [(word.at, word.evidence) for word in changes if word.node == node and word.what in _ENDS]
+    later = [end for end in (*ends, *_ends_of_node(view, node)) if end[0].us >= since.us]
+    return _Instance(node, *min(later, key=lambda end: end[0].us)) if later else _Instance(node)
+
+
+def _ends_of_node(view: TimelineIndex, node: str) -> list[tuple[Instant, tuple[Evidence, ...]]]:
+    """Return when a node went down by its own log or, without one, when it dropped out of the cluster."""
+    if view.last_sign(node) is None:
+        losses = (gone for gone in unreachable_nodes(view) if gone.node == node and gone.fields["manner"] == "vanished")
+        return [(gone.start, gone.evidence[:1]) for gone in losses if gone.start is not None]
+    boots = (boot for boot in view.boots_of(node) if boot.manner in ("clean", "unclean") or boot.next_start)
+    return [(boot.end, tuple(line for line in boot.evidence if line.at == boot.end)[-1:]) for boot in boots if boot.end]
+
+
+def without_second_copies(view: TimelineIndex, changes: Sequence[GuestWord]) -> list[GuestWord]:
+    """Return the changes of the instances that remained, without the fences that stopped nothing."""
+    if not forced_splits(view):
+        return list(changes)
+    copies = group_by_key((copy.taken.guest, copy) for copy in _second_copies(view))
+    return [
+        word
+        for word in changes
+        if not _is_empty_fence(view, word, changes)
+        and not any(_is_about_surplus(word, copy) for copy in copies.get(word.guest, ()))
+    ]
+
+
+def _is_empty_fence(view: TimelineIndex, word: GuestWord, changes: Sequence[GuestWord]) -> bool:
+    """Return whether a change is a step in the fencing of a node that is not known to have gone down."""
+    is_step = word.what == "recovered" or (
+        word.what == "state" and (word.to in _FENCE_STATES or word.was == "recovery")
+    )
+    if not is_step or not word.evidence:
+        return False
+    manager = word.evidence[0].node
+    own = [each for each in changes if each.guest == word.guest]
+    return any(unproven_fence(view, manager, node, word.at) for node in _fenced_nodes(word, own) or view.nodes)
+
+
+def _fenced_nodes(step: GuestWord, own: Sequence[GuestWord]) -> list[str]:
+    """Return the node that a fence is about, by the recovery that follows or else by the guest's last start."""
+    recoveries = (each for each in own if each.what == "recovered" and each.at.us >= step.at.us - SECOND)
+    sources = [each.was for each in recoveries if each.evidence[0].node == step.evidence[0].node]
+    homes = [each.node for each in own if each.at.us <= step.at.us and each.what in ("started", "placed")]
+    return sources[:1] or homes[-1:]
+
+
+def _is_about_surplus(word: GuestWord, copy: _SecondCopy) -> bool:
+    if word.node != copy.surplus.node or word.at.us < copy.taken.at.us:
+        return False
+    return copy.surplus.end is None or word.at.us <= copy.surplus.end.us + _SAME_END_US
+
+
+def remaining_starts(view: TimelineIndex, changes: Sequence[GuestWord]) -> dict[str, GuestWord]:
+    """Return, for each guest that ran twice, the last start on the node of the instance that remained."""
+    remaining = {copy.taken.guest: copy.remaining.node for copy in _second_copies(view)}
+    return {word.guest: word for word in changes if word.what == "started" and remaining.get(word.guest) == word.node}

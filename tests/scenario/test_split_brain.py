@@ -1,0 +1,110 @@
+"""A split-brain by forced quorum leads the report, and guests are followed to the node on which they end up."""
+
+import pytest
+from cluster_story import write_tree
+from invariants import find_contradictions
+from stories_split import CUT, FORCED, fenced_twice, force_quorum, forced_split, start_with_guests, take_guests
+
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack((), examples=False)
+THREE = (("oak", "elm"), ("ash",))
+FIVE = (("oak", "elm", "fir"), ("ash", "yew"))
+
+
+@pytest.fixture
+def report(tmp_path):
+    def analyze_story(story, *without):
+        write_tree(story.tree(without=without), tmp_path)
+        case = analyze([str(tmp_path)], PACK)
+        assert find_contradictions(case) == []
+        return case
+
+    return analyze_story
+
+
+def places(case):
+    return {each.guest: each.node for each in case.at_end.guests if each.state == "running"}
+
+
+def steps(case):
+    return " ".join(step.remedy.text for step in case.steps)
+
+
+def test_a_healed_split_names_the_forced_node_and_each_guest_with_its_nodes(report):
+    case = report(forced_split(*THREE, reset=("ash",)))
+    assert case.summary.headline.startswith("ash entered a split-brain at 02:10")
+    assert "quorum was forced on ash" in case.summary.headline
+    assert [row.text for row in case.impact] == [
+        "Ran on oak and ash at once",
+        "Ran on elm and ash at once",
+        "Ran on ash and oak at once",
+    ]
+    assert places(case) == {"vm:201": "oak", "vm:202": "elm", "vm:203": "oak"}
+    assert "stop" not in steps(case).lower()
+
+
+@pytest.mark.parametrize("sides", [THREE, FIVE])
+def test_the_instances_on_the_forced_side_are_stopped_first(report, sides):
+    case = report(forced_split(*sides))
+    assert "split-brain" in case.summary.headline
+    assert len(case.impact) == len(sides[0]) + len(sides[1])
+    assert case.steps[0].remedy.text.startswith("Stop VM")
+    assert not any(f"on {node} first" in steps(case) for node in sides[0])
+    assert "are running on two nodes at once" in case.at_end.statement
+
+
+@pytest.mark.parametrize("missing", [(), ("oak",), ("elm",), ("ash",), ("oak", "elm")])
+@pytest.mark.parametrize("reset", [(), ("ash",)])
+def test_no_missing_log_blames_the_watchdog_or_a_node_that_kept_running(report, missing, reset):
+    case = report(forced_split(*THREE, reset=reset), *missing)
+    rules = {each.rule for each in case.findings}
+    assert not rules & {"recovered-without-fence", "nodes-fall-with-guest"}
+    assert not any(each.class_ == "fencing" and {"oak", "elm"} & set(each.nodes) for each in case.findings)
+    assert not any(row.effect == "down" and row.guest != "vm:203" for row in case.impact)
+    assert not any(each.state == "down" for each in (*case.at_end.nodes, *case.at_end.guests))
+    if reset or missing != ("ash",):  # Until the merge, the majority cannot tell a forced node from a fenced one.
+        assert "forced" in case.summary.headline
+
+
+def test_two_nodes_that_are_both_forced_run_both_guests_twice(report):
+    story = start_with_guests("oak", "ash")
+    story.lose((("oak",), ("ash",)), CUT)
+    for node, other, delay in (("oak", "ash", 0), ("ash", "oak", 10)):
+        force_quorum(story, (node,), FORCED + delay)
+        take_guests(story, node, (other,), delay)
+    story.quiet(100, 1200, every=60)
+    case = report(story)
+    assert "split-brain" in case.summary.headline
+    assert [row.restart for row in case.impact] == ["doubled", "doubled"]
+    assert not ("on oak first" in steps(case) and "on ash first" in steps(case))
+
+
+def test_quorum_forced_after_the_other_node_was_reset_is_no_split_brain(report):
+    story = start_with_guests("oak", "ash")
+    formed = story.lose((("oak",), ("ash",)), CUT)
+    story.expire("ash", formed, CUT)
+    story.boot("ash", CUT + 400, dirty=True)
+    force_quorum(story, ("oak",), FORCED)
+    take_guests(story, "oak", ("ash",))
+    case = report(story)
+    assert [(row.guest, row.effect, row.restart) for row in case.impact] == [("vm:202", "down", "")]
+
+
+def test_a_guest_is_followed_through_two_fences_and_failbacks(report):
+    case = report(fenced_twice())
+    assert places(case) == {"vm:203": "ash"}
+    assert [row.text for row in case.impact] == ["Down, restarted on oak"] * 2
+
+
+def test_a_guest_runs_until_the_log_of_its_isolated_node_ends(report):
+    story = fenced_twice()
+    first = report(story).impact[0]
+    assert first.start.us == (story.begin.timestamp() + CUT + 70) * 1_000_000
+
+
+def test_without_the_log_of_the_manager_a_restart_is_unknown(report):
+    case = report(fenced_twice(), "oak")
+    assert [row.restart for row in case.impact][:1] == ["unknown"]
+    assert [each.state for each in case.at_end.guests] == ["unknown"]
