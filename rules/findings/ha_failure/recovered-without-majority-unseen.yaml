@@ -5,7 +5,7 @@ summary: "HA took {twice.fields.other} for fenced and recovered {guests} to {nod
 phrases:
   twice.fields.basis:
     logged: "quorum was forced on {twice.fields.forced} (`pvecm expected`)"
-    inferred: "{twice.fields.other} rejoined with the same pmxcfs process ID, which suggests that it kept running with forced quorum"
+    inferred: "{twice.fields.other} rejoined with the same pmxcfs PID, which suggests forced quorum"
 headline:
   subject: "{guests}"
   says: "may have run on two nodes at once"
