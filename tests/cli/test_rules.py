@@ -127,7 +127,7 @@ def test_another_packs_mistakes_are_told_with_their_place(run, tmp_path):
     )
     done = run("lint", "mine")
     assert done.returncode == 1
-    assert done.stdout.startswith(
+    assert done.stdout.splitlines()[1] == (
         "mine/events/a.yaml:1: a: the event 'my_event' is unused. Set `timeline: true` if it is only meant for the timeline"
     )
     assert "a: add a similar line that must not match under `not` (warning)" in done.stdout
