@@ -9,6 +9,7 @@ classes: [  # The classes of findings.
 causes: [  # The causes of findings, which are also used in the answers to questions.
   network, storage_stall, starved_host, kernel_panic, hardware, power_loss, reset_button_or_bmc, hypervisor_reset, thermal, out_of_memory,
   daemon_crash, clock_step, operator, planned, configuration, node_removed, others_down, disk_full, server_off, fencing, unknown,
+  service_hang, lock_taken,
 ]
 
 files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.
@@ -84,6 +85,8 @@ states:
     last_word: {fields: source lrm mode entry, seen_by: any}
     quorum_contradiction: {fields: shown computed by}
     fence_claimed: {fields: acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any}
+    lock_renewal: {fields: mechanism daemon network witnessed quorate unarmed}
+    votes_lost: {fields: lost how away absent qdevice rebooted faults}
     watchdog_expiring: {fields: outcome client why}
 
   link:

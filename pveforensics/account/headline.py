@@ -147,7 +147,10 @@ def write_headline(
     short = (*failure, Phrase("."))
     full = short
     if explanation is not None:
-        full = (*failure, Phrase(f"{explanation.conjunction} {name_guests(explanation.clause)}."))
+        # A qualifier at the start covers the whole sentence, so the reason does not repeat it.
+        is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
+        conjunction = " because" if is_covered else explanation.conjunction
+        full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
     impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
     extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     options = [(*full, second) for second in impacts]

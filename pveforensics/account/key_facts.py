@@ -2,10 +2,13 @@
 
 from collections.abc import Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.certainty import claimed_causes
 from pveforensics.account.clauses import as_sentence, describe, title_of, write_clause
 from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
+from pveforensics.account.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.account.headline import quote_within
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.account.root_cause import Explanation, cause_name, limit_of_link
@@ -20,7 +23,16 @@ _QUOTED_WORDS = 30
 def describe_root_cause(
     index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None
 ) -> KeyFact:
-    """Return the first failure in the chain, and what is known about the reason for that one."""
+    """Return the first failure in the chain, what is known about its reason, and how it led to a fence."""
+    fact = _first_failure(index, view, root, explanation)
+    details = (fact.detail, describe_earlier_fault(index, view.head), describe_mechanism(index, view.group))
+    return replace(fact, detail=" ".join(filter(None, details)))
+
+
+def _first_failure(index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None) -> KeyFact:
+    if explanation is not None and explanation.is_complete:
+        answer = _qualify(explanation.clause, view.head.confidence)
+        return KeyFact("root_cause", answer, "", (root.id,), root.proof[:1])
     if root.id == view.head.id:
         return _reason_of_single_failure(root, explanation)
     group = [each for each in view.findings if is_same_failure(root, each)]

@@ -9,6 +9,7 @@ from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
 from pveforensics.account.clauses import nodes_of
 from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, failure_time, is_problem
+from pveforensics.account.fences import mechanism_clause, missing_votes_clause
 from pveforensics.account.incident_view import IncidentView, is_same_failure
 from pveforensics.findings.incidents.links import CLASSES, reach
 from pveforensics.model import Cause, Criticality, Finding
@@ -27,6 +28,8 @@ class Explanation(Struct, frozen=True):
     clause: str
     confidence: float | None
     finding: Finding | None = None
+    is_complete: bool = False
+    """Whether the clause names every fault, so that no single finding is the root cause."""
 
     @property
     def conjunction(self) -> str:
@@ -46,9 +49,20 @@ def cause_name(cause: str) -> str:
 def find_root(view: IncidentView) -> Finding:
     """Return the first link in the chain that led to the main failure; the failure itself if nothing led to it."""
     ancestors = _ancestors(view)
+    if crash := _crash_during_planned_work(view, ancestors):
+        return crash
     if view.incident.root in {each.id for each in ancestors}:
         return next(each for each in ancestors if each.id == view.incident.root)
     return ancestors[0] if ancestors else view.head
+
+
+def _crash_during_planned_work(view: IncidentView, ancestors: Sequence[Finding]) -> Finding | None:
+    """Return the crash of another node that coincided with planned work. The crash is the fault, not the work."""
+    if not any(each.id == view.incident.root and each.class_ == "planned_shutdown" for each in ancestors):
+        return None
+    effects = {link.effect for link in view.incident.links}
+    crashes = (each for each in ancestors if each.class_ in NODE_ENDING_CLASSES and each.id not in effects)
+    return next((each for each in crashes if set(each.nodes).isdisjoint(view.head.nodes)), None)
 
 
 def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
@@ -56,14 +70,17 @@ def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     head = view.head
     if head.headline.because:
         return Explanation(head.headline.because, 1.0)
+    if votes := missing_votes_clause(index, view.group):
+        return Explanation(votes, head.confidence, is_complete=True)
     causes = claimed_causes(head)
     weighed = causes[0] if causes and causes[0].confidence >= LIKELY else None
     linked = _linked_reason(view, weighed) or _hardware_record(index, head, weighed)
     if linked is not None:
         return Explanation(_reason_clause(view, linked), _confidence_of_link(head, linked, weighed), linked)
-    if weighed is not None and (clause := CAUSES.get(weighed.cause, {}).get("clause")):
-        return Explanation(clause, weighed.confidence)
-    return None
+    if weighed is None:
+        return None
+    clause = mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause")
+    return Explanation(clause, weighed.confidence) if clause else None
 
 
 def _ancestors(view: IncidentView) -> list[Finding]:

@@ -8,6 +8,7 @@ from pveforensics.account import key_facts
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.certainty import settle_causes
 from pveforensics.account.failures import failure_time, is_risk
+from pveforensics.account.fences import add_mechanisms
 from pveforensics.account.headline import plain_text, write_headline
 from pveforensics.account.impact import find_impact
 from pveforensics.account.incident_summary import most_severe, summarize_impact, summarize_incident
@@ -46,7 +47,7 @@ class _IncidentAccount:
 
 def add_account(case: Case) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    case = settle_causes(case)
+    case = add_mechanisms(settle_causes(case))
     index = CaseIndex(case)
     times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
     accounts = {view: _IncidentAccount(index, view) for view in view_incidents(index)}

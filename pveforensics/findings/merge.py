@@ -137,6 +137,12 @@ def _is_intermittent(findings: list[Finding]) -> bool:
     return has_gap or any(finding.intermittent for finding in findings)
 
 
+def _with_name_alone(reason: str, finding: Finding) -> str:
+    """Return the template of a reason in which a known name replaces "the node" instead of following it."""
+    is_named = bool(finding.nodes) and UNKNOWN_NODE not in finding.nodes
+    return reason.replace("the node[[ {elsewhere}]]", "{elsewhere}") if is_named else reason
+
+
 def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     """Return the finding with its sentences."""
     finding, primary = draft.finding, draft.bound[rule.find[0].name]
@@ -145,7 +151,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     wording = SentenceWords(shared, values, dated=dated, phrases=rule.phrases)
     with_names = SentenceWords(shared, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
     headline = {name: wording.fill(text) for name, text in asdict(rule.headline).items() if isinstance(text, str)}
-    headline["reason_elsewhere"] = with_names.fill(rule.headline.reason)
+    headline["reason_elsewhere"] = with_names.fill(_with_name_alone(rule.headline.reason, finding))
     # The problem was a state, and the logs show its end.
     first = rule.find[0].clause
     is_state = all(

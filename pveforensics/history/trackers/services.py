@@ -363,6 +363,8 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
         return "stuck"
     if is_stopping(view, node, at) or is_starting(view, node, at):
         return ""
+    if event.kind == "ha_cluster_fs_unavailable" and event.fields.get("error", "").endswith("Connection refused"):
+        return "refused"
     if event.kind == REFUSED:
         # what clients get from a pmxcfs that does not run (pve-cluster:src/PVE/IPCC.xs)
         return (

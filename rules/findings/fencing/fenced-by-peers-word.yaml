@@ -3,8 +3,8 @@ class: fencing
 title: "{node} became unreachable and was fenced by the HA manager"
 summary: "The HA manager fenced {node}.[[ Corosync reported it missing at {gone.start}.]][[ HA set its state to unknown at {missed.at}.]][[ HA marked it for fencing at {marked.at}.]][[ HA considered it fenced by {claim.end}.]] The node's own log of that time is not in the bundle, so a watchdog reset is not confirmed. A crash or power loss looks the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ No restart on another node was detected for {left.fields.guests}.]]"
 headline:
-  says: "was fenced after being reported as lost"
-  many: "were fenced after being reported as lost"
+  says: "dropped out and was fenced"
+  many: "dropped out and were fenced"
   reason: "the node[[ {elsewhere}]] became unreachable"
 course: event
 criticality: catastrophic

@@ -16,6 +16,8 @@ per: node
 find:
   - {as: lock, state: ha.lost_agent_lock, on: same}
   - {as: end, state: node.ended, where: {manner: [open, unknown]}, on: same, between: [lock.start, lock.start + 3m]}
+  # The log of a later boot can also end within these minutes, and an expiry has a rule of its own.
+  - {as: single, absence: {any: [{state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [lock.start, end.start]}, {event: [watchdog_expired, watchdog_client_died, softdog_reboot], on: same, between: [end.start - 1m, end.start]}]}, coverage: best_effort}
   - {as: claim, state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [lock.start - 2m, lock.start + 10m]}
   - {as: ended, absence: {state: node.up_since, on: same, between: [claim.start, claim.start]}, coverage: best_effort}
 proof: [lock, claim]

@@ -24,15 +24,30 @@ find:
   - {as: expired, event: [watchdog_expired, watchdog_client_died, softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
   - {as: memory, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
+  - {as: hang, state: node.lock_renewal, where: {mechanism: [daemon_silent, corosync_silent]}, on: same, between: [end.start, end.start], optional: true}
+  - {as: votes, state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start], optional: true}
+  - as: linked  # The links are worth a check unless the logs show that they were not at fault.
+    all:
+      - {state: node.ended, on: same, between: [end.start, end.start]}
+      - {absence: {any: [{state: node.lock_renewal, where: {network: sound}, on: same, between: [end.start, end.start]}, {state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}]}, coverage: best_effort}
+    optional: true
 start: member.end
 proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
 look:
-  - text: "Review the journal of {node} just before the reset to see whether links, quorum, the HA lock or load failed first"
+  - text: "[[Review the journal of {linked.node} just before the reset to see whether links, quorum, the HA lock or load failed first]]"
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager"
     expect: "the first error points to the cause. `link: ... is down` or `Retransmit List` indicates the network. `blocked for more than` or `page allocation` indicates the node itself."
-  - text: "Check the corosync links on {node}"
+  - text: "[[Check that /etc/pve and the HA services on {hang.node} respond]]"
+    on: "{node}"
+    command: "timeout -k 5 10 ls /etc/pve; timeout -k 5 10 ha-manager status"
+    expect: "both commands return at once, and the LRM of the node is `active` or `idle` with a current timestamp."
+  - text: "[[Check that all votes are back, because {votes.node} lost quorum when other nodes left the cluster]]"
+    on: "{node}"
+    command: "pvecm status"
+    expect: "`Total votes` equals `Expected votes`. Do not reboot a node while a vote is missing."
+  - text: "[[Check the corosync links on {linked.node}]]"
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
@@ -41,10 +56,12 @@ hold:
     caution: "Run `ha-manager status` to see the recovery state of each guest."
 press:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
-  - text: "Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {node}"
+  - text: "[[Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {linked.node}]]"
+    follows_check: true
+  - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"
     follows_check: true
 later:
-  - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"
+  - text: "[[If corosync on {linked.node} has only one link, add a redundant link on a separate NIC and switch]]"
 why: |
   A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60
   seconds, its watchdog resets it, so that the other nodes can safely start its guests. The reset is a protective

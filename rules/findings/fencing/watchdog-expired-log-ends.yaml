@@ -19,6 +19,8 @@ per: node
 find:
   - {as: expiry, event: [watchdog_expired, watchdog_client_died, softdog_reboot], on: same}
   - {as: end, state: node.ended, where: {manner: [open, unknown]}, on: same, between: [expiry.at - 5s, expiry.at + 1m]}
+  # The log of the next boot can also end within that minute.
+  - {as: single, absence: {state: node.ended, where: {manner: unclean}, on: same, between: [expiry.at, end.start]}, coverage: best_effort}
   - {as: ended, absence: {state: node.up_since, on: same, between: [expiry.at, expiry.at]}, coverage: best_effort}
 merge: 2m
 start: expiry.at

@@ -22,6 +22,7 @@ find:
   - as: trouble
     any:
       - {state: service.blocked, where: {unit: pve-cluster, how: refused}, on: same}
+      - {event: ha_lock_lost, where: {reason: {contains: pmxcfs not mounted}}, on: same}
       - {event: [pmxcfs_not_mounted, etc_pve_transport_endpoint], on: same}
   - as: alive
     absence: {any: [{state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}, {event: [boot_started, pmxcfs_started, pmxcfs_stopping], on: same, between: [trouble.start - 30s, trouble.end + 30s]}]}

@@ -1,0 +1,134 @@
+"""Puts the tracked facts about a fence into words: its mechanism, the votes that were missing, and who stayed up."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Case, Finding, Interval
+from pveforensics.resources import read_table
+from pveforensics.timebase import SECOND
+from pveforensics.wording import list_nodes
+
+_MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
+_WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
+_RESET_US = 45 * SECOND
+"""A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
+
+
+def add_mechanisms(case: Case) -> Case:
+    """Return the case with the mechanism and the surviving nodes in the summary of each fence."""
+    index = CaseIndex(case)
+
+    def extend(finding: Finding) -> Finding:
+        sentences = describe_mechanism(index, [finding])
+        return replace(finding, summary=f"{finding.summary} {sentences}") if sentences else finding
+
+    return replace(case, findings=tuple(map(extend, case.findings)))
+
+
+def describe_mechanism(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return sentences on how the watchdogs of these fences came to expire, and on why other nodes stayed up."""
+    minutes = [minute for finding in group for minute in _last_minutes(index, finding)]
+    known = (each for each in minutes if each.fields["mechanism"] in _MECHANISMS)
+    by_mechanism = group_by_key((each.fields["mechanism"], each) for each in known)
+    sentences = [_fill(_MECHANISMS[name]["sentence"], equals) for name, equals in by_mechanism.items()]
+    if sentences:
+        sentences += _describe_survivors(minutes)
+    return " ".join(sentences)
+
+
+def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> str:
+    """Return the clause that names a weighed cause more exactly, if all of the fences share that mechanism."""
+    minutes = [minute for finding in group for minute in _last_minutes(index, finding)]
+    names = {each.fields["mechanism"] for each in minutes}
+    words = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
+    if words.get("cause") != cause:
+        return ""
+    is_witnessed = all(each.fields["witnessed"] for each in minutes)
+    return _fill(words.get("witnessed_clause", words["clause"]) if is_witnessed else words["clause"], minutes)
+
+
+def missing_votes_clause(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return the clause that names every fault that took a vote, unless the network is known to have failed."""
+    losses = [_loss_of_votes(index, finding, node) for finding in group for node in finding.nodes]
+    clauses = {_describe_votes(each.fields) if each else "" for each in losses}
+    is_fence = group[0].class_ == "fencing"
+    is_compound = all(each and each.fields["faults"] == "several" for each in losses)
+    return clauses.pop() if len(clauses) == 1 and (is_fence or is_compound) else ""
+
+
+def describe_earlier_fault(index: CaseIndex, finding: Finding) -> str:
+    """Return a sentence on the vote that was already missing when the network failed."""
+    loss = _loss_of_votes(index, finding, finding.nodes[0]) if finding.nodes else None
+    if loss is None or loss.fields["how"] != "running" or loss.fields["faults"] != "several":
+        return ""
+    return f"At that time, {_earlier_faults(loss.fields)}, which left no vote to spare."
+
+
+def _last_minutes(index: CaseIndex, finding: Finding) -> Iterator[Interval]:
+    if finding.class_ != "fencing" or finding.start is None:
+        return
+    for node in finding.nodes:
+        for minute in index.intervals(f"node:{node}", "lock_renewal"):
+            if minute.start and minute.end and minute.start.us <= finding.start.us <= minute.end.us + _RESET_US:
+                yield minute
+
+
+def _loss_of_votes(index: CaseIndex, finding: Finding, node: str) -> Interval | None:
+    """Return the loss of quorum that a finding reports, or that led to its fence."""
+    losses = index.intervals(f"node:{node}", "votes_lost")
+    if finding.class_ == "quorum_loss" and finding.start is not None:
+        start_us = finding.start.us
+        return next((each for each in losses if each.start and abs(each.start.us - start_us) <= 3 * SECOND), None)
+    for minute in _last_minutes(index, finding):
+        if minute.node == node and minute.fields["mechanism"] in _WITHOUT_QUORUM and minute.start and minute.end:
+            first_us, last_us = minute.start.us - 30 * SECOND, minute.end.us
+            return next((each for each in losses if each.start and first_us <= each.start.us <= last_us), None)
+    return None
+
+
+def _describe_votes(loss: Mapping[str, str]) -> str:
+    lost, earlier = loss["lost"].split(), _earlier_faults(loss)
+    if loss["how"] == "running" or (loss["how"] == "unknown" and not earlier):
+        return ""
+    verb = {"down": "went down unexpectedly", "unknown": "became unreachable"}.get(loss["how"])
+    if verb is None:
+        is_reboot = set(lost) <= set(loss["rebooted"].split())
+        verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster as planned"
+    last = f"{list_nodes(lost)} {verb}"
+    return f"{last} while {earlier}" if earlier else f"quorum was lost when {last}"
+
+
+def _earlier_faults(loss: Mapping[str, str]) -> str:
+    away, absent = loss["away"].split(), loss["absent"].split()
+    state = "rebooting" if set(away) <= set(loss["rebooted"].split()) else "offline as planned"
+    faults = [
+        f"{list_nodes(away)} {_was(away)} {state}" if away else "",
+        f"{list_nodes(absent)} {_was(absent)} unreachable" if absent else "",
+        "the QDevice was unreachable" if loss["qdevice"] else "",
+    ]
+    return " and ".join(filter(None, faults))
+
+
+def _describe_survivors(minutes: Sequence[Interval]) -> Iterator[str]:
+    quorate, unarmed = (
+        sorted(set.intersection(*(set(each.fields[name].split()) for each in minutes)))
+        for name in ("quorate", "unarmed")
+    )
+    if quorate:
+        yield f"{list_nodes(quorate)} kept quorum and stayed up."
+    if unarmed:
+        yield f"{list_nodes(unarmed)} stayed up because no active HA guest had armed the watchdog there."
+
+
+def _fill(template: str, minutes: Sequence[Interval]) -> str:
+    daemons = {each.fields["daemon"] for each in minutes}
+    daemon = daemons.pop() if len(daemons) == 1 else ""
+    nodes = list_nodes(list(dict.fromkeys(each.node for each in minutes)))
+    return template.format(nodes=nodes, daemon=f"the HA {daemon}" if daemon else "an HA service")
+
+
+def _was(nodes: Sequence[str]) -> str:
+    return "was" if len(nodes) == 1 else "were"

@@ -1,0 +1,296 @@
+"""What kept the HA services of a node from renewing their lock or updating the watchdog before a boot ended.
+
+watchdog-mux expires 60 s after the last update by a client (pve-ha-manager:src/watchdog-mux.c). The fault therefore
+began about a minute before the expiry, and what is first logged in the last seconds cannot be its cause.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.history.by_node import first_lines, for_every_node
+from pveforensics.history.corosync_runs import corosync_runs
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.ha_daemons import watchdog_armed_at
+from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.history.trackers.quorum import windows_without_quorum
+from pveforensics.model import Boot, Event, Evidence, Interval
+from pveforensics.timebase import SECOND, Instant
+
+_EXPIRIES = ("watchdog_expired", "watchdog_client_died", "watchdog_about_to_expire")
+_RING_ERRORS = ("totem_token_warning", "totem_token_lost", "totem_retransmit", "totem_failed_to_receive")
+_LINK_ERRORS = ("knet_link_down", "nic_link_down", "bond_all_slaves_down", "nic_tx_hang")
+_CLIENT_ERRORS = ("ha_lock_lost", "ha_cluster_fs_unavailable", "lrm_status_write_failed", "pmxcfs_ipc_failed")
+_NO_PMXCFS = ("pmxcfs not mounted", "Connection refused", "Transport endpoint is not connected")
+_DISK_WRITERS = ("pmxcfs", "txg_sync", "jbd2", "systemd-journal")
+"""Tasks that wait for a local disk. Any other task may just as well wait for /etc/pve or a share."""
+_DAEMONS = {"pve-ha-lrm": "LRM", "pve-ha-crm": "CRM"}
+_FEWEST_RETRANSMITS = 10
+
+Lines = tuple[Evidence, ...]
+
+
+class _LastMinute(Struct, frozen=True):
+    """The time before the expiry of a watchdog; before the end of the log, if no line shows an expiry."""
+
+    view: TimelineIndex
+    node: str
+    boot: Boot
+    expiry: Instant
+    warnings: Sequence[Event]
+
+    def events(self, first_s: int, last_s: int, *kinds: str, node: str = "") -> list[Event]:
+        """Return the events between two offsets from the expiry, including storms that began earlier."""
+        first_us = max(self.expiry.us + first_s * SECOND, self.boot.start.us if self.boot.start else 0)
+        dated = self.view.events_between(node or self.node, first_us - 600 * SECOND, self.offset(last_s), *kinds)
+        return [event for at, event in dated if (event.last or at).us >= first_us]
+
+    def offset(self, seconds: int) -> int:
+        """Return a time relative to the expiry, in microseconds."""
+        return self.expiry.us + seconds * SECOND
+
+    def without_quorum(self, first_s: int, last_s: int, node: str = "") -> list[Interval]:
+        """Return the windows without quorum that overlap the span between two offsets."""
+        windows = windows_without_quorum(self.view, node or self.node)
+        begun = (each for each in windows if each.start is None or each.start.us <= self.offset(last_s))
+        return [each for each in begun if each.end is None or each.end.us >= self.offset(first_s)]
+
+    def is_observed(self, node: str) -> bool:
+        """Return whether the log of a node would show a loss of links or quorum in that minute."""
+        has_stack = any({"corosync", "pmxcfs"} & log.programs for log in self.view.coverage_of(node))
+        is_covered = self.view.covered(node, self.expiry.plus(-65), self.expiry.plus(-10))
+        return has_stack and is_covered and not self.view.is_cut(node)
+
+    @property
+    def peers(self) -> list[str]:
+        """The other nodes that have logs."""
+        return [node for node in self.view.nodes if node != self.node]
+
+    @property
+    def had_quorum(self) -> bool:
+        """Whether the node is known to have had quorum when the updates stopped."""
+        return self.is_observed(self.node) and not self.without_quorum(-60, -40 if self.warnings else 0)
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """`node:<n>` lock_renewal: the last minute of each boot that a watchdog may have ended.
+
+    `mechanism` is a key of `_MECHANISMS`, or empty. `network` is `sound` only if the logs would show an error and
+    show none. `quorate` and `unarmed` name the nodes that stayed up, by the reason that their logs show.
+    """
+    for boot in view.boots_of(node):
+        minute = _last_minute(view, boot)
+        if minute is None:
+            continue
+        found = ((name, lines) for name, find in _MECHANISMS if (lines := find(minute)))
+        mechanism, lines = next(found, ("", ()))
+        fields = {
+            "mechanism": mechanism,
+            "daemon": _late_daemon(minute),
+            "network": "sound" if _is_network_sound(minute) else "",
+            "witnessed": "yes" if any(map(minute.is_observed, minute.peers)) else "",
+            **_survivors(minute),
+        }
+        evidence = distinct_lines(*lines, *first_lines(minute.warnings, 1)) or boot.evidence[-1:]
+        yield Interval(f"node:{node}", "lock_renewal", minute.expiry.plus(-60), boot.end, fields, evidence)
+
+
+def _last_minute(view: TimelineIndex, boot: Boot) -> _LastMinute | None:
+    if boot.end is None or boot.manner == "clean":
+        return None
+    signs = view.events_between(boot.node, boot.end.us - 45 * SECOND, boot.end.us, *_EXPIRIES, "watchdog_fence_averted")
+    if signs and signs[-1][1].kind != "watchdog_fence_averted":
+        at, last = signs[-1]
+        expiry = next((at for at, event in signs if event.kind in _EXPIRIES[:2]), at.plus(10))
+        return _LastMinute(view, boot.node, boot, expiry, [last, *(event for _, event in signs[:-1])])
+    changes = view.events_between(boot.node, boot.end.us - 90 * SECOND, boot.end.us, "lrm_status_changed")
+    has_lost_lock = bool(changes) and changes[-1][1].fields.get("to") == "lost_agent_lock"
+    return _LastMinute(view, boot.node, boot, boot.end, []) if has_lost_lock or boot.manner == "unclean" else None
+
+
+def _client_died(minute: _LastMinute) -> Lines:
+    return first_lines((each for each in minute.warnings if each.kind == "watchdog_client_died"), 1)
+
+
+def _clock_stepped(minute: _LastMinute) -> Lines:
+    """Return a forward step that is large enough, and that was logged at the old or the new time of the expiry."""
+    for at, event in minute.view.dated_events(minute.node, "clock_stepped"):
+        seconds = _number(event.fields.get("seconds", ""))
+        if minute.warnings and seconds > 50 and -15 <= minute.expiry.seconds_since(at) <= seconds + 15:
+            is_at_edge = min(abs(minute.expiry.seconds_since(at) - shift) for shift in (0, seconds)) <= 15
+            if is_at_edge:
+                return event.evidence[:1]
+    return ()
+
+
+def _number(text: str) -> float:
+    try:
+        return float(text)
+    except ValueError:
+        return 0.0
+
+
+def _pmxcfs_dead(minute: _LastMinute) -> Lines:
+    errors = minute.events(-70, 0, *_CLIENT_ERRORS)
+    refused = [each for each in errors if any(words in " ".join(each.fields.values()) for words in _NO_PMXCFS)]
+    # A restart of pmxcfs also refuses its clients for a moment.
+    return () if minute.events(-70, -20, "pmxcfs_started") else first_lines(refused, 2)
+
+
+def _corosync_down(minute: _LastMinute) -> Lines:
+    runs = [
+        run for run in corosync_runs(minute.view, minute.node) if (run.start or minute.expiry).us <= minute.expiry.us
+    ]
+    last = runs[-1] if runs else None
+    if last is None or last.end is None or last.ended not in ("clean", "crash"):
+        return ()
+    return last.evidence[-1:] if minute.offset(-90) <= last.end.us <= minute.expiry.us else ()
+
+
+def _quorum_lost_first(minute: _LastMinute) -> Lines:
+    return first_lines(minute.without_quorum(-40, -40) if minute.warnings else minute.without_quorum(-1, 0), 1)
+
+
+def _quorum_lost_later(minute: _LastMinute) -> Lines:
+    return first_lines(minute.without_quorum(-55, -10) if minute.warnings else (), 1)
+
+
+def _stalled_before_quorum_loss(minute: _LastMinute) -> Lines:
+    """Return the first corosync error and the loss of quorum, which came too late to have stopped the updates."""
+    errors, loss = minute.events(-70, -45, *_RING_ERRORS), _quorum_lost_later(minute)
+    return (*first_lines(errors, 1), *loss) if errors and loss else ()
+
+
+def _membership_incomplete(minute: _LastMinute) -> Lines:
+    """Return the memberships that followed each other without the synchronization that unblocks pmxcfs."""
+    events = minute.events(-70, -10, "totem_membership_changed", "corosync_sync_completed", "corosync_members")
+    pending: list[Event] = []
+    for event in events:
+        pending = [*pending, event] if event.kind == "totem_membership_changed" else []
+    return first_lines(pending, 2) if len(pending) >= 3 and minute.had_quorum else ()
+
+
+def _endless_retransmits(minute: _LastMinute) -> Lines:
+    events = minute.events(-70, -10, "totem_retransmit")
+    is_lasting = bool(minute.events(-70, -45, "totem_retransmit") and minute.events(-30, -10, "totem_retransmit"))
+    is_storm = is_lasting and sum(each.count for each in events) >= _FEWEST_RETRANSMITS
+    return first_lines(events, 2) if is_storm and minute.had_quorum else ()
+
+
+def _token_losses(minute: _LastMinute) -> Lines:
+    losses = minute.events(-70, -20, "totem_token_lost")
+    return first_lines(losses, 2) if len(losses) >= 2 and minute.had_quorum else ()
+
+
+def _lock_refused(minute: _LastMinute) -> Lines:
+    losses = (each for each in minute.events(-70, 0, "ha_lock_lost") if each.fields.get("node") == minute.node)
+    refused = [each for each in losses if "Permission denied" in each.fields.get("reason", "")]
+    return first_lines(refused, 1) if minute.had_quorum else ()
+
+
+def _lock_taken(minute: _LastMinute) -> Lines:
+    """Return the line by which another node acquired the lock after this node last did, and the refusal."""
+    refusal = _lock_refused(minute)
+    if not refusal:
+        return ()
+    lock, since_us = f"ha_agent_{minute.node}_lock", minute.boot.start.us if minute.boot.start else 0
+    acquired = [
+        (at.us, event)
+        for at, event in minute.view.events_of_all("ha_lock_acquired")
+        if event.fields.get("lock") == lock and since_us <= at.us <= minute.offset(-45)
+    ]
+    last = max(acquired, key=lambda each: each[0], default=None)
+    return (*last[1].evidence[:1], *refusal) if last and last[1].node != minute.node else ()
+
+
+def _disk_stalled(minute: _LastMinute) -> Lines:
+    hung = (
+        each for each in minute.events(-180, 15, "hung_task") if each.fields.get("comm", "").startswith(_DISK_WRITERS)
+    )
+    return first_lines(hung, 2) if minute.warnings and _is_network_sound(minute) else ()
+
+
+def _corosync_silent(minute: _LastMinute) -> Lines:
+    """Return the lines by which peers dropped a node that kept logging, while its own corosync noticed nothing."""
+    has_noticed = minute.events(-90, 0, *_RING_ERRORS, *_LINK_ERRORS, "totem_membership_changed")
+    if not minute.warnings or has_noticed or not minute.is_observed(minute.node):
+        return ()
+    losses = (each for each in unreachable_nodes(minute.view) if each.node == minute.node)
+    return first_lines(
+        (each for each in losses if each.start and -70 < each.start.seconds_since(minute.expiry) < -20), 1
+    )
+
+
+def _daemon_silent(minute: _LastMinute) -> Lines:
+    is_silent = not minute.events(-70, 0, *_CLIENT_ERRORS) and _is_network_sound(minute)
+    return first_lines(minute.warnings, 1) if is_silent else ()
+
+
+_MECHANISMS: tuple[tuple[str, Callable[[_LastMinute], Lines]], ...] = (
+    ("client_died", _client_died),
+    ("clock_step", _clock_stepped),
+    ("pmxcfs_dead", _pmxcfs_dead),
+    ("corosync_down", _corosync_down),
+    ("no_quorum", _quorum_lost_first),
+    ("membership_incomplete", _membership_incomplete),
+    ("retransmits", _endless_retransmits),
+    ("token_losses", _token_losses),
+    ("stalled_then_no_quorum", _stalled_before_quorum_loss),
+    ("no_quorum", _quorum_lost_later),
+    ("lock_taken", _lock_taken),
+    ("lock_refused", _lock_refused),
+    ("disk_stalled", _disk_stalled),
+    ("corosync_silent", _corosync_silent),
+    ("daemon_silent", _daemon_silent),
+)
+"""The first that the logs show is the mechanism. Each one can also produce the signs of those after it."""
+
+
+def _is_network_sound(minute: _LastMinute) -> bool:
+    """Return whether links, token and quorum were undisturbed when the updates stopped."""
+    # Without a line of the expiry, the lines that show the fault may be the ones that did not reach the disk.
+    is_end_logged = bool(minute.warnings or _pmxcfs_dead(minute))
+    if not is_end_logged or not minute.had_quorum:
+        return False
+    last_s = -20 if minute.warnings else 0
+    if minute.events(-75, last_s, *_RING_ERRORS, *_LINK_ERRORS):
+        return False
+    return not any(minute.events(-75, last_s, *_RING_ERRORS, node=peer) for peer in minute.peers)
+
+
+def _late_daemon(minute: _LastMinute) -> str:
+    """Return `LRM` or `CRM` if a line with the PID of the late client shows which of them it is."""
+    client = minute.warnings[0].fields.get("client") if minute.warnings else ""
+    since_us = minute.boot.start.us if minute.boot.start else 0
+    for program, daemon in _DAEMONS.items() if client else ():
+        events = minute.view.events_of_program(minute.node, program)
+        lines = first_lines((each for each in events if each.at and since_us <= each.at.us <= minute.expiry.us), 200)
+        if any(f"{program}[{client}]" in line.text for line in lines):
+            return daemon
+    return ""
+
+
+def _survivors(minute: _LastMinute) -> dict[str, str]:
+    """Return the peers that stayed up because they kept quorum, and those whose LRM had not armed the watchdog."""
+    quorate, unarmed = [], []
+    for peer in filter(minute.is_observed, minute.peers):
+        if not _stayed_up(minute, peer):
+            continue
+        is_armed = (watchdog_armed_at(minute.view, peer, minute.expiry.plus(offset)) for offset in (-60, 0))
+        is_unarmed = all(each is False for each in is_armed)
+        is_inquorate = bool(minute.without_quorum(-70, 30, peer))
+        is_blocked = len(minute.events(-70, -10, *_RING_ERRORS, "totem_membership_changed", node=peer)) >= 10
+        if is_unarmed and (is_inquorate or is_blocked):
+            unarmed.append(peer)
+        elif not is_inquorate and not minute.events(-70, 30, "corosync_stopped", node=peer):
+            quorate.append(peer)
+    return {"quorate": " ".join(quorate), "unarmed": " ".join(unarmed)}
+
+
+def _stayed_up(minute: _LastMinute, peer: str) -> bool:
+    boot = minute.view.boot_at(peer, minute.expiry.plus(-60))
+    if boot is None or boot.end is None or minute.events(-70, 180, *_EXPIRIES[:2], node=peer):
+        return False
+    return boot.end.us >= minute.offset(30 if boot.manner in ("open", "clean") else 180)

@@ -1,0 +1,119 @@
+"""Whose votes a node was missing when it lost quorum, and what had become of their owners."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.by_node import first_lines, for_every_node, remembered
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.quorum_votes import quorum_by_votes
+from pveforensics.history.rings import RingMembership, ring_memberships
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.history.trackers.node_life import lives_with_ends
+from pveforensics.history.trackers.quorum import windows_without_quorum
+from pveforensics.model import Event, Interval
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+_SLACK_US = 3 * SECOND
+_SEPARATE_US = 15 * SECOND
+"""Votes that went missing closer together than this may have been lost to the same fault."""
+_CONTACT_LOSSES = ("totem_token_lost", "totem_token_warning", "corosync_quorum_lost")
+_QDEVICE_ERRORS = ("qdevice_lost", "qdevice_server_timeout", "qdevice_connect_failed", "qdevice_disconnected")
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """`node:<n>` votes_lost, for each loss of quorum in which other nodes left the membership.
+
+    `lost` names the nodes that left last, and `how` says why: `planned`, `down` (their logs end there without a
+    shutdown), `running` (at least one was still running) or `unknown`. `away` (planned) and `absent` (not planned)
+    name nodes that had left earlier and whose votes would have kept quorum, as `qdevice` does for the QDevice.
+    """
+    return losses_of_votes(view, node)
+
+
+@remembered
+def losses_of_votes(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the intervals of one node, by start."""
+    return tuple(_find_losses(view, node))
+
+
+def _find_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    for window in windows_without_quorum(view, node):
+        at = window.start
+        if at is None or window.fields["opened_by"] != "lost":
+            continue
+        rings = (ring for ring in ring_memberships(view, node) if ring.departed and ring.members)
+        ring = next((each for each in rings if abs((each.settled or each.at).us - at.us) <= _SLACK_US), None)
+        if ring is not None:
+            yield _describe_loss(view, ring, at, window.end)
+
+
+def _describe_loss(view: TimelineIndex, ring: RingMembership, at: Instant, end: Instant | None) -> Interval:
+    how = _common_fate({_fate_of(view, peer, ring) for peer in ring.departed})
+    earlier = _earlier_departures(view, ring)
+    away = sorted({each.node for each in earlier if each.fields["manner"] == "clean"})
+    # A failing network can drop one peer after the other, which is one fault.
+    absent = sorted({each.node for each in earlier} - set(away)) if how in ("planned", "down") else []
+    errors = _qdevice_errors(view, ring, how)
+    planned = [*away, *(ring.departed if how == "planned" else ())]
+    fields = {
+        "lost": " ".join(ring.departed),
+        "how": how,
+        "away": " ".join(away),
+        "absent": " ".join(absent),
+        "qdevice": "lost" if errors else "",
+        "rebooted": " ".join(peer for peer in planned if _was_rebooting(view, peer, at)),
+        "faults": "several" if away or absent or errors else "one",
+    }
+    lines = distinct_lines(*ring.evidence[:2], *first_lines(earlier, 2), *first_lines(errors, 1))
+    return Interval(f"node:{ring.node}", "votes_lost", at, end, fields, lines)
+
+
+def _common_fate(fates: set[str]) -> str:
+    if len(fates) == 1:
+        return next(iter(fates))
+    return "running" if "running" in fates else "unknown"
+
+
+def _fate_of(view: TimelineIndex, peer: str, ring: RingMembership) -> str:
+    """Return what had become of a peer when it left a membership."""
+    left_us = ring.at.us
+    losses = (each for each in unreachable_nodes(view) if each.node == peer and each.fields["manner"] == "clean")
+    if peer not in ring.failed and any(each.start and abs(each.start.us - left_us) <= _SLACK_US for each in losses):
+        return "planned"
+    boot = view.boot_at(peer, ring.at.plus(-60))
+    if boot is None or boot.end is None:
+        return "unknown"
+    # A peer that noticed the loss itself was running, even if its last lines did not reach the disk.
+    has_noticed = view.events_between(peer, left_us - MINUTE, boot.end.us, *_CONTACT_LOSSES)
+    if boot.end.us > left_us + _SLACK_US or has_noticed:
+        return "running"
+    return "down" if boot.manner == "unclean" else "unknown"
+
+
+def _earlier_departures(view: TimelineIndex, ring: RingMembership) -> list[Interval]:
+    """Return the losses of nodes that were already missing, if their votes would have kept quorum."""
+    present = {*ring.members, *ring.departed}
+    seen = (each for each in unreachable_nodes(view) if ring.node in each.fields["seen_by"].split())
+    earlier = [each for each in seen if each.node not in present and _spans(each, ring.at)]
+    with_them = quorum_by_votes(view.cluster, tuple({*ring.members, *(each.node for each in earlier)}))
+    return [] if with_them.quorate is False else earlier
+
+
+def _spans(loss: Interval, at: Instant) -> bool:
+    return loss.start is not None and loss.start.us < at.us and (loss.end is None or at.us <= loss.end.us)
+
+
+def _qdevice_errors(view: TimelineIndex, ring: RingMembership, how: str) -> list[Event]:
+    """Return the errors that show that the QDevice had been lost independently of the peers."""
+    if len(ring.departed) > len(ring.members):
+        return []
+    # An isolated node loses its peers and the QDevice together, so the errors must begin earlier.
+    last_us = ring.at.us if how in ("planned", "down") else ring.at.us - _SEPARATE_US
+    errors = (event for at, event in view.dated_events(ring.node, *_QDEVICE_ERRORS) if at.us <= last_us)
+    return [event for event in errors if (last := event.last or event.at) and last.us >= ring.at.us - 5 * MINUTE]
+
+
+def _was_rebooting(view: TimelineIndex, node: str, at: Instant) -> bool:
+    begun = [ending for life, ending in lives_with_ends(view, node) if life.start is None or life.start.us <= at.us]
+    return bool(begun) and begun[-1].manner == "clean" and begun[-1].by == "reboot"
