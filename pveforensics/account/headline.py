@@ -147,9 +147,7 @@ def write_headline(
     short = (*failure, Phrase("."))
     full = short
     if explanation is not None:
-        # A qualifier at the start covers the whole sentence, so the reason does not repeat it.
-        is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
-        conjunction = " because" if is_covered else explanation.conjunction
+        conjunction = _conjunction(explanation, qualifier)
         full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
     impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
     extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
@@ -160,6 +158,12 @@ def write_headline(
     # The log's own words and a known bug explain more than a guest that the first sentence already names.
     options = options + extra_options if not view.head.headline.known else extra_options + options
     return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _conjunction(explanation: Explanation, qualifier: str) -> str:
+    """Return the words before the reason. A qualifier at the start covers the sentence, so they do not repeat it."""
+    is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
+    return " because" if is_covered else explanation.conjunction
 
 
 def _qualifier(head: Finding) -> str:

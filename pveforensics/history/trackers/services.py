@@ -357,14 +357,21 @@ def _without_false_recovery(blocked: Interval) -> Interval:
     return replace(blocked, fields={**blocked.fields, "closed_by": "last_message"})
 
 
+def _is_ha_refused(event: Event) -> bool:
+    """Return whether an HA service found no pmxcfs. That is no part of a boot, because HA starts after pmxcfs."""
+    return event.kind == "ha_cluster_fs_unavailable" and event.fields.get("error", "").endswith("Connection refused")
+
+
 def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Event) -> str:
     """`stuck` or `refused`; empty if the node was on its way up or down then, or had no quorum or no corosync."""
     if event.kind in ALONE:
         return "stuck"
-    if is_stopping(view, node, at) or is_starting(view, node, at):
+    if is_stopping(view, node, at):
         return ""
-    if event.kind == "ha_cluster_fs_unavailable" and event.fields.get("error", "").endswith("Connection refused"):
+    if _is_ha_refused(event):
         return "refused"
+    if is_starting(view, node, at):
+        return ""
     if event.kind == REFUSED:
         # what clients get from a pmxcfs that does not run (pve-cluster:src/PVE/IPCC.xs)
         return (
@@ -372,14 +379,17 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
             if event.fields.get("error") in {"Connection refused", "Transport endpoint is not connected"}
             else ""
         )
-    if at is None:
-        return ""
+    return "stuck" if at is not None and _had_working_cluster(view, node, at) else ""
+
+
+def _had_working_cluster(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether neither a loss of quorum nor a stopped corosync explains an error of pmxcfs."""
     windows = view.remember(("inquorate spans", node), lambda: SortedSpans.build(windows_without_quorum(view, node)))
     if windows.at(at.us) is not None or windows.at(at.us - SETTLES_US) is not None:
-        return ""
+        return False
     runs = corosync_runs(view, node)
     ran = any(
         (run.start is None or run.start.us + SETTLES_US <= at.us) and (run.end is None or at.us < run.end.us)
         for run in runs
     )
-    return "stuck" if ran or not runs else ""
+    return ran or not runs

@@ -22,7 +22,6 @@ find:
   - as: trouble
     any:
       - {state: service.blocked, where: {unit: pve-cluster, how: refused}, on: same}
-      - {event: ha_lock_lost, where: {reason: {contains: pmxcfs not mounted}}, on: same}
       - {event: [pmxcfs_not_mounted, etc_pve_transport_endpoint], on: same}
   - as: alive
     absence: {any: [{state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}, {event: [boot_started, pmxcfs_started, pmxcfs_stopping], on: same, between: [trouble.start - 30s, trouble.end + 30s]}]}
@@ -46,6 +45,10 @@ look:
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; df -h /var/lib/pve-cluster"
     expect: "the service is `active (running)`, and the file system has free space."
+  - text: "Check the journal of pve-cluster on {node} for the reason that pmxcfs ended"
+    on: "{node}"
+    command: "journalctl -u pve-cluster[[ --until {trouble.end}]] -n 100 --no-pager"
+    where: {closed_by: boot_end}
 hold:
   - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
 press:
@@ -53,6 +56,7 @@ press:
     on: "{node}"
     command: "systemctl start pve-cluster"
     while: lasting
+    where: {closed_by: {not: boot_end}}
 why: |
   pmxcfs provides the configuration in /etc/pve. Without it, the web interface does not work, guests cannot be started,
   and HA cannot renew its lock.
