@@ -43,11 +43,11 @@ def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> 
     """Return the clause that names a weighed cause more exactly, if all of the fences share that mechanism."""
     minutes = [minute for finding in group for minute in _last_minutes(index, finding)]
     names = {each.fields["mechanism"] for each in minutes}
-    words = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
-    if words.get("cause") != cause:
+    entry = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
+    if entry.get("cause") != cause:
         return ""
     is_witnessed = all(each.fields["witnessed"] for each in minutes)
-    return _fill(words.get("witnessed_clause", words["clause"]) if is_witnessed else words["clause"], minutes)
+    return _fill(entry.get("witnessed_clause", entry["clause"]) if is_witnessed else entry["clause"], minutes)
 
 
 def missing_votes_clause(index: CaseIndex, group: Sequence[Finding]) -> str:

@@ -134,7 +134,7 @@ def _number(text: str) -> float:
 
 def _pmxcfs_dead(minute: _LastMinute) -> Lines:
     errors = minute.events(-70, 0, *_CLIENT_ERRORS)
-    refused = [each for each in errors if any(words in " ".join(each.fields.values()) for words in _NO_PMXCFS)]
+    refused = [each for each in errors if any(text in " ".join(each.fields.values()) for text in _NO_PMXCFS)]
     # A restart of pmxcfs also refuses its clients for a moment.
     return () if minute.events(-70, -20, "pmxcfs_started") else first_lines(refused, 2)
 
