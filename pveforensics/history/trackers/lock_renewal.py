@@ -22,6 +22,7 @@ _EXPIRIES = ("watchdog_expired", "watchdog_client_died", "watchdog_about_to_expi
 _RING_ERRORS = ("totem_token_warning", "totem_token_lost", "totem_retransmit", "totem_failed_to_receive")
 _LINK_ERRORS = ("knet_link_down", "nic_link_down", "bond_all_slaves_down", "nic_tx_hang")
 _CLIENT_ERRORS = ("ha_lock_lost", "ha_cluster_fs_unavailable", "lrm_status_write_failed", "pmxcfs_ipc_failed")
+_SEND_ERRORS = ("pmxcfs_cpg_failed", "pmxcfs_cpg_retry")
 _NO_PMXCFS = ("pmxcfs not mounted", "Connection refused", "Transport endpoint is not connected")
 _DISK_WRITERS = ("pmxcfs", "txg_sync", "jbd2", "systemd-journal")
 """Tasks that wait for a local disk. Any other task may just as well wait for /etc/pve or a share."""
@@ -184,6 +185,13 @@ def _token_losses(minute: _LastMinute) -> Lines:
     return first_lines(losses, 2) if len(losses) >= 2 and minute.had_quorum else ()
 
 
+def _pmxcfs_blocked(minute: _LastMinute) -> Lines:
+    errors = minute.events(-70, -10, *_SEND_ERRORS)
+    is_lasting = bool(minute.events(-45, 0, *_SEND_ERRORS))
+    # A frozen corosync blocks pmxcfs in the same way.
+    return first_lines(errors, 2) if is_lasting and minute.had_quorum and not _corosync_silent(minute) else ()
+
+
 def _lock_refused(minute: _LastMinute) -> Lines:
     losses = (each for each in minute.events(-70, 0, "ha_lock_lost") if each.fields.get("node") == minute.node)
     refused = [each for each in losses if "Permission denied" in each.fields.get("reason", "")]
@@ -224,7 +232,7 @@ def _corosync_silent(minute: _LastMinute) -> Lines:
 
 
 def _daemon_silent(minute: _LastMinute) -> Lines:
-    is_silent = not minute.events(-70, 0, *_CLIENT_ERRORS) and _is_network_sound(minute)
+    is_silent = not minute.events(-70, 0, *_CLIENT_ERRORS, *_SEND_ERRORS) and _is_network_sound(minute)
     return first_lines(minute.warnings, 1) if is_silent else ()
 
 
@@ -239,6 +247,7 @@ _MECHANISMS: tuple[tuple[str, Callable[[_LastMinute], Lines]], ...] = (
     ("token_losses", _token_losses),
     ("stalled_then_no_quorum", _stalled_before_quorum_loss),
     ("no_quorum", _quorum_lost_later),
+    ("pmxcfs_blocked", _pmxcfs_blocked),
     ("lock_taken", _lock_taken),
     ("lock_refused", _lock_refused),
     ("disk_stalled", _disk_stalled),
