@@ -1,4 +1,4 @@
-# Two commands for a fresh machine: `make demo` and `make test`.
+# On a new machine, start with `make demo` or `make test`.
 PYTHON  ?= python3
 VENV    := .venv
 BIN     := $(VENV)/bin
@@ -34,7 +34,7 @@ rules: $(WHEEL)
 	$(BIN)/pveforensics rules lint
 	$(BIN)/pveforensics rules test
 
-# What only a system package brings: a browser for the report's tests, a journal writer for the readers' tests, a database shell for the collector's.
+# The tests need three system packages: a browser for the report, a journal writer for the readers, and sqlite3 for the collector.
 system:
 	@PYTHON=$(PYTHON) sh .ci/system-packages
 	@sh tests/browser/install
@@ -52,8 +52,8 @@ $(DEV): $(STAMP) requirements-dev.txt
 	@$(BIN)/python -m pip install -q --disable-pip-version-check -c constraints.txt -r requirements-dev.txt
 	@touch $@
 
-# Tests run against the built wheel, never against the checkout: what users install is what is tested.
-# Anew each time, as an editable install may have taken its place.
+# Tests run against the built wheel instead of the checkout, because the wheel is what users install.
+# The wheel is reinstalled every time, because an editable install may have replaced it.
 wheel:
 	@rm -f $(WHEEL)
 	@$(MAKE) -s $(WHEEL)
@@ -64,18 +64,19 @@ $(WHEEL): $(DEV) $(SHIPPED)
 	@$(BIN)/python -m pip install -q --disable-pip-version-check --no-deps --force-reinstall dist/*.whl
 	@touch $@
 
-# Ten minutes of the fuzzer on the journal, archive, line and document readers; what it breaks lies in fuzz-findings/.
+# Fuzz the journal, archive, line and document readers for ten minutes. Failing inputs are saved in fuzz-findings/.
 FUZZ_SECONDS ?= 600
 fuzz: $(WHEEL)
 	@$(BIN)/python -m pip install -q --disable-pip-version-check -r requirements-fuzz.txt
 	$(BIN)/python -P tests/fuzz/run.py --seconds $(FUZZ_SECONDS)
 
-# The demo bundle, from the story that the tests use too.
+# Build the demo bundle from a scenario that the tests also use.
 demo/demo-cluster.tgz: tests/fixtures/cluster_story.py tests/fixtures/stories_basic.py
 	$(PYTHON) tests/fixtures/compose.py --demo
 
-# Each golden report, light and dark, 1280 and 390 px wide, as pictures to look at.
-screenshots: system $(DEV)
+# Update the README's image from the demo. Also save each golden report in light and dark mode, 1280 and 390 px wide.
+screenshots: system wheel
+	$(BIN)/python tests/browser/screenshots.py --demo docs/report.png
 	$(BIN)/python tests/browser/screenshots.py screenshots
 
 clean:

@@ -1,39 +1,66 @@
-"""Pictures of each golden report, light and dark, wide and narrow: `screenshots.py FOLDER [NAME...]`."""
+"""Take screenshots of reports.
+
+`screenshots.py DIRECTORY [NAME...]` saves each golden report in light and dark mode, at desktop and phone width.
+`screenshots.py --demo FILE` saves the top of the demo report for the README.
+"""
 
 from __future__ import annotations
 
 import os
 import shutil
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "unit" / "report"))
 
 import golden_cases
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import Browser, sync_playwright
 
+import pveforensics
 from pveforensics.case import document
 from pveforensics.report.html import report_html
 
+DEMO_BUNDLE = Path(__file__).parents[2] / "demo" / "demo-cluster.tgz"
+DESKTOP_WIDTH, PHONE_WIDTH, HEIGHT = 1280, 390, 900
 
-def main(folder: str, *names: str) -> None:
-    """One picture of the whole page for each case, scheme and width."""
-    out = Path(folder)
-    out.mkdir(parents=True, exist_ok=True)
+
+def capture_demo(browser: Browser, image: Path) -> None:
+    """Save the demo report down to the end of its timeline, so that no section is cut off."""
+    page = browser.new_page(viewport={"width": DESKTOP_WIDTH, "height": HEIGHT}, color_scheme="light")
+    page.set_content(pveforensics.analyze(DEMO_BUNDLE).to_html())
+    next_heading = page.get_by_role("heading", name="Findings and evidence").first.bounding_box()
+    clip = {"x": 0, "y": 0, "width": DESKTOP_WIDTH, "height": next_heading["y"]}
+    page.screenshot(path=image, clip=clip, full_page=True)
+
+
+def capture_golden_reports(browser: Browser, directory: Path, names: Sequence[str]) -> None:
+    """Save one full-page image for each report, color scheme and width."""
+    directory.mkdir(parents=True, exist_ok=True)
+    for name in names or golden_cases.GOLDEN:
+        file = directory / f"{name}.html"
+        file.write_text(report_html(document.case_document(golden_cases.GOLDEN[name]())), encoding="utf-8")
+        for scheme in ("light", "dark"):
+            for width in (DESKTOP_WIDTH, PHONE_WIDTH):
+                page = browser.new_page(viewport={"width": width, "height": HEIGHT}, color_scheme=scheme)
+                page.goto(file.resolve().as_uri())
+                page.screenshot(path=directory / f"{name}-{scheme}-{width}.png", full_page=True)
+                page.close()
+
+
+def main(arguments: Sequence[str]) -> None:
+    """Start Chromium and take the requested screenshots."""
+    if not arguments or (arguments[0] == "--demo" and len(arguments) != 2):
+        sys.exit(__doc__)
     program = os.environ.get("CHROMIUM") or shutil.which("chromium") or shutil.which("chromium-browser")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox", "--disable-gpu"])
-        for name in names or golden_cases.GOLDEN:
-            file = out / f"{name}.html"
-            file.write_text(report_html(document.case_document(golden_cases.GOLDEN[name]())), encoding="utf-8")
-            for scheme in ("light", "dark"):
-                for width in (1280, 390):
-                    page = browser.new_page(viewport={"width": width, "height": 900}, color_scheme=scheme)
-                    page.goto(file.resolve().as_uri())
-                    page.screenshot(path=out / f"{name}-{scheme}-{width}.png", full_page=True)
-                    page.close()
+        if arguments[0] == "--demo":
+            capture_demo(browser, Path(arguments[1]))
+        else:
+            capture_golden_reports(browser, Path(arguments[0]), arguments[1:])
         browser.close()
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    main(sys.argv[1:])
