@@ -264,7 +264,7 @@ def _is_network_sound(minute: _LastMinute) -> bool:
     if not is_end_logged or not minute.had_quorum:
         return False
     last_s = -20 if minute.warnings else 0
-    if minute.events(-75, last_s, *_RING_ERRORS, *_LINK_ERRORS):
+    if minute.events(-75, last_s, *_RING_ERRORS, *_LINK_ERRORS) or _membership_incomplete(minute):
         return False
     return not any(minute.events(-75, last_s, *_RING_ERRORS, node=peer) for peer in minute.peers)
 

@@ -85,7 +85,7 @@ def _fate_of(view: TimelineIndex, peer: str, ring: RingMembership) -> str:
     if boot is None or boot.end is None:
         return "unknown"
     # A peer that noticed the loss itself was running, even if its last lines did not reach the disk.
-    has_noticed = view.events_between(peer, left_us - MINUTE, boot.end.us, *_CONTACT_LOSSES)
+    has_noticed = view.events_between(peer, min(left_us, boot.end.us) - MINUTE, boot.end.us, *_CONTACT_LOSSES)
     if boot.end.us > left_us + _SLACK_US or has_noticed:
         return "running"
     return "down" if boot.manner == "unclean" else "unknown"
