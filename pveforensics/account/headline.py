@@ -145,10 +145,7 @@ def write_headline(
     if qualifier := _qualifier(view.head):
         failure = (Phrase(qualifier), *failure)
     short = (*failure, Phrase("."))
-    full = short
-    if explanation is not None:
-        conjunction = _conjunction(explanation, qualifier)
-        full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
+    full = short if explanation is None else _with_reason(failure, explanation, qualifier)
     impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
     extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     options = [(*full, second) for second in impacts]
@@ -158,6 +155,15 @@ def write_headline(
     # The log's own words and a known bug explain more than a guest that the first sentence already names.
     options = options + extra_options if not view.head.headline.known else extra_options + options
     return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _with_reason(failure: Sentence, explanation: Explanation, qualifier: str) -> Sentence:
+    """Return the failure with its reason, in the brief form if the full one is too long for a headline."""
+    conjunction = _conjunction(explanation, qualifier)
+    full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
+    if count_headline_words(full) <= MOST_WORDS or not explanation.brief:
+        return full
+    return (*failure, Phrase(f"{conjunction} {explanation.brief}."))
 
 
 def _conjunction(explanation: Explanation, qualifier: str) -> str:

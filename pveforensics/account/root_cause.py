@@ -28,6 +28,8 @@ class Explanation(Struct, frozen=True):
     clause: str
     confidence: float | None
     finding: Finding | None = None
+    brief: str = ""
+    """A shorter clause for a headline that has no room for the full one."""
     is_complete: bool = False
     """Whether the clause names every fault, so that no single finding is the root cause."""
 
@@ -76,11 +78,21 @@ def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     weighed = causes[0] if causes and causes[0].confidence >= LIKELY else None
     linked = _linked_reason(view, weighed) or _hardware_record(index, head, weighed)
     if linked is not None:
-        return Explanation(_reason_clause(view, linked), _confidence_of_link(head, linked, weighed), linked)
+        confidence = _confidence_of_link(head, linked, weighed)
+        return Explanation(
+            _reason_clause(view, linked), confidence, linked, _brief_clause(index, view, linked, weighed)
+        )
     if weighed is None:
         return None
     clause = mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause")
     return Explanation(clause, weighed.confidence) if clause else None
+
+
+def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed: Cause | None) -> str:
+    """Return the general words for the cause of a fence that a linked finding describes in detail."""
+    if view.head.class_ != "fencing" or weighed is None or not _describes(linked, weighed):
+        return ""
+    return mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause", "")
 
 
 def _ancestors(view: IncidentView) -> list[Finding]:

@@ -3,8 +3,8 @@ class: fencing
 title: "{node} lost its HA lock and was fenced"
 summary: "The LRM of {node} reported the loss of its lock[[ at {lock.start}]], and the node's log ends soon afterward. The HA manager then fenced the node. This pattern is typical of a watchdog reset whose last messages did not reach the disk."
 headline:
-  says: "was fenced after losing its HA lock"
-  many: "were fenced after losing their HA locks"
+  says: "lost its HA lock and was fenced"
+  many: "lost their HA locks and were fenced"
   reason: "the node[[ {elsewhere}]] was fenced"
 course: event
 criticality: catastrophic
