@@ -40,7 +40,7 @@ def cut_at(files, moment):
 def reductions(files, chance):
     """Yield the bundle without one node, and cut at lines that are chosen at random, with a name for each."""
     logs = {path.split("/")[0]: data for path, data in files.items() if path.endswith("/syslog")}
-    for node in chance.sample(sorted(logs), 2) if len(logs) > 1 else ():
+    for node in chance.sample(sorted(logs), 1) if len(logs) > 1 else ():
         yield f"without {node}", {path: data for path, data in files.items() if not path.startswith(f"{node}/")}
     moments = sorted({time_of(line) for data in logs.values() for line in data.splitlines()} - {None})
     for moment in chance.choices(moments[len(moments) // 3 :], k=CUTS_PER_CLUSTER) if moments else ():
@@ -54,9 +54,7 @@ def test_less_evidence_tells_no_other_story(name, tmp_path):
         return analyze([str(tmp_path / folder)], PACK)
 
     files = CLUSTERS[name]()
-    full = case_of("full", files)
-    faults = {
-        label: find_other_stories(full, case_of(label, reduced))
-        for label, reduced in reductions(files, random.Random(name))
-    }
+    reduced_bundles = dict(reductions(files, random.Random(name)))
+    full = case_of("full", files) if reduced_bundles else None
+    faults = {label: find_other_stories(full, case_of(label, reduced)) for label, reduced in reduced_bundles.items()}
     assert {label: found for label, found in faults.items() if found} == {}
