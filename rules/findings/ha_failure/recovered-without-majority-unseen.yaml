@@ -10,7 +10,7 @@ headline:
   subject: "{guests}"
   says: "may have run on two nodes at once"
   because: "{twice.fields.basis}"
-  weight: 35
+  weight: 50
 check: "HA recovery under forced quorum"
 component: ha
 course: event

@@ -12,7 +12,7 @@ headline:
   recovered: "no longer ran on {twice.fields.surplus}"
   because: "quorum was forced on {twice.fields.forced} (`pvecm expected`)"
   consequence: "Disks on shared storage may be corrupted."
-  weight: 10
+  weight: 50
 check: "Guests started twice after forced quorum"
 component: ha
 course: outage

@@ -13,7 +13,7 @@ headline:
   recovered: "rejoined one partition"
   because: "quorum was forced in both partitions (`pvecm expected`)"
   consequence: "Both partitions can change /etc/pve and start the same guests."
-  weight: 85
+  weight: 120
 criticality: catastrophic
 severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9

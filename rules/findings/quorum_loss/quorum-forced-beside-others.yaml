@@ -11,7 +11,7 @@ headline:
   recovered: "rejoined the cluster"
   because: "quorum was forced[[ on {forced.fields.members}]] (`pvecm expected`)"
   consequence: "Both partitions can change /etc/pve and start the same guests."
-  weight: 80
+  weight: 115
 criticality: catastrophic
 severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
