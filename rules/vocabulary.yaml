@@ -139,7 +139,7 @@ states:
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable named_by data_errors}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable error named_by data_errors}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
@@ -187,7 +187,7 @@ states:
     failing: {fields: device kind how driver phase count closed_by}
 
   task:
-    failed: {fields: type how guest error reason further_reason told target user upid undated_guests from_node}
+    failed: {fields: type how guest error reason further_reason told target user upid undated_guests from_node said_by left_stopped restart_reason}
 
   config:
     votes: {fields: what present why votes total others decisive, shown_by: totem}
@@ -235,7 +235,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid guest sid error cause target count closed_by recovered}
+    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered}
     unfinished: {fields: jobid guest sid last died}
 
   clock:

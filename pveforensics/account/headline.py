@@ -214,6 +214,14 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
     return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
 
 
+def _why_service_failed(cause: Finding, spare: int) -> Iterator[Phrase]:
+    """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
+    if cause.headline.because:
+        yield Phrase(f" The service failed because {name_guests(cause.headline.because)}.")
+    elif cause.headline.detail and spare - 3 >= _FEWEST_QUOTED_WORDS:
+        yield Phrase(f" The log states: {quote_within(cause.headline.detail, spare - 3)}.")
+
+
 def _other_options(view: IncidentView, explanation: Explanation | None, repeats: int, spare: int) -> Iterator[Phrase]:
     headline = view.head.headline
     cause = explanation.finding if explanation else None
@@ -221,6 +229,8 @@ def _other_options(view: IncidentView, explanation: Explanation | None, repeats:
         yield Phrase(f" {as_sentence(known)}")
     if headline.detail and len(view.group) == 1 and spare - 3 >= _FEWEST_QUOTED_WORDS:
         yield Phrase(f" The log states: {quote_within(headline.detail, spare - 3)}.")
+    if cause is not None and cause.class_ == "service_failure" and not headline.detail:
+        yield from _why_service_failed(cause, spare)
     if repeats > 1:
         yield Phrase(f" This happened {repeats} times in these logs.")
     if headline.consequence:

@@ -13,8 +13,8 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.stated_errors import find_stated_error, tell_stated_error, write_steps
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Ending, Finding, join_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
@@ -159,13 +159,14 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
     )
     over = is_state and finding.end is not None and finding.end != finding.start
     over = over and finding.ending is not Ending.LAPSED
+    error = find_stated_error(rule, draft, values)
     written = replace(
         finding,
         title=wording.fill(rule.title),
         summary=_summary_by_node(rule, draft, dated=dated) or wording.fill(rule.summary),
         evidence=finding.evidence[:EVIDENCE_LINES],
-        remedies=write_remedies(
-            rule.remedies, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over
+        remedies=write_steps(
+            rule.remedies, error, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over
         ),
         why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),
         headline=replace(rule.headline, **headline),
@@ -175,6 +176,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         manual=manual_section(rule),
         references=rule.references,
     )
+    written = tell_stated_error(written, error)
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)
     return tell_known_fault(written, draft.known_fault) if draft.known_fault else written
 

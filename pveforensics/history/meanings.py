@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping
 
 from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import what_error_means
 
 MEANINGS: Mapping[str, Mapping[str, re.Pattern[str]]] = {
     about: {meaning: re.compile(text) for meaning, text in rows.items()}
@@ -14,3 +15,21 @@ MEANINGS: Mapping[str, Mapping[str, re.Pattern[str]]] = {
 def meaning_of(about: str, text: str, default: str = "") -> str:
     """The first meaning in a table whose words stand in the text."""
     return next((meaning for meaning, pattern in MEANINGS[about].items() if pattern.search(text)), default)
+
+
+_REPLICATION_CAUSES = {
+    **{
+        same: same
+        for same in ("diverged", "no_quorum", "ssh_key", "unreachable", "clock", "location", "command_failed")
+    },
+    **dict.fromkeys(("missing", "unsupported", "disabled"), "configuration"),
+    **dict.fromkeys(("locked", "timed_out"), "busy"),
+    "exists": "diverged",
+    "full": "target_full",
+    "": "unknown",
+}
+
+
+def replication_cause(error: str) -> str:
+    """Return the `cause` of a failed replication job. It is `stated` for a known error that fits no other value."""
+    return _REPLICATION_CAUSES.get(what_error_means(error), "stated")

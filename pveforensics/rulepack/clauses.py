@@ -247,6 +247,31 @@ class RemedyTemplate(Remedy, frozen=True):
     lasting: bool = False
     where: Where = ()
     allow: Mapping[str, str] = NO_FIELDS
+    explained: bool | None = None
+    """If set, the step is given only if the finding's error has (True) or lacks (False) a remedy of its own."""
+
+
+class ErrorMeaning(Struct, frozen=True):
+    """An entry of `errors.yaml`: what an error text means, how a headline words it, and what fixes it."""
+
+    id: str
+    means: str
+    match: str
+    sample: str
+    because: str = ""
+    general: bool = False
+    press: tuple[RemedyTemplate, ...] = ()
+    path: str = ""
+    line: int = 0
+
+
+class ErrorSource(Struct, frozen=True):
+    """Where a rule's error is: in the template `text`, or else in and around the lines of the steps in `lines`."""
+
+    text: str = ""
+    said_by: str = ""
+    lines: tuple[str, ...] = ()
+    during: str = ""
 
 
 class KnownFault(Struct, frozen=True):
@@ -341,6 +366,7 @@ class Rule(Struct, frozen=True):
     examples: tuple[Example, ...] = ()
     phrases: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     known_faults: tuple[KnownFault, ...] = ()
+    error: ErrorSource | None = None
     path: str = ""
     line: int = 0
 

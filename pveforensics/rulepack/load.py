@@ -19,6 +19,8 @@ from pveforensics.rulepack.clause_reader import (
 )
 from pveforensics.rulepack.clauses import (
     BenignRule,
+    ErrorMeaning,
+    ErrorSource,
     Example,
     Hypothesis,
     KnownFault,
@@ -109,7 +111,7 @@ _SIGNATURE: Table = {
 """The keys of a signature."""
 
 
-Loaded = TypeVar("Loaded", bound=Rule | Question | BenignRule | KnownFault | Signature)
+Loaded = TypeVar("Loaded", bound=Rule | Question | BenignRule | KnownFault | Signature | ErrorMeaning)
 
 
 def rule_files(folders: Iterable[Path], pattern: str) -> list[Path]:
@@ -170,10 +172,40 @@ _REMEDY: Table = {
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
     "haste": fields.parse_one_of(HASTES),
     "follows_check": fields.parse_flag,
+    "explained": fields.parse_flag,
     "reaches": fields.parse_sentence,
     "allow": fields.parse_named_texts,
     "where": parse_field_tests,
 }
+
+
+_ERROR_MEANING: Table = {
+    "id": Required(fields.parse_identifier),
+    **dict.fromkeys(("means", "sample"), Required(fields.parse_text)),
+    "match": Required(fields.parse_expression),
+    "because": fields.parse_sentence,
+    "general": fields.parse_flag,
+    "press": _remedies("press"),
+}
+
+
+def load_error_meanings(folder: Path) -> tuple[ErrorMeaning, ...]:
+    """Return the entries of a pack's `errors.yaml` in their order. Raises RulePackError with file, line and key."""
+
+    def parse(data: Any, origin: YamlPlace) -> ErrorMeaning:
+        values = fields.parse_mapping(_ERROR_MEANING, data, replace(origin, names=("error",)))
+        return ErrorMeaning(path=origin.path, line=origin.line, **values)
+
+    return tuple(load_entries([folder], "errors.yaml", parse).values())
+
+
+def _error_source(value: Any, origin: YamlPlace) -> ErrorSource:
+    table: Table = {
+        **dict.fromkeys(("text", "said_by"), fields.parse_sentence),
+        "lines": fields.parse_one_or_more(fields.parse_one_of(tuple(origin.names))),
+        "during": fields.parse_one_of(("start", "backup", "migration", "replication")),
+    }
+    return ErrorSource(**fields.parse_mapping(table, value, origin))
 
 
 _HEADLINE: Table = {
@@ -326,6 +358,7 @@ _RULE: Table = {
     "causes": lambda value, origin: (fields.parse_identifier if isinstance(value, str) else _hypotheses)(value, origin),
     **{word: _remedies(word) for word in _REMEDY_STEPS},
     "headline": _headline,
+    "error": _error_source,
     "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
     "intermittent": _intermittent,
     "severity_reason": fields.parse_sentence,

@@ -32,7 +32,7 @@
 - id: client.cfs_lock_old
   kind: cfs_lock_error
   says: A cluster-wide lock in /etc/pve could not be acquired, or the operation that held it failed.
-  match: '(?:error with cfs lock ''(?P<lock>[^'']+)''|error during cfs-locked ''(?P<lock2>[^'']+)'' operation): (?P<reason>.+)'
+  match: '(?:error with cfs lock ''(?P<lock>[^'']+)''|error during cfs-locked ''(?P<lock2>storage-(?P<storage>[^'']+)|[^'']+)'' operation): (?P<reason>.+)'
   storm: true
   versions: PVE 5 - 6.3 wording
   source: 'proxmox/pve-cluster:data/PVE/Cluster.pm ($cfs_lock, stable-5 branch)'

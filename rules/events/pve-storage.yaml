@@ -1401,3 +1401,17 @@
         mon: 'mon0'
   not:
     - 'Mar  4 02:14:31 alpha kernel: libceph: mon1 (1)192.0.2.12:6789 session lost, hunting for new mon'
+- id: storage-plugin-error
+  kind: storage.plugin_error
+  general: true
+  storm: true
+  says: A storage plugin reported an error.
+  program: [pvestatd]
+  match: '^(?P<warning>Use of uninit|Argument "|Subroutine |Odd number|Wide character|Smartmatch|Redundant arg|Missing arg|"my" var|.{1,60} is deprecated)?(?P<reason>.+) at /usr/share/perl5/PVE/Storage/(?:Custom/)?(?P<plugin>\w+Plugin)\.pm line'
+  source: 'Perl appends the file and line to a `die` message without a newline; proxmox/pve-storage:src/PVE/Storage.pm (storage_info) logs it'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:15:10 alpha pvestatd[1820]: no session at /usr/share/perl5/PVE/Storage/Custom/SanPlugin.pm line 12.'
+      fields: {reason: no session, plugin: SanPlugin}
+  not:
+    - 'Mar 14 02:15:10 alpha pvestatd[1820]: no session at /usr/share/perl5/PVE/Status/InfluxDB.pm line 12.'

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.estate import Estate, ReplicationJob, ReplicationState
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole_number
-from pveforensics.history.meanings import meaning_of
+from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
@@ -193,7 +193,7 @@ def _interval(
         "target": job.target,
         "failures": str(sync.failures),
         "error": "" if error.lower() in _BARE_STATES else error,
-        "cause": meaning_of("replication", sync.error, "unknown"),
+        "cause": replication_cause(sync.error),
         "ha": ha,
         "last_written": sync.last_written,
         **dict.fromkeys(("level", "age_s", "age", "allowed"), ""),

@@ -2,15 +2,17 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node
-from pveforensics.history.meanings import meaning_of
+from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, boot_end_after, events_of_kinds
 from pveforensics.history.trackers.membership import is_off_on_purpose
 from pveforensics.model import Event, Evidence, Interval
+from pveforensics.reasons import FailureReason, find_reason, is_vague, ssh_target
 from pveforensics.timebase import SECOND, Instant
 
 FAILED = "replication.job_failed"
@@ -46,7 +48,8 @@ _REASONS = (
     "replication.target_conflict",
     "replication.divergence",
 )
-_TARGET = re.compile(r"HostKeyAlias=(?P<node>[\w-]+)")
+_RUN_ENDS_US = 30 * SECOND
+"""A run logs its end within this time after its error."""
 _STARTS_S = 120.0
 """So long after its start a node may still refuse a connection."""
 _OWN_LINE = re.compile(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
@@ -54,7 +57,7 @@ _OWN_LINE = re.compile(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """`job:<id>@<n>` failed (`cause` by `meanings.toml`, conflict: a volume is in the way on the target, or target_stopped) and unfinished (`died` if the node's boot ended after the last line)."""
+    """`job:<id>@<n>` failed (`cause` by `errors.yaml`, conflict: a volume is in the way on the target, or target_stopped) and unfinished (`died` if the node's boot ended after the last line)."""
     return (*_failures(view, node), *_runs_without_end(view, node))
 
 
@@ -67,10 +70,10 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         # a line that has no field for the reason tells it in its text
         text = event.evidence[0].text if event.evidence else ""
         error = event.fields.get("error") or text.partition("replication job error - ")[2]
-        reason = {"error": error[:300], "cause": meaning_of("replication", error, "unknown"), "target": ""}
-        target = _TARGET.search(error) if reason["cause"] in TARGET_MAY_BE_DOWN else None
-        if at and target and any(is_off_on_purpose(view, target["node"], when) for when in (at, at.plus(-_STARTS_S))):
-            reason |= {"cause": "target_stopped", "target": target["node"]}
+        reason = {"error": error[:300], "cause": replication_cause(error), "target": ""}
+        target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
+        if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_STARTS_S))):
+            reason |= {"cause": "target_stopped", "target": target}
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         episode = episodes.add(at, event, f"job:{jobid}@{node}", "failed", fields)
         if episode.fields["cause"] in ("unknown", "target_stopped"):  # a failure that has its own reason is the news
@@ -79,30 +82,60 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
     return [_with_own_reason(each, reasons) for each in episodes.close()]
 
 
-def _reasons_of_last_runs(view: TimelineIndex, node: str) -> dict[str, tuple[Instant, str, str, Evidence]]:
-    """What the own log of a job says before it fails; the daemon tells only that the command ended with 255, as if the target were away."""
-    found = {}
-    for at, event in view.dated_events(node, *_REASONS):
-        for line in event.evidence if not event.program else ():
-            own = _OWN_LINE.search(line.text)
-            cause = meaning_of("replication", own["reason"]) if own is not None else ""
-            cause = "conflict" if event.kind == "replication.target_conflict" else cause
-            if own is not None and cause not in ("", "command_failed"):
-                found[own["jobid"]] = (at, cause, own["reason"][:300], line)
+class _RunError(NamedTuple):
+    """The reason in a job's own log, its `cause`, and the line that shows it."""
+
+    at: Instant
+    cause: str
+    reason: FailureReason
+    line: Evidence
+
+
+def _reasons_of_last_runs(view: TimelineIndex, node: str) -> dict[str, _RunError]:
+    """Return the error in the own log of each job. The closing line often states only that a command ended with 255."""
+    found: dict[str, _RunError] = {}
+    for at, event in view.dated_events(node, *_REASONS, FAILED):
+        own = _OWN_LINE.search(event.evidence[0].text) if event.evidence and not event.program else None
+        if own is None:
+            continue
+        earlier = found.get(own["jobid"])
+        error = _error_of_line(at, event, own["jobid"])
+        is_explained = earlier is not None and earlier.cause != "unknown" and at.us - earlier.at.us < _RUN_ENDS_US
+        is_weaker = event.kind == FAILED or (error is not None and error.cause == "unknown")
+        if error is not None and not (is_explained and is_weaker):
+            found[own["jobid"]] = error
     return found
 
 
-def _with_own_reason(failed: Interval, reasons: Mapping[str, tuple[Instant, str, str, Evidence]]) -> Interval:
+def _error_of_line(at: Instant, event: Event, jobid: str) -> _RunError | None:
+    """Return the error in a line of a job's log. For the closing line, it is in the lines above."""
+    line = event.evidence[0]
+    if event.kind == FAILED:
+        above = [text for text in line.before if f"{jobid}: " in text]
+        reason = find_reason(above) if is_vague(event.fields["error"]) else FailureReason()
+    elif event.kind == "replication.remote_output":
+        reason = find_reason([line.text])
+    else:
+        reason = find_reason([], line.text)
+    if is_vague(reason.text):
+        return None
+    cause = "conflict" if event.kind == "replication.target_conflict" else replication_cause(reason.text)
+    return None if cause == "command_failed" else _RunError(at, cause, reason, line)
+
+
+def _with_own_reason(failed: Interval, reasons: Mapping[str, _RunError]) -> Interval:
     """The failures with the reason that the log of the last of them tells."""
     known = reasons.get(failed.fields["jobid"])
     if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
         return failed
     at, cause, reason, line = known
-    if at.us < failed.start.us - SECOND or (failed.end is not None and at.us > failed.end.us + QUIET_US):
+    if at.us < failed.start.us - _RUN_ENDS_US or (failed.end is not None and at.us > failed.end.us + QUIET_US):
         return failed
-    return replace(
-        failed, fields={**failed.fields, "error": reason, "cause": cause}, evidence=(line, *failed.evidence[:4])
-    )
+    if cause == "unknown" and not is_vague(failed.fields["error"]):
+        return failed
+    said_by = ssh_target(failed.fields["error"]) if "(remote_" in reason.line else ""
+    fields = {**failed.fields, "error": reason.text, "cause": cause, "said_by": said_by}
+    return replace(failed, fields=fields, evidence=tuple(dict.fromkeys((line, *failed.evidence[:4]))))
 
 
 def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:

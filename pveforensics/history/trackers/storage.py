@@ -88,6 +88,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
                 outage.fields["phase"] and fields["phase"]
             )  # what goes on after the start is no matter of it
             _add_knowledge(outage, sign)
+            outage.fields["error"] = outage.fields["error"] or sign.error
             continue
         _end_with_recovery(episodes, subject, event)
     _note_lapsed_shares(view, node, episodes)
@@ -177,6 +178,7 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
         "how": sign.how,
         "devices": sign.devices,
         "unusable": sign.unusable,
+        "error": sign.error,
         "phase": "",
         "blocked": "",
         "brief": "no",

@@ -10,7 +10,9 @@ from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot, join_names
+from pveforensics.reasons import relaying_node, unwrap_reason
 from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import look_up_error, what_error_means
 
 
 class StorageSign(NamedTuple):
@@ -29,6 +31,8 @@ class StorageSign(NamedTuple):
     how: str = ""
     devices: str = ""
     unusable: str = ""
+    error: str = ""
+    """The words with which a server refused access."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -66,10 +70,19 @@ STORAGE_EVENTS = (
     "storage.vg_twice",
     "storage.full",
     "cfs_lock_error",
+    "guest.volume_missing",
     "command.failed",
     "hung_task",
 )
 """The kinds of events whose lines may say something of a storage."""
+
+_REFUSALS = {
+    **dict.fromkeys(("nfs", "cifs"), ("expired", "account", "login", "export", "stale")),
+    "pbs": ("login", "permission"),
+    "iscsi": ("login",),
+}
+"""The meanings of errors with which a server that responds denies access, by the kind of storage."""
+_THIN_FAULTS = {"thin_inactive": "inactive", "thin_damaged": "damaged"}
 
 _MOUNT = re.compile(r"(?://(?P<smb>[\w.-]+)/|(?P<nfs>[\w.-]+|\[[0-9a-f:]+\]):/|/mnt/pve/(?P<id>[A-Za-z][\w.-]*))")
 _SHARE = re.compile(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
@@ -81,14 +94,28 @@ _NOT_ONLINE = re.compile(r"storage '(?P<id>[^']+)' is not online")
 
 def read_storage_sign(event: Event) -> StorageSign | None:
     """What the event says of a storage; None if nothing."""
+    text = event.evidence[0].text if event.evidence else ""
+    if relaying_node(text):  # The line is about another node.
+        return None
     if event.kind in _NAMED:
         names, sign = _NAMED[event.kind]
         found: StorageSign | None = sign._replace(name=first_field(event, *names.split()) or sign.name)
     else:
-        found = _read_server(event) or _read_device(event)
-    if found is None or found.kind not in ("nfs", "cifs") or found.how or not event.evidence:
+        found = _read_server(event) or _read_device(event) or _read_wrapped_error(event)
+    if found is None or found.kind not in _REFUSALS or found.how:
         return found
-    return found._replace(how=meaning_of("refusal", event.evidence[0].text))
+    message = text.partition("]: ")[2] or text.partition(" kernel: ")[2] or text
+    means = what_error_means(message)
+    return found._replace(how=means, error=unwrap_reason(message)) if means in _REFUSALS[found.kind] else found
+
+
+def _read_wrapped_error(event: Event) -> StorageSign | None:
+    """Return the fault of a thin pool that the error of an operation on it states."""
+    is_wrapper = event.kind in ("guest.volume_missing", "cfs_lock_error")
+    known = look_up_error(event.fields.get("reason", "")) if is_wrapper else None
+    if known is None or known.meaning.means not in _THIN_FAULTS:
+        return None
+    return StorageSign(known.fields["pool"], "thin", "lvmthin", "offline", how=_THIN_FAULTS[known.meaning.means])
 
 
 def _read_server(event: Event) -> StorageSign | None:

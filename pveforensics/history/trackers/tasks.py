@@ -17,9 +17,9 @@ from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest_changes import name_guest
 from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
+from pveforensics.reasons import is_vague, shorten_command, unwrap_reason
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
-from pveforensics.sources.documents.dumps.task_text import is_vague, shorten_command, unwrap_reason
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS
 from pveforensics.timebase import DAY, SECOND, Instant, TimeBasis
@@ -33,6 +33,8 @@ NO_FAILURE = (
     "stopped: unexpected status",
 )
 """How a task ends that did not fail: well, with warnings, by its user's hand, or in a way that says nothing."""
+
+_DETAILS = ("said_by", "left_stopped", "restart_reason")
 
 _TYPES = read_table(__file__, "tasks.toml")
 SETTERS = {lock: frozenset(types.split()) for lock, types in _TYPES["locks"].items()}
@@ -61,6 +63,8 @@ class NodeTask(Struct):
     evidence: tuple[Evidence, ...]
     unfinished: bool = False
     """True if it had failed for some guests and gone on with another one when its log ends."""
+    details: Mapping[str, str] = {}
+    """The fields of `_DETAILS` that its own log gives."""
 
     @property
     def pid(self) -> str:
@@ -75,6 +79,7 @@ class NodeTask(Struct):
         self.status = max(self.status, other.status, key=len)
         self.guest = self.guest or other.guest
         self.target = self.target or other.target
+        self.details = {**other.details, **self.details}
         self.reason = other.reason if is_vague(self.reason) else self.reason
 
 
@@ -103,6 +108,7 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
             fields.get("reason") or unwrap_reason(status),
             lines,
             fields.get("unfinished") == "yes",
+            {name: fields[name] for name in _DETAILS if fields.get(name)},
         )
         # commands typed in one terminal have no UPID
         key = upid or " ".join((kind, number, *(line.path for line in lines[:1])))
@@ -243,6 +249,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
     error = shorten_command(task.status)[:300]
     reason = "" if is_vague(task.reason) else task.reason.rstrip(".! ")[:300]
     fields = {
+        **task.details,
         "type": task.type,
         "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
         "guest": task.guest,

@@ -12,6 +12,7 @@ component: replication
 course: fault
 intermittent: {count: {above: 1}}
 impact: {effect: unknown, text: "Replication failed"}
+error: {text: "{job.fields.error}", said_by: "{job.fields.said_by}", during: replication}
 criticality: medium
 severity_reason: "the replica is not updated while the job fails"
 criticality_when:
@@ -23,7 +24,7 @@ confidence: 0.95
 per: node
 merge: 1h
 find:
-  - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, command_failed, clock, location, configuration, busy, unknown, target_stopped]}, on: same}
+  - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, command_failed, clock, location, configuration, busy, stated, unknown, target_stopped]}, on: same}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 causes:
@@ -34,6 +35,7 @@ causes:
       - {weight: 3.5, because: "the error shows that the connection to the target failed", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
       - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
     against:
+      - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
       - {weight: 5.5, because: "the connection was refused, which points to the SSH server or a firewall", state: job.failed, where: {jobid: "{job.fields.jobid}", error: {contains: "connection refused"}}, on: same}
     decided_by: "the SSH connection from the source to the target over the migration network"
   - name: target-stopped
@@ -87,6 +89,11 @@ hold:
     while: lasting
 press:
   - text: "Fix the error shown in the replication log, then run the job again"
+    on: "{node}"
+    command: "pvesr schedule-now {job.fields.jobid}"
+    explained: false
+  - text: "Run the job again once the cause is fixed"
+    explained: true
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |

@@ -12,6 +12,7 @@ check: "Failures in the replication job status"
 component: replication
 course: fault
 impact: {effect: unknown, text: "Replication is failing"}
+error: {text: "{job.fields.error}", during: replication}
 criticality: medium
 severity_reason: "the replica is not updated while the job fails"
 criticality_when:
@@ -34,6 +35,11 @@ look:
 hold: []
 press:
   - text: "Fix the error shown in the replication log, then run the job again"
+    on: "{node}"
+    command: "pvesr schedule-now {job.fields.jobid}"
+    explained: false
+  - text: "Run the job again once the cause is fixed"
+    explained: true
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
 why: |

@@ -8,6 +8,7 @@ headline:
   detail: "{broken.quote}"
 check: "Failed disk transfers between nodes"
 course: event
+error: {lines: broken, during: replication}
 criticality: low
 severity_reason: "a failed transfer leaves the source disk unchanged"
 confidence: 0.85
@@ -19,7 +20,7 @@ find:
       - {event: [replication.transfer_broken, replication.target_missing, replication.target_full, replication.clock_problem, replication.location_conflict], on: same}
       - {event: command.failed, where: {command: {contains: __replicate_}}, on: same}
   - as: known
-    absence: {any: [{state: [job.failed, task.failed, volume.diverged], on: any, between: [broken.start - 1h, broken.end + 1h]}, {event: [migration.failed, migration.aborted, migration.transfer_failed], on: same, between: [broken.start - 10m, broken.end + 10m]}]}
+    absence: {any: [{state: job.failing, where: {error: {contains: "{broken.fields.command}"}}, on: any}, {state: [job.failed, task.failed, volume.diverged], on: any, between: [broken.start - 1h, broken.end + 1h]}, {event: [migration.failed, migration.aborted, migration.transfer_failed], on: same, between: [broken.start - 10m, broken.end + 10m]}]}
     coverage: best_effort
 look:
   - text: "Check which replication jobs are failing and when they last synced"
@@ -30,6 +31,7 @@ hold: []
 press:
   - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes"
     while: lasting
+    explained: false
 why: |
   A replica is not updated until a transfer succeeds, so a failover would use older data. Replication jobs retry
   automatically.

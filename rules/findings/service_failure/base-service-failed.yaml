@@ -19,6 +19,7 @@ phrases:
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
     boot_end: "No successful restart was detected before the end of that boot."
+error: {text: "{svc.fields.reason}", lines: svc}
 criticality: low
 severity_reason: "the service is not one of the core Proxmox VE daemons"
 confidence: 0.9

@@ -15,6 +15,7 @@ headline:
 phrases:
   run.fields.how: {cut: "The apt run was interrupted", half: "dpkg left packages partly installed", failed: "dpkg reported an error[[: {run.fields.error}]]"}
   run.fields.died: {"yes": "The node went down before it was completed"}
+error: {lines: run}
 criticality: medium
 severity_reason: "partly installed packages can keep services or the node from starting"
 criticality_when:

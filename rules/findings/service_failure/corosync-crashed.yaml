@@ -16,6 +16,7 @@ headline:
   detail: "[[{refused.quote}]]"
   reason: "corosync[[ on {elsewhere}]] failed"
 proof: [stop, refused]
+error: {lines: [refused, stop]}
 criticality: high
 severity_reason: "a node has no quorum without corosync"
 criticality_when:

@@ -19,6 +19,7 @@ phrases:
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
     boot_end: "No successful restart was detected before the end of that boot."
+error: {text: "{svc.fields.reason}", lines: svc}
 criticality: medium
 severity_reason: "a Proxmox VE service was not running"
 criticality_when:

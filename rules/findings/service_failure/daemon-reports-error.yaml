@@ -8,6 +8,7 @@ headline:
   subject: "A Proxmox VE service[[ on {node}]]"
   says: "reported an error"
   detail: "{error.quote}"
+error: {lines: error}
 criticality: low
 severity_reason: "no service failure was detected at that time"
 confidence: 0.85
@@ -25,6 +26,7 @@ look:
 hold: []
 press:
   - text: "Fix the file, setting or resource that the quoted error refers to"
+    explained: false
 why: |
   A service usually keeps running after such an error, but the affected operation fails.
 not_to_confuse:

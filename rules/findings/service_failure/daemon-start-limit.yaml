@@ -20,6 +20,7 @@ phrases:
     alive: "It was running again[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
     boot_end: "No successful restart was detected before the end of that boot."
+error: {text: "{svc.fields.reason}", lines: svc}
 criticality: high
 severity_reason: "systemd no longer restarts a service that has reached its start limit"
 criticality_when:

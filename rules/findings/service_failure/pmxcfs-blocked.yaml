@@ -26,6 +26,7 @@ phrases:
     quiet: "The errors stopped[[ at {trouble.end}]]."
     last_message: "No recovery was detected."
     boot_end: "No recovery was detected before the end of that boot."
+error: {lines: trouble}
 criticality: medium
 severity_reason: "the cluster configuration cannot be changed while pmxcfs is blocked"
 criticality_when:
@@ -37,6 +38,12 @@ find:
   - {as: trouble, state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: same}
   - as: alive
     absence: {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}
+    coverage: best_effort
+  - as: loaded
+    absence: {event: pmxcfs_db_error, where: {path: {not: ""}}, on: same, between: [trouble.start - 5s, trouble.start + 5s]}
+    coverage: best_effort
+  - as: intact
+    absence: {event: pmxcfs_db_error, where: {detail: {not: ""}}, on: same, between: [trouble.start - 5s, trouble.start + 5s]}
     coverage: best_effort
 causes:
   - name: network

@@ -14,13 +14,14 @@ headline:
 impact: {effect: unknown, text: "Disk on the unavailable storage"}
 check: "Offline backup servers"
 component: pbs
+error: {text: "{store.quote}"}
 criticality: low
 severity_reason: "backups to this storage fail while it is unavailable"
 confidence: 0.9
 per: node
 merge: 10m
 find:
-  - {as: store, state: storage.offline, where: {kind: pbs, phase: ""}, on: same}
+  - {as: store, state: storage.offline, where: {kind: pbs, phase: "", how: {not: [login, permission]}}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
@@ -33,6 +34,7 @@ press:
   - text: "Check the backup server and its certificate fingerprint and API token in storage.cfg, because backups fail until the connection works"
     while: lasting
     haste: unprotected
+    explained: false
 later:
   - text: "Enable fleecing for the backup jobs (Proxmox VE 8.2 or later), so that guest writes do not wait for the backup server during a backup"
 why: |

@@ -10,6 +10,7 @@ headline:
   detail: "{refused.quote}"
   reason: "a storage command[[ on {elsewhere}]] failed"
 check: "Storage command errors"
+error: {text: "{refused.quote}"}
 criticality: medium
 severity_reason: "tasks that need this storage fail for as long as the command fails"
 confidence: 0.85
@@ -23,7 +24,7 @@ find:
       - {event: command.failed, where: {command: {contains: --login}}, on: same}
       - {event: command.failed, where: {command: {contains: /mount}}, on: same}
   - as: known
-    absence: {any: [{state: [storage.offline, storage.slow, storage.full, storage.degraded], on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [refused.start - 1m, refused.end + 1m]}]}
+    absence: {any: [{state: task.failed, where: {told: {contains: "{refused.quote}"}}, on: same}, {state: [storage.offline, storage.slow, storage.full, storage.degraded], on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [refused.start - 1m, refused.end + 1m]}]}
     coverage: best_effort
 causes:
   - {name: network, cause: network, prior: 0.3, decided_by: "whether the node can reach the storage server with `ping` and on the port of the service"}
@@ -37,6 +38,7 @@ hold: []
 press:
   - text: "Compare the server address, export or pool name, and credentials in /etc/pve/storage.cfg with the settings on the storage server"
     while: lasting
+    explained: false
 why: |
   pvestatd tries to activate each storage every ten seconds. While a storage is inactive, guests with disks on it cannot
   start, and backups to it fail.

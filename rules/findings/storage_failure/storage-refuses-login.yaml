@@ -1,7 +1,7 @@
 id: storage-refuses-login
 class: storage_failure
 title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
-summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]] because {store.fields.how}.[[ This was first detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]].[[ This was first detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -9,19 +9,14 @@ headline:
   since: "has denied access"
   now: "denies access"
   nodes_after: to
-  because: "{store.fields.how}"
   reason: "storage {store.fields.storage} denied access"
 phrases:
-  store.fields.how:
-    expired: "the password had expired"
-    account: "the account was locked, disabled or expired"
-    login: "the user name or password was wrong"
-    export: "the share was not exported to the client's address"
-  store.fields.storage: {a Windows share: "on an SMB server"}
-  store.fields.kind: {nfs: NFS, cifs: SMB/CIFS}
+  store.fields.storage: {a Windows share: "on an SMB server", iscsi: "on an iSCSI target", backup-server: "on a backup server"}
+  store.fields.kind: {nfs: NFS, cifs: SMB/CIFS, iscsi: iSCSI, pbs: Proxmox Backup Server}
 impact: {effect: unknown, text: "Disk on the inaccessible storage"}
 check: "NFS and SMB access"
 component: nas
+error: {text: "{store.fields.error}"}
 criticality: medium
 severity_reason: "the node cannot use the storage while the server denies access"
 criticality_when:
@@ -31,7 +26,7 @@ confidence: 0.95
 per: node
 merge: 10m
 find:
-  - {as: store, state: storage.offline, where: {how: [expired, account, login, export]}, on: same}
+  - {as: store, state: storage.offline, where: {how: [expired, account, login, export, permission]}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
@@ -41,29 +36,19 @@ look:
     expect: "the status of {store.fields.storage} is `active`."
 hold: []
 press:
-  - text: "Set a new password for the account on the server, then update the password of the storage"
-    on: "any node"
-    command: "pvesm set {store.fields.ids} --password"
-    where: {how: [expired, login]}
-    while: lasting
-    haste: off
-  - text: "Unlock the account on the server, or configure the storage to use another account"
-    where: {how: account}
+  - text: "Check the credentials of the storage and its permissions on the server"
+    explained: false
     while: lasting
     haste: off
   - text: "Unmount the share on {node} so that Proxmox VE mounts it again with the new credentials, which takes up to a minute"
     on: "{node}"
     command: "umount /mnt/pve/{store.fields.ids}"
     caution: "Shut down all guests with disks on this storage first."
-    where: {how: [expired, login, account]}
+    where: {how: [expired, login, account], kind: {not: [pbs, iscsi, iscsidirect]}}
     while: lasting
-  - text: "Add the address of {node} to the export on the server"
-    where: {how: export}
-    while: lasting
-    haste: off
 why: |
-  When a server denies access, pvestatd often reports only that the storage is not online. The reason usually appears in
-  the kernel log. Backups to the storage fail until access is restored.
+  When a server denies access, pvestatd may report only that the storage is not online. For NFS and SMB, the reason
+  usually appears in the kernel log. Backups to the storage fail until access is restored.
 not_to_confuse:
   - "A server that does not respond."
 references:

@@ -12,6 +12,7 @@ headline:
 impact: {effect: unknown, text: "Disk on the inactive LVM-thin storage"}
 check: "Inactive LVM-thin storages"
 component: lvm
+error: {text: "{store.quote}"}
 criticality: high
 severity_reason: "guests with disks on an inactive storage cannot start"
 confidence: 0.9
@@ -29,6 +30,7 @@ look:
 hold: []
 press:
   - text: "If the thin pool is inactive, activate it with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
+    explained: false
 why: |
   Guests with disks on an LVM-thin storage cannot start until both the storage and its thin pool are active.
 not_to_confuse:

@@ -8,6 +8,7 @@ headline:
   says: "was missing or inaccessible"
   detail: "{gone.quote}"
 check: "Missing guest volumes"
+error: {text: "{gone.quote}"}
 criticality: medium
 severity_reason: "starts, backups and replication of a guest fail without its volume"
 confidence: 0.85
@@ -22,6 +23,7 @@ find:
         - {state: task.failed, where: {error: {contains: "{gone.fields.lv}"}}, on: same}
         - {state: task.failed, where: {error: {contains: "{gone.fields.volid}"}}, on: same}
         - {state: [storage.offline, storage.degraded], on: same, between: [gone.start - 10m, gone.end + 10m]}
+        - {state: storage.offline, where: {kind: lvmthin, pool: "{gone.fields.lv2}"}, on: same}
         - {event: ha_service_start_failed, on: same, between: [gone.start - 1m, gone.end + 10m]}
     coverage: best_effort
 causes:
@@ -36,6 +38,7 @@ hold:
   - text: "Do not create a disk with the same name until you have checked that no node has the original"
 press:
   - text: "Start the guest on the node that has the disk, or activate the volume group or pool that contains it"
+    explained: false
 why: |
   A guest cannot start without its disk. Its backups and replication jobs also fail.
 not_to_confuse:

@@ -8,6 +8,7 @@ headline:
   detail: "{broken.quote}"
 check: "Backup errors outside task logs"
 course: event
+error: {lines: broken, during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.9
@@ -28,6 +29,9 @@ look:
 hold: []
 press:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
+    explained: false
+  - text: "Run the backup again once the cause is fixed"
+    explained: true
 why: |
   A failed backup creates no new restore point for the guest.
 not_to_confuse:

@@ -9,6 +9,7 @@ headline:
 check: "Failed backup tasks"
 course: event
 impact: {effect: unknown, text: "Backup failed"}
+error: {text: "{task.fields.reason}", said_by: "{task.fields.said_by}", during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.95
@@ -29,30 +30,10 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Remove the lock of the guest if it is stale"
-    on: "{node}"
-    caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
-    command: "{tool} unlock {vmid}"
-    where: {reason: {contains: "is locked"}}
-  - text: "Free up space on the backup storage[[ {task.fields.target}]] or in the temporary directory (`tmpdir` in /etc/vzdump.conf), whichever the error names"
-    on: "{node}"
-    command: "timeout -k 5 20 df -h"
-    where: {reason: {contains: "No space left"}}
-  - text: "Raise the quota of the backup storage[[ {task.fields.target}]], or prune old backups on it"
-    where: {reason: {contains: "quota exceeded"}}
-  - text: "Check that the backup storage exists and that its server is reachable from {node}"
-    on: "{node}"
-    command: "timeout -k 5 20 pvesm status"
-    where: {reason: {contains: "activate storage"}}
-  - text: "Check whether the I/O errors come from the guest's disk or from the backup storage"
-    on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
-    where: {reason: {contains: "Input/output error"}}
-  - text: "Run the interrupted backup again"
-    where: {reason: {contains: "interrupted by signal"}}
-  - text: "Allow the container's mapped users to write to the backup storage (on NFS, map all users to one with write access), or set `tmpdir` in /etc/vzdump.conf to a local directory on {node}"
-    where: {reason: {contains: "Permission denied"}, guest: {contains: "ct:"}}
   - text: "Fix the error shown in the task log, then run the backup again"
+    explained: false
+  - text: "Run the backup again once the cause is fixed"
+    explained: true
 why: |
   A failed backup creates no new restore point, and it can leave the guest locked.
 not_to_confuse:

@@ -11,6 +11,7 @@ check: "Failed container starts"
 course: event
 impact: {effect: down, text: "Start failed"}
 proof: [failed, said, damage]
+error: {text: "{said.fields.reason}", during: start}
 criticality: low
 severity_reason: "a failed start affects only that guest"
 confidence: 0.93
@@ -30,6 +31,7 @@ hold: []
 press:
   - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
     haste: "off"
+    explained: false
 why: |
   A failed container start is not retried automatically unless HA manages the container.
 not_to_confuse:

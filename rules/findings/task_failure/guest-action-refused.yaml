@@ -8,6 +8,7 @@ headline:
   detail: "{refused.quote}"
 check: "Refused guest operations"
 course: event
+error: {lines: refused}
 criticality: low
 severity_reason: "a failed operation affects only that guest"
 confidence: 0.9
@@ -20,7 +21,7 @@ find:
       - {event: storage.full, where: {vg: ""}, on: same}
       - {event: command.failed, where: {command: {contains: lxc-stop}}, on: same}
       - {event: command.failed, where: {command: {contains: bridge vlan}}, on: same}
-  - {as: task, absence: {any: [{state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {event: task.listed_error, on: same, between: [refused.start - 10m, refused.end + 10m]}]}, coverage: best_effort}
+  - {as: task, absence: {any: [{state: task.failed, where: {told: {contains: "{refused.quote}"}, undated_guests: {not: ""}}, on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {event: task.listed_error, on: same, between: [refused.start - 10m, refused.end + 10m]}]}, coverage: best_effort}
 look:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
@@ -28,6 +29,7 @@ look:
 hold: []
 press:
   - text: "Fix the error shown in the task log, then retry the operation"
+    explained: false
 why: |
   Operations on a guest run as tasks. The task log shows which operation was requested and its complete error output.
 not_to_confuse:

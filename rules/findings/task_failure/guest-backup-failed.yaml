@@ -8,6 +8,7 @@ headline:
   detail: "[[{error.fields.reason}]]"
 check: "Failed backups of individual guests"
 course: event
+error: {text: "{error.fields.reason}", lines: error, during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.95
@@ -25,6 +26,9 @@ look:
 hold: []
 press:
   - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
+    explained: false
+  - text: "Run the backup again once the cause is fixed"
+    explained: true
 why: |
   A failed backup creates no new restore point for the guest.
 not_to_confuse:

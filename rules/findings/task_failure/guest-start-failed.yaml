@@ -11,6 +11,7 @@ course: event
 impact: {effect: unknown, text: "Start failed"}
 phrases:
   guests: {"": "A guest"}
+error: {text: "{task.fields.reason}", said_by: "{task.fields.said_by}", during: start}
 criticality: low
 severity_reason: "a failed start affects only that guest"
 confidence: 0.95
@@ -30,55 +31,14 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Remove the lock of the guest if it is stale"
-    on: "{node}"
-    caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
-    command: "{tool} unlock {vmid}"
+  - text: "Fix the error shown in the task log, then start the guest again"
+    explained: false
+    while: down
     haste: off
-    where: {reason: {contains: "is locked"}}
-  - text: "Pass all devices of the IOMMU group through to the VM, or move the device to another slot, because {node} and a VM cannot share a group"
-    on: "{node}"
-    command: "pvesh get /nodes/{node}/hardware/pci --pci-class-blacklist ''"
+  - text: "Start {guests} again once the cause is fixed"
+    explained: true
+    while: down
     haste: off
-    where: {reason: {contains: "is not viable"}}
-  - text: "Check that the bridge exists on {node} and that its `bridge-ports` match the current NIC names, then fix the network configuration or assign another bridge to the guest"
-    on: "{node}"
-    command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
-    haste: off
-    where: {reason: {contains: "bridge '"}}
-  - text: "Reduce the number of vCPUs of the guest to at most the number of CPUs on {node}"
-    on: "{node}"
-    command: "{tool} config {vmid}"
-    haste: off
-    where: {reason: {contains: "vcpus allowed"}}
-  - text: "Set the cache mode of the affected disk to `writeback`, because its file system does not support direct I/O"
-    on: "{node}"
-    command: "{tool} config {vmid}"
-    haste: off
-    where: {reason: {contains: "O_DIRECT"}}
-  - text: "Check with `lsattr` whether the file in the error is immutable (`i`), as template disks are, and clear the flag with `chattr -i` if it is unintended"
-    haste: off
-    where: {reason: {contains: "Operation not permitted"}}
-  - text: "Remove the address that is not configured on {node} from the guest's configuration"
-    on: "{node}"
-    command: "{tool} config {vmid}"
-    haste: off
-    where: {reason: {contains: "Cannot assign requested address"}}
-  - text: "Start the DHCP service of the guest's SDN zone, or install dnsmasq and apply the SDN configuration again if it is missing"
-    haste: off
-    where: {reason: {contains: "dnsmasq"}}
-  - text: "Check that the bridge and the VLAN of the guest exist on {node}"
-    on: "{node}"
-    command: "{tool} config {vmid} && ip -br link"
-    haste: off
-    where: {reason: {contains: "create network device"}}
-  - text: "Start {guests} again once the node has quorum"
-    haste: off
-    where: {reason: {contains: "no quorum"}}
-  - while: down
-    text: "Check the storage, bridge, passthrough device or memory that the error refers to, then start the guest again"
-    haste: off
-    where: {reason: {not: ["cluster not ready - no quorum?"]}}
 why: |
   A start fails if a resource that the guest needs is unavailable. For an HA guest, HA retries, possibly on other nodes,
   and then sets the error state.

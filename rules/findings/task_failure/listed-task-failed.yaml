@@ -9,6 +9,7 @@ headline:
 check: "Errors in the task list"
 course: event
 impact: {effect: unknown, text: "Task failed"}
+error: {text: "{task.fields.reason}"}
 criticality: low
 severity_reason: "a failed task normally leaves the node and other guests running"
 confidence: 0.95
@@ -25,6 +26,7 @@ look:
 hold: []
 press:
   - text: "Fix the error shown in the task log, then run the task again"
+    explained: false
 why: |
   A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:

@@ -9,6 +9,7 @@ headline:
 check: "Migration errors outside task logs"
 course: event
 proof: [broken, lock]
+error: {lines: broken, during: migration}
 criticality: low
 severity_reason: "a failed migration normally leaves the guest on its current node"
 confidence: 0.9

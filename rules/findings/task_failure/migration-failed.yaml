@@ -11,6 +11,7 @@ course: event
 impact: {effect: unknown, text: "Migration failed"}
 phrases:
   guests: {"": "a guest"}
+error: {text: "{task.fields.reason}", said_by: "{task.fields.said_by}", during: migration}
 criticality: low
 severity_reason: "a failed migration normally leaves the guest on its current node"
 confidence: 0.95
@@ -30,23 +31,8 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Select a storage that is available on the target node (`--targetstorage`), or add that node to the node list of the current storage"
-    where: {reason: {contains: "is not available on node"}}
-  - text: "Remove the passthrough devices from the VM before you migrate it"
-    where: {reason: {contains: "local devices"}}
-  - text: "Migrate the running guest with `--online` (VM) or `--restart` (container, which is stopped and started again)"
-    where: {reason: {contains: "--online or --restart"}}
-  - text: "Remove the bind mount before the migration, or mark it with `shared=1` if both nodes have the same directory"
-    where: {reason: {contains: "bind mount point"}}
-  - text: "Select a target storage of the same type as the source (`--targetstorage`), because the disk cannot be transferred between these two types"
-    where: {reason: {contains: "import/export format"}}
-  - text: "Convert the disk to raw format, or select a target storage that supports its current format"
-    where: {reason: {contains: "unsupported format"}}
-  - text: "Free up space on the target storage, or select another one (`--targetstorage`)"
-    where: {reason: {contains: ["No space left", "out of space"]}}
-  - text: "Detach the local ISO image from the VM, or move it to a shared storage"
-    where: {reason: {contains: "local cdrom image"}}
   - text: "Fix the error that stopped the migration[[ (“{task.fields.reason}”)]], then migrate the guest again"
+    explained: false
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on

@@ -67,6 +67,7 @@ phrases:
     diskinit: The initialization of a disk
     wipedisk: A disk wipe
     auth-realm-sync: The realm sync
+error: {text: "{task.fields.reason}", said_by: "{task.fields.said_by}"}
 criticality: low
 severity_reason: "a failed task normally leaves the node and other guests running"
 confidence: 0.95
@@ -86,33 +87,10 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Restore the backup as a privileged container (`--unprivileged 0`), because unprivileged containers cannot create its device files"
-    where: {reason: {contains: "Cannot mknod"}}
-  - text: "Recreate the device links with `udevadm trigger`, then run the task again"
-    where: {reason: {contains: "device link"}}
-  - text: "Check on the guest's console why it does not shut down, and use Stop only as a last resort, because it is equivalent to a power loss"
-    where: {reason: {contains: "powerdown failed"}}
-  - text: "Take the snapshot without RAM (`--vmstate 0`) or while the VM is stopped, because the state of a passthrough device cannot be saved"
-    where: {reason: {contains: "VFIO migration"}}
-  - text: "Remove the passthrough devices from the VM before you migrate it"
-    where: {reason: {contains: "local devices"}}
-  - text: "Add the encryption key of the backup to the storage configuration"
-    where: {reason: {contains: "missing key"}}
-  - text: "Create the container with `--ostype unmanaged`, so that Proxmox VE does not modify its operating system"
-    where: {reason: {contains: "detect OS distribution"}}
-  - text: "Update pve-container on {node} to support that distribution release, or create the container with `--ostype unmanaged`"
-    where: {reason: {contains: " release '"}}
-  - text: "Update pve-container on {node} to support that distribution version, or create the container with `--ostype unmanaged`"
-    where: {reason: {contains: " version '"}}
-  - text: "Add the line `root:100000:65536` to /etc/subuid and /etc/subgid if it is missing"
-    on: "{node}"
-    command: "cat /etc/subuid /etc/subgid"
-    where: {reason: {contains: "newuidmap"}}
-  - text: "Export the Ceph bootstrap-osd keyring on {node}"
-    on: "{node}"
-    command: "timeout -k 5 20 ceph auth get client.bootstrap-osd -o /var/lib/ceph/bootstrap-osd/ceph.keyring"
-    where: {reason: {contains: "bootstrap-osd"}}
   - text: "Fix the error shown in the task log, then run the task again"
+    explained: false
+  - text: "Run the task again once the cause is fixed"
+    explained: true
 why: |
   A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:

@@ -1,6 +1,6 @@
 from nodelog import boot, dump, event, log, told
 
-from pveforensics.history.meanings import meaning_of
+from pveforensics.history.meanings import replication_cause
 from pveforensics.history.trackers import disks, network_cards, replication, resources, tasks
 
 UPID = "UPID:alpha:00003CEF:01EB9DE4:6A1AA280:{}:206:root@pam:"
@@ -189,7 +189,7 @@ def test_causes_of_failed_runs():
         ("got timeout", "busy"),
         ("something else", "unknown"),
     ):
-        assert meaning_of("replication", text, "unknown") == cause
+        assert replication_cause(text) == cause
 
 
 def file_log(*messages):

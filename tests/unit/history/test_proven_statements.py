@@ -4,7 +4,7 @@ import pytest
 from pve import case, tree
 
 from pveforensics.findings.course import ending_of_state
-from pveforensics.history.meanings import meaning_of
+from pveforensics.history.meanings import replication_cause
 from pveforensics.model import Course, Ending
 
 FAULTED = "class=statechange pool='tank' vdev=sdb1 vdev_state=FAULTED"
@@ -46,7 +46,7 @@ def test_a_degraded_pool_ends_when_zed_shows_its_repair(events, endings):
     ],
 )
 def test_only_a_connection_error_shows_an_unreachable_target(error, meaning):
-    assert meaning_of("replication", error) == meaning
+    assert replication_cause(error) == meaning
 
 
 def test_a_timeout_of_ceph_status_does_not_show_a_lost_monitor_quorum():

@@ -15,6 +15,21 @@ _ROW = re.compile(
     re.ASCII,
 )
 _ERROR_LINES = 5
+_MAIL = re.compile(
+    r"^\s*Replication job '?(?P<job>\d{3,9}-\d{1,9})'? with target '(?P<target>[\w.-]+)' and schedule .* failed"
+)
+_MAIL_FIELD = re.compile(
+    r"^\s*(?:Last successful sync: *(?P<last_sync>\d[\d-]+ [\d:]+)|Next sync try: *(?P<next_sync>\d[\d-]+ [\d:]+)"
+    r"|Failure count: *(?P<fail_count>\d{1,6})|Error:(?P<state>.*))"
+)
+_MAIL_DEFAULTS = {
+    "enabled": "yes",
+    "last_sync": "",
+    "next_sync": "",
+    "duration": "-",
+    "fail_count": "1",
+    "state": "failed",
+}
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -38,4 +53,25 @@ def read(page: DocumentPage) -> DocumentReading:
     return output.table(KIND)
 
 
-READERS = (DocumentReader(KIND, score_by_lines(_HEAD, _ROW, least=1), read, pasted=True),)
+def read_mail(page: DocumentPage) -> DocumentReading:
+    """Return the notification of a failed job as the row that `pvesr status` showed at that time."""
+    output, more = CommandOutput(page), 0
+    for text in output:
+        if found := _MAIL.match(text):
+            output.add({**_MAIL_DEFAULTS, **found.groupdict()})
+            more = 0
+        elif more and text.strip():
+            more -= 1
+            output.rows[-1]["state"] = f"{output.rows[-1]['state']} {text.strip()}".strip()[:1000]
+        elif output.rows and (field := _MAIL_FIELD.match(text)):
+            output.rows[-1].update(
+                {name: value.strip() for name, value in field.groupdict().items() if value is not None}
+            )
+            more = _ERROR_LINES if field["state"] is not None else 0
+    return output.table(KIND)
+
+
+READERS = (
+    DocumentReader(KIND, score_by_lines(_HEAD, _ROW, least=1), read, pasted=True),
+    DocumentReader("replication_mail", score_by_lines(_MAIL, least=1), read_mail, beside_logs=True, pasted=True),
+)

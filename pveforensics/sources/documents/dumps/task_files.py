@@ -4,6 +4,7 @@ import itertools
 import re
 from collections.abc import Sequence
 
+from pveforensics.reasons import shorten_command
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,
@@ -12,13 +13,13 @@ from pveforensics.sources.documents.dumps.command_output import (
 )
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
 from pveforensics.sources.documents.dumps.task_text import (
+    failed_restart,
     failure_times,
     finished_backups,
     is_named_after_task,
     names_of_guests,
     read_task_text,
     says_what_task_does,
-    shorten_command,
 )
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
@@ -40,6 +41,7 @@ _ENTRY = re.compile(
     + r" (?:[01](?: (?P<end>[0-9A-Fa-f]{8})(?: (?P<status>.+))?)?|(?P<ended>[0-9A-Fa-f]{8}) (?P<result>.+))$"
 )
 _STORED = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
+_GREPPED = re.compile(r"^\s*(?:\S*/)?(?P<name>UPID:\S+:)[:-](?:\d+[:-])?(?P<line>TASK ERROR: (?P<error>.+))")
 _RESULT = re.compile(r"^TASK (?:(?P<ok>OK)\s*$|ERROR: (?P<error>.+)|WARNINGS: (?P<warnings>\d+))")
 _CLUSTER_ROW = re.compile(
     r'^\s*\{"uid": ?\d+, ?"time": ?(?P<time>\d{9,10}), ?"pri": ?\d, ?"tag": ?"[^"]*", .*?"msg": ?"(?P<msg>.*)"\s*\},?\s*$'
@@ -112,7 +114,7 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
         "error": shorten_command(error)[:500],
     }
     fields.update(reason=text.reason, guests=" ".join(text.guests), target=text.target, unfinished=unfinished)
-    fields.update(line=str(text.proof[0]), text=text.proof[1][:300])
+    fields.update(line=str(text.proof[0]), text=text.proof[1][:300], said_by=text.said_by)
     ending, node, rows = page.lines[number - 1].strip()[:300], upid.get("node", ""), tuple(finished_backups(page.lines))
     at = task_start_us(upid)
     fields |= _details_of_log(page.lines, fields, text.began)
@@ -126,6 +128,8 @@ def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) ->
     details = {}
     if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
         details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
+    if fields["type"] == "vzdump":
+        details["left_stopped"], details["restart_reason"] = failed_restart(lines)
     failures = failure_times(lines) if fields["result"] == "error" else []
     first_us = parse_local(began)
     if not failures or first_us is None or failures[-1] < first_us:
@@ -183,6 +187,20 @@ def read_task_list(page: DocumentPage) -> DocumentReading:
     return _list_of_tasks(output)
 
 
+def read_grepped_tasks(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot for each failed task in the output of grep, which puts the name of its log before each line."""
+    snapshots = []
+    for number, line in enumerate(page.lines, 1):
+        found = _GREPPED.match(line)
+        upid = upid_of_file(found["name"]) if found else {}
+        if found and upid:
+            text = read_task_text([found["line"]], "", found["error"])
+            fields = {**upid, "result": "error", "error": shorten_command(found["error"])[:500], "reason": text.reason}
+            started = task_start_us(upid)
+            snapshots.append(UndatedSnapshot(LOG, number, line[:500], upid["node"], epoch_us=started, fields=fields))
+    return DocumentReading(snapshots=tuple(snapshots))
+
+
 def _list_of_tasks(output: CommandOutput) -> DocumentReading:
     """The rows as the list of the only node that they name, if there is only one."""
     nodes = {row["node"] for row in output.rows}
@@ -227,7 +245,7 @@ def read_typed(page: DocumentPage) -> DocumentReading:
         elif text.failed:
             guest = f"{'ct' if found['tool'] == 'pct' else 'vm'}:{found['vmid']}"
             fields = {"type": kind, "tid": found["vmid"], "result": "error", "error": text.reason}
-            fields |= {"reason": text.reason, "target": text.target, "guests": guest}
+            fields |= {"reason": text.reason, "target": text.target, "guests": guest, "said_by": text.said_by}
             ending = answer[text.line - 1].strip()[:300]
             snapshot = UndatedSnapshot(
                 LOG, index + 1 + text.line, ending, node=found["host"] or "", local=text.began, fields=fields
@@ -249,5 +267,8 @@ READERS = (
     DocumentReader(LIST, lambda page: 0.96 if _listed_tasks(page) else 0.0, read_listed_tasks),
     DocumentReader("clusterlog", lambda page: 0.97 if _cluster_log(page).rows else 0.0, read_cluster_log),
     TASK_LOGS,
+    DocumentReader(
+        "grepped_tasks", score_by_lines(_GREPPED, least=1), read_grepped_tasks, beside_logs=True, pasted=True
+    ),
     DocumentReader(TYPED, score_by_lines(_TYPED, sure=0.6), read_typed, beside_logs=True, pasted=True),
 )

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
+from pveforensics.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
 from pveforensics.resources import read_table
 from pveforensics.sources.task_types import GUEST_TASKS
 from pveforensics.timebase import parse_local
@@ -36,21 +37,13 @@ _ERROR = re.compile(
 )
 """Also what only a restore that failed takes back."""
 _GOOD = re.compile(r"\b(?:migration|Backup job) finished successfully\b")
-_VAGUE = re.compile(rf"^(?:{_ERRORS['vague']})", re.IGNORECASE)
-_TROUBLE = re.compile(rf"\b(?:{_ERRORS['trouble']})\b", re.IGNORECASE)
-_GUEST_FILES, _HARMLESS = re.compile(_ERRORS["guest"]), re.compile(_ERRORS["harmless"])
-_HEAD = re.compile(rf"^(?:{_DATE} )?(?:\[[\w.-]+\] )?(?:INFO: )?(?:(?:TASK )?ERROR: |Error: )?")
-_WRAPPED = re.compile(rf"^(?:{_ERRORS['wrapped']})")
-_EXPLAINED = re.compile(rf"[.,]? (?:{_ERRORS['explained']})\b.*")
-_PROGRAM = re.compile(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
-_LONG_COMMAND = re.compile(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
+_GUEST_FILES = re.compile(_ERRORS["guest"])
+_FAILED_START = re.compile(
+    r"command '(?P<tool>qm|pct|lxc-start|systemctl)\b\D*(?P<vmid>\d{3,9})\b[^']*' failed: exit code"
+)
 
 _FEW = 400
 """Lines from the begin and from the end of a log that are looked at: progress fills what lies between."""
-
-
-_SHORTEST = 2
-"""Words; "got timeout" says nothing without what timed out."""
 
 
 class TaskText(Struct, frozen=True):
@@ -69,6 +62,8 @@ class TaskText(Struct, frozen=True):
     line: int = 0
     proof: tuple[int, str] = (0, "")
     """The line that tells the reason, with its number, unless that is `line`."""
+    said_by: str = ""
+    """The node that reported the reason, if it is not the one that ran the task."""
 
 
 def finished_backups(lines: Sequence[str]) -> Iterator[dict[str, str]]:
@@ -138,15 +133,16 @@ def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
     broken = [] if good else [number for number, line in shown if _ERROR.match(line)]
     failing = tuple(dict.fromkeys(found["tid"] for line in texts if (found := _FAILED_GUEST.search(line))))
     numbers = failing or tuple(filter(None, (about or (named["tid"] if named else ""),)))
-    numbers = numbers or _guest_of_errors((error, *filter(_is_trouble, texts))) or _guest_of_errors(texts)
-    cut = bool(not error and not good and kind and _is_trouble(last_text))
-    reason = _find_reason(texts, error) if error or broken or cut else ""
+    numbers = numbers or _guest_of_errors((error, *filter(is_trouble, texts))) or _guest_of_errors(texts)
+    cut = bool(not error and not good and kind and is_trouble(last_text))
+    reason, said_by, _ = _find_reason(texts, error) if error or broken or cut else FailureReason()
     return TaskText(
         type=kind,
         guests=tuple(f"{'ct' if _is_container(kind, number, texts) else 'vm'}:{number}" for number in numbers),
-        target=target,
+        target=_target_of_task(kind, target, texts),
         began=next((found[1].replace("T", " ") for line in texts if (found := _DATED.match(line))), ""),
         reason=reason,
+        said_by=said_by,
         failed=bool(broken) or cut,
         went_well=good,
         goes_on=any(
@@ -166,6 +162,13 @@ def _find_purpose(lines: Sequence[str]) -> tuple[str, str, str]:
                 task = ("vzmigrate" if parts["kind"] == "CT" else "qmigrate") if kind == "migrate" else kind
                 return task, _only_guest(lines) if kind == "vzdump" else parts.get("tid", ""), parts.get("target", "")
     return "", "", ""
+
+
+def _target_of_task(kind: str, announced: str, lines: Sequence[str]) -> str:
+    """Return the target of a task. A migration that failed before it announced one shows it in its ssh command."""
+    if announced or not kind.endswith("migrate"):
+        return announced
+    return next(filter(None, map(ssh_target, lines)), "")
 
 
 def _is_container(kind: str, number: str, lines: Sequence[str]) -> bool:
@@ -190,38 +193,25 @@ def _only_guest(lines: Sequence[str]) -> str:
     return guests.pop() if len(guests) == 1 else ""
 
 
-def _is_trouble(line: str) -> bool:
-    return bool(_TROUBLE.search(line)) and not _HARMLESS.search(
-        _HEAD.sub("", line, count=1) if not line.startswith("INFO") else line
-    )
+def _find_reason(lines: Sequence[str], error: str) -> FailureReason:
+    """Return why the task failed. A backup job states a reason for each guest, and the first one counts."""
+    guests = [found["why"] for line in lines if (found := _FAILED_GUEST.search(line))]
+    if guests and is_vague(unwrap_reason(guests[0])):  # Its reason is in a line above.
+        end = next(index for index, line in enumerate(lines) if _FAILED_GUEST.search(line))
+        return find_reason(lines[: end + 1], error)
+    return find_reason(lines, error, guests)
 
 
-def _find_reason(lines: Sequence[str], error: str) -> str:
-    """The line that says why: the task's last word if it says it, else what QEMU said, else the first line above that sounds like trouble."""
-    troubles = [line for line in lines if _is_trouble(line) or line.startswith("kvm: ")]
-    spoken = [line for line in troubles if line.startswith("kvm: ")]
-    guests = [found["why"] for line in troubles if (found := _FAILED_GUEST.search(line))]
-    guests = [] if guests and is_vague(unwrap_reason(guests[0])) else guests  # why the first one failed stands above
-    # what the program that failed said itself, in whatever words
-    program = found[1] if (found := _PROGRAM.search(error)) else "kvm"
-    spoken += [line for line in lines if line.startswith(f"{program}: ")]
-    reasons = (reason for line in (error, *guests, *spoken, *troubles) if not is_vague(reason := unwrap_reason(line)))
-    return next(reasons, "") or unwrap_reason(error or (troubles[-1] if troubles else ""))
-
-
-def shorten_command(error: str) -> str:
-    """An error with the begin alone of a command that would hide how it ended."""
-    return _LONG_COMMAND.sub(r"\1…", error)
-
-
-def unwrap_reason(line: str) -> str:
-    """An error without what the programs that passed it on wrote before it."""
-    text = _HEAD.sub("", shorten_command(line.strip()), count=1)
-    while (bare := _WRAPPED.sub("", text, count=1)) != text and len(bare.split()) > _SHORTEST:
-        text = bare
-    return _EXPLAINED.sub("", text).strip()[:300]
-
-
-def is_vague(reason: str) -> bool:
-    """True for an error that only says that something failed."""
-    return not reason or _VAGUE.match(reason) is not None
+def failed_restart(lines: Sequence[str]) -> tuple[str, str]:
+    """Return the guest that a backup stopped and could not start again, and the reason; both empty if there is none."""
+    restart = None
+    for index, line in enumerate(lines):
+        if line.startswith("INFO: restarting vm"):
+            restart = index
+        elif _GUEST_START.match(line):
+            restart = None
+        elif restart is not None and (failed := _FAILED_START.search(line)):
+            output = [each.removeprefix("INFO: ") for each in lines[restart + 1 : index]]
+            reason = find_reason(output).text
+            return f"{'vm' if failed['tool'] == 'qm' else 'ct'}:{failed['vmid']}", "" if is_vague(reason) else reason
+    return "", ""

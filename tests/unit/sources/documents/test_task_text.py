@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from pveforensics.reasons import unwrap_reason
 from pveforensics.sources.documents import read_document
-from pveforensics.sources.documents.dumps.task_text import unwrap_reason
 
 MIGRATION = """2026-03-09 21:14:02 starting migration of VM 310 to node 'beta' (192.0.2.12)
 2026-03-09 21:14:03 found local disk 'tank:vm-310-disk-0' (attached)

@@ -1,0 +1,116 @@
+"""Gives a finding the wording and the remedy of the error that its lines state."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.findings.apply_rule import FindingDraft
+from pveforensics.findings.index import FactMatch
+from pveforensics.findings.remedies import write_remedies
+from pveforensics.findings.sentences import SentenceWords
+from pveforensics.model import Finding, Remedy
+from pveforensics.reasons import FailureReason, find_reason_around, is_vague, shorten_command, unwrap_reason
+from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
+from pveforensics.rulepack.errors import KnownError, look_up_error
+
+_BETWEEN_NODES = ("migration", "replication")
+"""In these operations, an error without a node's name may come from either end."""
+_MEMBERS_COMPARED = 50
+
+
+class StatedError(Struct, frozen=True):
+    """The error of a finding, its entry in the table if it has one, and what that entry's placeholders stand for."""
+
+    text: str = ""
+    known: KnownError | None = None
+    because: str = ""
+    fields: Mapping[str, str] = {}
+    values: Mapping[str, str] = {}
+
+
+def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]) -> StatedError:
+    """Return the error of a finding. It has no `because` unless that is true of every occurrence and guest."""
+    if rule.error is None:
+        return StatedError()
+    members = draft.members[:_MEMBERS_COMPARED] or (draft,)
+    errors = [_error_of(rule.error, member, values) for member in members]
+    stated = [error for error in errors if error.text]
+    if not stated:
+        return StatedError()
+    # Occurrences that are single lines can be parts of one failure, of which only one states the reason.
+    compared = stated if rule.error.lines else errors
+    is_shared = all(error.because == stated[0].because for error in compared)
+    # A job for several guests states only the reason of the first.
+    has_several_guests = rule.error.during == "backup" and any(len(each.finding.guests) > 1 for each in members)
+    return stated[0] if is_shared and not has_several_guests else replace(stated[0], because="")
+
+
+def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str]) -> StatedError:
+    reason = _reason_of(source, draft)
+    known = look_up_error(reason.text)
+    if known is None:
+        return StatedError(reason.text)
+    storages = draft.finding.storages
+    fields = {"storage": storages[0] if len(storages) == 1 else "", **known.fields}
+    fields |= {"during": source.during, "guests": " ".join(draft.finding.guests)}
+    own_node = "" if source.during in _BETWEEN_NODES else values["node"]
+    error = StatedError(
+        reason.text, known, "", fields, {**values, "node": reason.node or own_node, "elsewhere": reason.node}
+    )
+    return replace(error, because=_words_of(error).fill(known.meaning.because))
+
+
+def _reason_of(source: ErrorSource, draft: FindingDraft) -> FailureReason:
+    wording = SentenceWords(draft.bound, {}, dated=False)
+    text = unwrap_reason(wording.value(source.text) or "")
+    if not is_vague(text):
+        return FailureReason(text, wording.value(source.said_by) or "")
+    steps = (draft.bound[name] for name in source.lines if name in draft.bound)
+    return find_reason_around(line for step in steps for line in step.evidence)
+
+
+def _words_of(error: StatedError) -> SentenceWords:
+    return SentenceWords({"error": FactMatch("", None, None, error.fields)}, error.values, dated=True)
+
+
+def write_steps(
+    templates: Sequence[RemedyTemplate],
+    error: StatedError,
+    wording: SentenceWords,
+    fields: Mapping[str, str],
+    *,
+    over: bool,
+) -> tuple[Remedy, ...]:
+    """Return the remedies of a finding. Those of its error take the place and the urgency of the rule's generic step."""
+    generic = next((each for each in templates if each.explained is False), None)
+    specific = write_remedies(tuple(_steps_of_error(error, generic)), _words_of(error), error.fields, over=over)
+    written: list[Remedy] = [] if generic else list(specific)
+    for template in templates:
+        if template is generic:
+            written += specific
+        if template.explained in (None, bool(specific)):
+            written += write_remedies((template,), wording, fields, over=over)
+    return tuple(written)
+
+
+def _steps_of_error(error: StatedError, generic: RemedyTemplate | None) -> Iterator[RemedyTemplate]:
+    for step in error.known.meaning.press if error.known else ():
+        if generic is None:
+            yield replace(step, lasting=True)
+        else:
+            yield replace(step, haste=generic.haste, lasting=generic.lasting, while_down=generic.while_down)
+
+
+def tell_stated_error(finding: Finding, error: StatedError) -> Finding:
+    """Return the finding with its error in the headline, and in the summary unless that already quotes it."""
+    if not error.text:
+        return replace(finding, headline=replace(finding.headline, detail=shorten_command(finding.headline.detail)))
+    is_paraphrased = bool(error.because) and error.known is not None and error.known.is_complete
+    headline = replace(
+        finding.headline, because=finding.headline.because or error.because, detail="" if is_paraphrased else error.text
+    )
+    quote = " ".join(error.text.split()).rstrip(".! ")
+    is_quoted = quote[:60] in " ".join(finding.summary.split())
+    summary = finding.summary if is_quoted else f"{finding.summary} The log states: “{quote}”."
+    return replace(finding, headline=headline, summary=summary)

@@ -1,0 +1,155 @@
+"""Finds the reason of a failed operation in its output: the most specific error, and the node that reported it."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.model import Evidence
+from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import look_up_error, what_error_means
+
+_WORDS = {name: "|".join(patterns) for name, patterns in read_table(__file__, "reasons.toml").items()}
+_DATE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
+_VAGUE = re.compile(rf"^(?:{_WORDS['vague']})", re.IGNORECASE)
+_TROUBLE = re.compile(rf"\b(?:{_WORDS['trouble']})\b", re.IGNORECASE)
+_HARMLESS = re.compile(_WORDS["harmless"])
+_WRAPPED = re.compile(rf"^(?:{_WORDS['wrapped']})")
+_EXPLAINED = re.compile(rf"[.,]? (?:{_WORDS['explained']})\b.*")
+_HEAD = re.compile(rf"^(?:{_DATE} )?(?:\[[\w.-]+ *\] )?(?:INFO: )?(?:(?:TASK )?ERROR: |Error: )?")
+_RELAYED = re.compile(rf"^{_DATE} (?:ERROR: )?\[(?P<node>[A-Za-z][\w.-]*)\] ")
+_SSH_TARGET = re.compile(r"HostKeyAlias=([\w.-]+)")
+_PROGRAM = re.compile(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
+_LONG_COMMAND = re.compile(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
+_TAG = re.compile(r"\d\d:\d\d:\d\d\S* (?:\d{4} )?\S+ (?P<tag>(?P<program>[\w.-]+)\[\d+\]|kernel|systemd): +")
+_CLOCK = re.compile(r"\b(\d\d):(\d\d):(\d\d)\b")
+
+_SHORTEST = 2
+"""Words; "got timeout" says nothing without what timed out."""
+_SAME_FAILURE_S = 5
+"""A program that gives up logs its reason and its exit within so many seconds."""
+_UNITS = {"pmxcfs": "pve-cluster"}
+"""The programs whose unit has another name."""
+_ROOT_CAUSES = ("full", "read_only")
+"""An error of these kinds explains the unrecognized errors that follow it."""
+
+
+class FailureReason(NamedTuple):
+    """An error without its wrappers. `node` is set if another node reported it, and `line` is the line as written."""
+
+    text: str = ""
+    node: str = ""
+    line: str = ""
+
+
+def find_reason(lines: Sequence[str], closing: str = "", verdicts: Sequence[str] = ()) -> FailureReason:
+    """Return the most specific error in the output of one operation.
+
+    `closing` is the error that it ended with, and `verdicts` are those that its parts ended with. These count if they
+    state a reason. Next come the words of the program that failed, errors with a known meaning, and any other error.
+    """
+    troubles = [line for line in lines if is_trouble(line) or line.startswith("kvm: ")]
+    known = list(filter(_is_specific, troubles))
+    candidates = (closing, *verdicts, *_output_of_failed_program(lines, closing), *known, *troubles)
+    best = next((line for line in candidates if not is_vague(unwrap_reason(line))), "")
+    if not _is_specific(best) and len(verdicts) < 2:
+        best = next((line for line in known if what_error_means(line) in _ROOT_CAUSES), best)
+    best = best or closing or (troubles[-1] if troubles else "")
+    return FailureReason(unwrap_reason(best), relaying_node(best), best)
+
+
+def _output_of_failed_program(lines: Sequence[str], closing: str) -> list[str]:
+    """Return the lines of QEMU and of the command that the closing error names, with warnings last."""
+    program = found[1] if (found := _PROGRAM.search(closing)) else "kvm"
+    own = (line for line in lines if line.startswith(("kvm: ", f"{program}: ")))
+    return sorted(own, key=lambda line: "warning: " in line)
+
+
+def find_reason_around(cited: Iterable[Evidence]) -> FailureReason:
+    """Return the reason that cited lines state, or else the lines next to them that belong to the same failure."""
+    cited = tuple(cited)
+    own = [_message(line.text) for line in cited if not _is_observer(line.text)]
+    near = [_message(text) for line in cited for text in _related_neighbors(line)]
+    closing = next(filter(_is_specific, own), "")
+    reason = find_reason([*own, *near] if _states_reason(own) else [*near, *own], closing)
+    return FailureReason() if is_vague(reason.text) else reason
+
+
+def _states_reason(lines: Iterable[str]) -> bool:
+    return any(is_trouble(line) and not is_vague(unwrap_reason(line)) for line in lines)
+
+
+def _related_neighbors(line: Evidence) -> Iterator[str]:
+    """Yield the lines just before a line that the same program wrote, and the rest of a line that ends in a colon."""
+    following = line.after[:1] if line.text.rstrip().endswith(":") else ()
+    for text in (*line.before, *following):
+        if _is_same_program(line.text, text) and _is_same_time(line.text, text):
+            yield text
+
+
+def _is_same_program(cited: str, other: str) -> bool:
+    first, second = _TAG.search(cited), _TAG.search(other)
+    if first is None or second is None:
+        return first is second
+    if not _is_observer(cited):
+        return first["tag"] == second["tag"]
+    # The last error of a daemon explains its end only if it exited, not if it was killed or crashed.
+    unit = _UNITS.get(second["program"], second["program"])
+    return "code=exited" in cited and _message(cited).startswith((f"{unit}.", f"{unit}@"))
+
+
+def _is_same_time(one: str, other: str) -> bool:
+    clocks = [found for text in (one, other) if (found := _CLOCK.search(text[:40]))]
+    seconds = [int(clock[1]) * 3600 + int(clock[2]) * 60 + int(clock[3]) for clock in clocks]
+    return len(seconds) < 2 or abs(seconds[0] - seconds[1]) <= _SAME_FAILURE_S
+
+
+def _is_observer(line: str) -> bool:
+    """Return whether systemd or the kernel wrote a line. They report that a program ended, not why."""
+    tag = _TAG.search(line)
+    return tag is not None and tag["program"] in (None, "systemd")
+
+
+def _message(line: str) -> str:
+    tag = _TAG.search(line)
+    return line[tag.end() :] if tag else line
+
+
+def _is_specific(line: str) -> bool:
+    known = look_up_error(line)
+    return known is not None and not known.meaning.general
+
+
+def is_trouble(line: str) -> bool:
+    """Return whether a line of an operation's output reads like an error."""
+    text = line if line.startswith("INFO") else _HEAD.sub("", line, count=1)
+    return bool(_TROUBLE.search(line)) and not _HARMLESS.search(text)
+
+
+def relaying_node(line: str) -> str:
+    """Return the node whose output a task log repeats in a line such as `[beta] ...`, or an empty string."""
+    found = _RELAYED.match(line)
+    return found["node"] if found else ""
+
+
+def ssh_target(text: str) -> str:
+    """Return the node that an ssh command of Proxmox VE connects to, or an empty string."""
+    found = _SSH_TARGET.search(text)
+    return found[1] if found else ""
+
+
+def shorten_command(error: str) -> str:
+    """Return an error with only the beginning of a command that would hide how it ended."""
+    return _LONG_COMMAND.sub(r"\1…", error)
+
+
+def unwrap_reason(line: str) -> str:
+    """Return an error without what the programs that passed it on wrote before it."""
+    text = _HEAD.sub("", shorten_command(line.strip()), count=1)
+    while (bare := _WRAPPED.sub("", text, count=1)) != text and len(bare.split()) > _SHORTEST:
+        text = bare
+    return _EXPLAINED.sub("", text).strip()[:300]
+
+
+def is_vague(reason: str) -> bool:
+    """Return whether an error only says that something failed."""
+    return not reason or _VAGUE.match(reason) is not None

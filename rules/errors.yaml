@@ -1,0 +1,865 @@
+# What error texts mean, each with its wording and its remedy. The first entry that matches counts.
+# docs/rules-format.md describes the keys.
+
+# Replicas
+
+- id: replica-diverged
+  means: diverged
+  match: 'No common base|most recent snapshot|incremental source|base snapshot ''[^'']+'' doesn''t exist|destination \S+ has been modified'
+  because: "source and target had no usable common snapshot"
+  sample: "No common base snapshot on volume(s) tank:vm-101-disk-0"
+  press:
+    - text: "Compare the snapshots of the volume on both nodes, and check which node has the current data before you remove anything"
+
+- id: sync-time-ahead
+  means: clock
+  match: 'start time before last sync'
+  because: "the time of the last sync was ahead of the node's clock"
+  sample: "start time before last sync (100 <= 200) - abort sync"
+  press:
+    - text: "Check the clocks and the time synchronization of both nodes"
+      on: "{node}"
+      command: "timedatectl"
+
+- id: guest-on-target
+  means: location
+  match: 'guest ''(?P<vmid>\d+)'' is on local node'
+  because: "the target node owned guest {error.fields.vmid}"
+  sample: "guest '101' is on local node"
+  press:
+    - text: "Check which node owns guest {error.fields.vmid}, and point its replication job to another node"
+
+- id: volume-not-replicable
+  means: unsupported
+  match: '(?:missing replicate feature on|unable to replicate) volume ''(?P<volume>[^'']+)'''
+  because: "volume {error.fields.volume} did not support replication"
+  sample: "missing replicate feature on volume 'local:101/vm-101-disk-0.raw'"
+  press:
+    - text: "Move volume {error.fields.volume} to a ZFS storage, or exclude it from replication (`replicate=0`)"
+
+- id: not-replicable
+  means: unsupported
+  match: 'missing replicate feature|unable to replicate|is not replicatable'
+  sample: "storage 'local' is not replicatable"
+  press:
+    - text: "Move the disks of the guest to a ZFS storage, or exclude the others from replication (`replicate=0`)"
+
+# The cluster
+
+- id: no-quorum
+  means: no_quorum
+  match: 'no quorum|cluster not ready'
+  because: "the node had no quorum"
+  sample: "cluster not ready - no quorum?"
+  press:
+    - text: "Restore quorum"
+      on: "{node}"
+      command: "pvecm status"
+
+- id: ssh-host-key
+  means: ssh_key
+  match: 'Host key verification failed|Host key for \S+ has changed|REMOTE HOST IDENTIFICATION HAS CHANGED'
+  because: "SSH could not verify the host key of the other node"
+  sample: "Host key verification failed."
+  press:
+    - text: "If the other node was reinstalled or its SSH keys were changed intentionally, run `pvecm updatecerts` on both nodes"
+
+- id: ssh-login
+  means: ssh_key
+  match: 'Permission denied \(publickey'
+  because: "the other node rejected the SSH key"
+  sample: "root@192.0.2.2: Permission denied (publickey,password)."
+  press:
+    - text: "Run `pvecm updatecerts` on both nodes, and check that sshd on the other node allows root to log in with a key"
+
+- id: ssh-refused
+  means: unreachable
+  match: 'connect to host (?P<host>\S+) port (?P<port>\d+): Connection refused'
+  because: "{error.fields.host} refused the SSH connection"
+  sample: "ssh: connect to host 192.0.2.2 port 22: Connection refused"
+  press:
+    - text: "Check that sshd is running on {error.fields.host} and that no firewall rejects port {error.fields.port}"
+
+- id: ssh-unreachable
+  means: unreachable
+  match: 'connect to host (?P<host>\S+) port \d+: (?:No route to host|Network is unreachable|Connection timed out)'
+  because: "SSH could not reach {error.fields.host}"
+  sample: "ssh: connect to host 192.0.2.2 port 22: No route to host"
+  press:
+    - text: "Check that the node with the address {error.fields.host} is online, and check the network path and the firewall between the nodes"
+
+- id: migration-network
+  means: missing
+  match: '(?:failed to get ip for node ''(?P<host>[^'']+)''|no IP address configured on local node|could not get migration ip)'
+  because: "no usable address was found in the migration network"
+  sample: "failed to get ip for node 'beta' in network '192.0.2.0/24'"
+  press:
+    - text: "Check that each node is reachable and has exactly one address in the migration network (`migration` in /etc/pve/datacenter.cfg)"
+
+- id: config-db-damaged
+  means: damaged
+  match: 'missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name|inode with parent inode|database disk image is malformed|file is not a database'
+  because: "the database was damaged"
+  sample: "[database] crit: missing directory inode (inode = 0000000000000A01)"
+  press:
+    - text: "Copy config.db to a safe place before you change anything"
+      on: "{node}"
+      command: "cp -a --backup=numbered /var/lib/pve-cluster /root/"
+    - text: "Repair config.db with sqlite3, or replace it with a backup or with a copy from a healthy node of the same cluster, while pve-cluster is stopped"
+
+- id: corosync-key-missing
+  means: missing
+  match: '/etc/corosync/authkey: No such file'
+  because: "/etc/corosync/authkey was missing"
+  sample: "Could not open /etc/corosync/authkey: No such file or directory"
+  press:
+    - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
+
+- id: own-name-unresolved
+  means: missing
+  match: 'Unable to resolve node name ''(?P<host>[^'']+)'''
+  because: "the node name {error.fields.host} did not resolve to a usable address"
+  sample: "Unable to resolve node name 'alpha' to a non-loopback IP address"
+  press:
+    - text: "Add {error.fields.host} with the IP address of the node to /etc/hosts"
+
+# Space
+
+- id: zfs-full
+  means: full
+  match: '(?:cannot (?:create|receive|snapshot|set property)\b[^:]*|zfs error.*): out of space|size is greater than available space'
+  because: "ZFS[[ on {elsewhere}]] ran out of space"
+  sample: "cannot create snapshot 'tank/vm-101-disk-0@a': out of space"
+  press:
+    - text: "Free up space in the ZFS pool[[ on {node}]], and check its quotas and reservations (a snapshot of a thick-provisioned volume reserves additional space)"
+      on: "{node}"
+      command: "zfs list -o space"
+
+- id: volume-group-full
+  means: full
+  match: 'Volume group "(?P<vg>[^"]+)" has insufficient free space|Insufficient free (?:space|extents)|not enough free space in VG'
+  because: "the volume group[[ {error.fields.vg}]][[ on {elsewhere}]] had too little free space"
+  sample: "Volume group \"pve\" has insufficient free space (10 extents): 8192 required."
+  press:
+    - text: "Free up space in the volume group[[ {error.fields.vg}]], extend it, or select another storage"
+      on: "{node}"
+      command: "timeout -k 5 20 vgs"
+
+- id: thin-pool-threshold
+  means: full
+  match: 'free space in thin pool (?P<pool>\S+) reached threshold'
+  because: "thin pool {error.fields.pool} was too full"
+  sample: "Cannot create new thin volume, free space in thin pool pve/data reached threshold."
+  press:
+    - text: "Free up space in thin pool {error.fields.pool}, or extend it"
+      on: "{node}"
+      command: "timeout -k 5 20 lvs"
+
+- id: quota
+  means: full
+  match: '(?i)quota exceeded'
+  because: "a disk quota was exceeded"
+  sample: "write failed: Disk quota exceeded"
+  press:
+    - text: "Raise the quota of the storage or dataset, or delete data that is no longer needed from it"
+
+- id: no-space
+  means: full
+  match: '(?i)No space left|out of space|\bENOSPC\b|database or disk is full'
+  because: "a file system or storage[[ on {elsewhere}]] was full"
+  sample: "write error: No space left on device"
+  press:
+    - text: "Free up space on the backup storage[[ {error.fields.storage}]] or in the temporary directory (`tmpdir` in /etc/vzdump.conf), whichever the error names"
+      on: "{node}"
+      command: "timeout -k 5 20 df -h"
+      where: {during: backup}
+    - text: "Free up space on the target storage, or select another one (`--targetstorage`)"
+      where: {during: migration}
+    - text: "Free up space on the file system or storage that is full[[ on {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 df -h"
+      where: {during: {not: [backup, migration]}}
+
+- id: read-only
+  means: read_only
+  match: 'Read-only file system'
+  because: "a file system[[ on {elsewhere}]] was read-only"
+  sample: "unable to open file: Read-only file system"
+  press:
+    - text: "Check why the file system is read-only. The kernel remounts a file system read-only after errors"
+      on: "{node}"
+      command: "findmnt -O ro"
+
+# Access to storage servers. The kernel gives SMB errors as numbers (torvalds/linux:fs/smb/client/smb2maperror.c).
+
+- id: smb-password-expired
+  means: expired
+  match: 'STATUS_PASSWORD_(?:EXPIRED|MUST_CHANGE)|SessSetup = -127\b'
+  because: "the password had expired"
+  sample: "Status code returned 0xc0000071 STATUS_PASSWORD_EXPIRED"
+  press:
+    - text: "Set a new password for the account on the server, then update the password of the storage"
+      on: "any node"
+      command: "pvesm set {error.fields.storage} --password"
+
+- id: smb-account
+  means: account
+  match: 'STATUS_ACCOUNT_\w+|SessSetup = -128\b'
+  because: "the account was locked, disabled or expired"
+  sample: "Status code returned 0xc0000234 STATUS_ACCOUNT_LOCKED_OUT"
+  press:
+    - text: "Unlock the account on the server, or configure the storage to use another account"
+
+- id: smb-login
+  means: login
+  match: 'STATUS_(?:LOGON_FAILURE|NO_SUCH_USER)|SessSetup = -(?:13|126)\b|mount error\(13\)'
+  because: "the user name or password was wrong"
+  sample: "mount error(13): Permission denied"
+  press:
+    - text: "Set a new password for the account on the server, then update the password of the storage"
+      on: "any node"
+      command: "pvesm set {error.fields.storage} --password"
+
+- id: nfs-export
+  means: export
+  match: 'access denied by server'
+  because: "the share was not exported to the client's address"
+  sample: "mount.nfs: access denied by server while mounting nas:/vm"
+  press:
+    - text: "Add the address of {node} to the export on the server"
+
+- id: nfs-stale
+  means: stale
+  match: '[Ss]tale (?:NFS )?file handle'
+  because: "the mount of the share was stale"
+  sample: "mkdir /mnt/pve/nas: Stale file handle"
+  press:
+    - text: "Shut down the guests that use the share, then unmount it so that Proxmox VE mounts it again"
+
+- id: iscsi-login
+  means: login
+  match: '(?i)login rejected: initiator (?:failed authorization|error \(02/0[12]\))|login failed (?:to authenticate|due to authorization failure)|log in to target\. Status: Auth'
+  because: "the iSCSI target rejected the initiator name or CHAP credentials"
+  sample: "conn 0 login rejected: initiator failed authorization with target"
+  press:
+    - text: "Allow the initiator name of {node} on the iSCSI target, and compare the CHAP credentials on both sides"
+      on: "{node}"
+      command: "cat /etc/iscsi/initiatorname.iscsi"
+
+- id: api-login
+  means: login
+  match: '\b401 (?:Unauthorized|[Aa]uthentication fail|permission denied)|\bauthentication failed\b'
+  because: "the server rejected the password or API token"
+  sample: "error fetching datastores - 401 Unauthorized"
+  press:
+    - text: "Check that the user or API token exists on the server and has not expired, then enter its password or secret again"
+
+- id: api-permission
+  means: permission
+  match: '\b403 (?:Forbidden|[Pp]ermission)|[Pp]ermission check failed|missing permissions? \S*Datastore'
+  because: "the user or API token lacked a permission"
+  sample: "error fetching datastores - 403 Forbidden"
+  press:
+    - text: "Grant the missing permission to the user or API token (a token needs its own permissions in addition to those of its user)"
+
+- id: datastore-hidden
+  means: permission
+  match: 'Cannot find datastore ''(?P<datastore>[^'']+)'''
+  because: "datastore {error.fields.datastore} did not exist or was not visible to the user"
+  sample: "pbs: Cannot find datastore 'main', check permissions and existence!"
+  press:
+    - text: "Check that datastore {error.fields.datastore} exists on the backup server and that the user or API token has permissions on it"
+
+- id: backup-owner
+  means: permission
+  match: 'backup owner check failed'
+  because: "the backup group belonged to another user or API token"
+  sample: "backup owner check failed (a@pbs != b@pbs)"
+  press:
+    - text: "Change the owner of the backup group on the backup server to the user or API token of the storage"
+
+- id: certificate
+  means: certificate
+  match: '(?i)certificate verify failed|fingerprint ''[^'']+'' not verified|fingerprint (?:was not confirmed|does not match)|certificate validation failed'
+  because: "the server's certificate could not be verified"
+  sample: "fingerprint 'AA:BB' not verified, abort!"
+  press:
+    - text: "Compare the configured fingerprint with the server's current certificate, and update it only if the certificate was replaced intentionally"
+
+- id: datastore-maintenance
+  means: disabled
+  match: '(?:offline|read-only) maintenance mode'
+  because: "the datastore was in maintenance mode"
+  sample: "datastore 'main' is unavailable: offline maintenance mode"
+  press:
+    - text: "End the maintenance mode of the datastore on the backup server once the work is complete"
+
+- id: backup-key
+  means: missing
+  match: 'missing key|wrong key|wrong signature in manifest'
+  because: "the encryption key of the backup was missing or wrong"
+  sample: "missing key - manifest was created with key aa:bb"
+  press:
+    - text: "Add the encryption key of the backup to the storage configuration"
+
+- id: protected-backups
+  means: limit
+  match: 'number of protected backups per guest is limited'
+  because: "the limit of protected backups was reached"
+  sample: "The number of protected backups per guest is limited to 2 on storage 'nas'"
+  press:
+    - text: "Remove the protection from an older backup, or raise `max-protected-backups` of the storage"
+
+# Storages and volumes
+
+- id: storage-not-on-node
+  means: missing
+  match: 'storage ''(?P<storage>[^'']+)'' is not available on node ''(?P<host>[^'']+)'''
+  because: "storage {error.fields.storage} was not available on {error.fields.host}"
+  sample: "storage 'fast' is not available on node 'beta'"
+  press:
+    - text: "Select a storage that is available on {error.fields.host} (`--targetstorage`), or add that node to the node list of storage {error.fields.storage}"
+      where: {during: migration}
+    - text: "Add {error.fields.host} to the node list of storage {error.fields.storage} if the storage exists there, or use another storage"
+      where: {during: {not: migration}}
+
+- id: storage-disabled
+  means: disabled
+  match: 'storage ''(?P<storage>[^'']+)'' is disabled'
+  because: "storage {error.fields.storage} was disabled"
+  sample: "storage 'nas' is disabled"
+  press:
+    - text: "Enable storage {error.fields.storage} if it was not disabled intentionally, or use another storage"
+
+- id: storage-undefined
+  means: missing
+  match: 'storage (?:ID )?''(?P<storage>[^'']+)'' does not exists?'
+  because: "storage {error.fields.storage} was not defined"
+  sample: "storage 'old' does not exist"
+  press:
+    - text: "Add storage {error.fields.storage} again, or remove the references to it from the guest or job"
+
+- id: storage-content
+  means: unsupported
+  match: 'storage ''(?P<storage>[^'']+)'' does not support |content type ''[^'']+'' is not available on storage ''(?P<storage_>[^'']+)''|can''t use storage \S+ for backups'
+  because: "the storage[[ {error.fields.storage}]] did not support that content type"
+  sample: "storage 'local' does not support content-type 'images'"
+  press:
+    - text: "Enable the content type on the storage[[ {error.fields.storage}]], or use another storage"
+
+- id: storage-offline
+  means: unavailable
+  match: 'storage ''(?P<storage>[^'']+)'' is not online'
+  because: "storage {error.fields.storage} was not online[[ on {elsewhere}]]"
+  sample: "storage 'nas' is not online"
+  press:
+    - text: "Check that the server of storage {error.fields.storage} is running and reachable[[ from {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 pvesm status"
+
+- id: storage-unmounted
+  means: unavailable
+  match: 'directory (?:is expected to be a mount point but is not mounted: ''(?P<path>[^'']+)''|''(?P<path_>[^'']+)'' does not exist or is unreachable)'
+  because: "the storage directory {error.fields.path} was not mounted or not reachable[[ on {elsewhere}]]"
+  sample: "unable to activate storage 'usb' - directory is expected to be a mount point but is not mounted: '/mnt/usb'"
+  press:
+    - text: "Check the disk or share for {error.fields.path}, and mount it"
+      on: "{node}"
+      command: "timeout -k 5 20 pvesm status"
+
+- id: pool-suspended
+  means: unavailable
+  match: 'pool I/O is currently suspended'
+  because: "the ZFS pool[[ on {elsewhere}]] was suspended"
+  sample: "cannot open 'tank': pool I/O is currently suspended"
+  press:
+    - text: "Check which devices of the suspended pool[[ on {node}]] are missing"
+      on: "{node}"
+      command: "timeout -k 5 20 zpool status"
+
+- id: pool-missing
+  means: unavailable
+  match: 'cannot (?:open|import) ''(?P<pool>[^''/]+)[^'']*'': no such pool'
+  because: "ZFS pool {error.fields.pool} was not found[[ on {elsewhere}]]"
+  sample: "cannot import 'tank': no such pool available"
+  press:
+    - text: "Check that the disks of ZFS pool {error.fields.pool} are present[[ on {node}]], and that the storage is restricted to the nodes that have the pool"
+      on: "{node}"
+      command: "timeout -k 5 20 zpool list"
+
+- id: thin-pool-part-active
+  means: thin_inactive
+  match: 'Activation of logical volume (?P<pool>\S+) is prohibited while logical volume \S+_t(?:data|meta) is active'
+  because: "only a subvolume of thin pool {error.fields.pool} was active"
+  sample: "Activation of logical volume pve/data is prohibited while logical volume pve/data_tmeta is active."
+  press:
+    - text: "Deactivate the subvolumes of thin pool {error.fields.pool}, then activate the pool"
+      on: "{node}"
+      command: "lvchange -an {error.fields.pool}_tdata {error.fields.pool}_tmeta && lvchange -ay {error.fields.pool}"
+
+- id: thin-pool-check-failed
+  means: thin_damaged
+  match: 'Check of pool (?P<pool>\S+) failed'
+  because: "the metadata check of thin pool {error.fields.pool} failed"
+  sample: "Check of pool pve/data failed (status:1). Manual repair required!"
+  press:
+    - text: "Back up the metadata of thin pool {error.fields.pool} before you repair it with `lvconvert --repair`"
+
+- id: volume-group-missing
+  means: unavailable
+  match: 'no such volume group ''(?P<vg>[^'']+)''|Volume group "(?P<vg_>[^"]+)" not found'
+  because: "volume group {error.fields.vg} was not found[[ on {elsewhere}]]"
+  sample: "no such volume group 'data'"
+  press:
+    - text: "Check that the disks of volume group {error.fields.vg} are present[[ on {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 pvs"
+
+- id: volume-missing
+  means: missing
+  match: 'volume ''(?P<volume>[^'']+)'' does not exist|no such logical volume (?P<volume_>\S+)|cannot open ''(?P<volume__>[^''@]+)'': dataset does not exist'
+  because: "volume {error.fields.volume} was not found[[ on {elsewhere}]]"
+  sample: "volume 'local:iso/a.iso' does not exist"
+  press:
+    - text: "Check which node or storage has volume {error.fields.volume}, and restore it or remove it from the configuration of the guest"
+
+- id: zvol-link
+  means: unavailable
+  match: 'no zvol device link for ''(?P<volume>[^'']+)'''
+  because: "the device link of volume {error.fields.volume} was missing"
+  sample: "timeout: no zvol device link for 'vm-101-disk-0' found after 10 sec found."
+  press:
+    - text: "Check that volume {error.fields.volume} exists, then recreate the device links with `udevadm trigger`"
+
+- id: volume-exists
+  means: exists
+  match: '(?:volume|file|disk image|dataset) ''?(?P<volume>[^''\s]+)''? already exists|cannot create ''(?P<volume_>[^'']+)'': dataset already exists'
+  because: "volume {error.fields.volume} already existed"
+  sample: "volume 'tank/vm-101-disk-0' already exists"
+  press:
+    - text: "Check whether the existing volume {error.fields.volume} holds data that is still needed before you rename or remove it"
+
+- id: dataset-busy
+  means: locked
+  match: 'dataset is busy|Logical volume \S+ (?:is )?(?:in use|used by another device|contains a filesystem in use)'
+  because: "the volume was still in use"
+  sample: "cannot destroy 'tank/vm-101-disk-0': dataset is busy"
+  press:
+    - text: "Check which process, mount, hold or device mapping still uses the volume"
+
+- id: no-snapshot-support
+  means: unsupported
+  match: 'snapshot feature is not available'
+  because: "a disk of the guest did not support snapshots"
+  sample: "snapshot feature is not available"
+  press:
+    - text: "Move the disks of the guest to a storage or format that supports snapshots"
+
+- id: no-transfer-format
+  means: unsupported
+  match: 'import/export format'
+  because: "the two storage types had no common transfer format"
+  sample: "no matching import/export format found for storage 'fast'"
+  press:
+    - text: "Select a target storage of the same type as the source (`--targetstorage`), because the disk cannot be transferred between these two types"
+
+- id: disk-format
+  means: unsupported
+  match: 'unsupported format ''(?P<format>\w+)'''
+  because: "the storage did not support the {error.fields.format} format"
+  sample: "unsupported format 'qcow2'"
+  press:
+    - text: "Convert the disk to raw format, or select a target storage that supports its current format"
+
+- id: no-direct-io
+  means: unsupported
+  match: 'O_DIRECT'
+  because: "the file system did not support direct I/O"
+  sample: "filesystem does not support O_DIRECT"
+  press:
+    - text: "Set the cache mode of the affected disk to `writeback`"
+      on: "{node}"
+      command: "{tool} config {vmid}"
+
+# Guests
+
+- id: guest-hibernated
+  means: locked
+  match: 'is locked \(suspended\)'
+  because: "the guest was hibernated"
+  sample: "VM is locked (suspended)"
+  press:
+    - text: "Resume the guest first"
+
+- id: guest-locked
+  means: locked
+  match: '\b(?:VM|CT)(?: \d+)? is locked(?: \((?P<lock>[a-z-]+)\))?'
+  because: "the guest was locked[[ ({error.fields.lock})]]"
+  sample: "VM is locked (backup)"
+  press:
+    - text: "Remove the lock of the guest if it is stale"
+      on: "{node}"
+      command: "{tool} unlock {vmid}"
+      caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
+
+- id: lock-file
+  means: locked
+  match: 'can''t (?:lock file|ac?quire lock) ''(?P<path>[^'']+)'' - got timeout'
+  because: "another process held the lock file {error.fields.path}"
+  sample: "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout"
+  press:
+    - text: "Check which process holds {error.fields.path}, and wait for its task or stop it"
+      on: "{node}"
+      command: "fuser -v {error.fields.path}"
+
+- id: cluster-lock
+  means: locked
+  match: 'got lock request timeout'
+  because: "a cluster-wide lock could not be acquired in time"
+  sample: "cfs-lock 'storage-nas' error: got lock request timeout"
+  press:
+    - text: "Check which task on any node is using the same storage or configuration, and wait until it has finished"
+
+- id: bridge-missing
+  means: missing
+  match: 'bridge ''(?P<bridge>[^'']+)'' does not exist'
+  because: "bridge {error.fields.bridge} did not exist[[ on {elsewhere}]]"
+  sample: "bridge 'vmbr7' does not exist"
+  press:
+    - text: "Check that bridge {error.fields.bridge} is configured[[ on {node}]] and that its `bridge-ports` match the current NIC names, then fix the network configuration or assign another bridge to the guest"
+      on: "{node}"
+      command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
+
+- id: bridge-without-port
+  means: missing
+  match: 'no physical interface on bridge ''(?P<bridge>[^'']+)'''
+  because: "bridge {error.fields.bridge} had no physical interface for the VLAN"
+  sample: "no physical interface on bridge 'vmbr0'"
+  press:
+    - text: "Check that the `bridge-ports` of {error.fields.bridge} match the current NIC names, or make the bridge VLAN aware"
+      on: "{node}"
+      command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
+
+- id: iommu-group
+  means: unsupported
+  match: 'is not viable'
+  because: "the IOMMU group of a passthrough device was shared with the node"
+  sample: "vfio 0000:01:00.0: group 1 is not viable"
+  press:
+    - text: "Pass all devices of the IOMMU group through to the VM, or move the device to another slot"
+      on: "{node}"
+      command: "pvesh get /nodes/{node}/hardware/pci --pci-class-blacklist ''"
+
+- id: iommu-off
+  means: disabled
+  match: 'IOMMU not present'
+  because: "the IOMMU was not enabled[[ on {elsewhere}]]"
+  sample: "cannot prepare PCI pass-through, IOMMU not present"
+  press:
+    - text: "Enable the IOMMU (VT-d or AMD-Vi) in the firmware and the kernel[[ on {node}]], or remove the passthrough device from the VM"
+
+- id: pci-missing
+  means: missing
+  match: 'no PCI device found for ''(?P<device>[^'']+)'''
+  because: "PCI device {error.fields.device} was not found[[ on {elsewhere}]]"
+  sample: "no PCI device found for '0000:01:00.0'"
+  press:
+    - text: "Look up the current address of the device, then correct or remove the `hostpci` entry of the VM"
+      on: "{node}"
+      command: "lspci -nn"
+
+- id: pci-in-use
+  means: locked
+  match: 'PCI device ''(?P<device>[^'']+)'' already in use by VMID ''?(?P<other>\d+)'
+  because: "VM {error.fields.other} was using PCI device {error.fields.device}"
+  sample: "PCI device '0000:01:00.0' already in use by VMID '102'"
+  press:
+    - text: "Stop VM {error.fields.other}, or remove PCI device {error.fields.device} from one of the two VMs"
+
+- id: local-devices
+  means: unsupported
+  match: 'local (?:devices|resources)'
+  because: "the VM used local devices"
+  sample: "can't migrate VM which uses local devices: hostpci0"
+  press:
+    - text: "Remove the passthrough devices from the VM before you migrate it"
+
+- id: vfio-state
+  means: unsupported
+  match: 'VFIO migration'
+  because: "the state of a passthrough device could not be saved"
+  sample: "VFIO migration is not supported in kernel"
+  press:
+    - text: "Take the snapshot without RAM (`--vmstate 0`) or while the VM is stopped"
+      where: {during: {not: migration}}
+    - text: "Shut down the VM before you migrate it"
+      where: {during: migration}
+
+- id: local-cdrom
+  means: unsupported
+  match: 'local cdrom image'
+  because: "a local ISO image was attached"
+  sample: "can't migrate local disk 'local:iso/a.iso': local cdrom image"
+  press:
+    - text: "Detach the local ISO image from the VM, or move it to a shared storage"
+
+- id: bind-mount
+  means: unsupported
+  match: 'local bind mount point'
+  because: "the container had a local bind mount point"
+  sample: "cannot migrate local bind mount point 'mp0'"
+  press:
+    - text: "Remove the bind mount before the migration, or mark it with `shared=1` if both nodes have the same directory"
+
+- id: guest-running
+  means: unsupported
+  match: '--online or --restart|running VM without --online'
+  because: "the guest was running"
+  sample: "lxc live migration is currently not implemented, use --online or --restart"
+  press:
+    - text: "Migrate the running guest with `--online` (VM) or `--restart` (container, which is stopped and started again)"
+
+- id: too-many-vcpus
+  means: limit
+  match: 'MAX (?P<count>\d+) vcpus allowed'
+  because: "the VM had more than the {error.fields.count} vCPUs allowed[[ on {elsewhere}]]"
+  sample: "MAX 4 vcpus allowed per VM on this node"
+  press:
+    - text: "Reduce the number of vCPUs of the guest to at most {error.fields.count}"
+      on: "{node}"
+      command: "{tool} config {vmid}"
+
+- id: no-memory
+  means: limit
+  match: 'Cannot allocate memory|hugepage allocation failed'
+  because: "memory could not be allocated[[ on {elsewhere}]]"
+  sample: "cannot set up guest memory 'pc.ram': Cannot allocate memory"
+  press:
+    - text: "Free up memory[[ on {node}]], or reduce the memory of the guest"
+      on: "{node}"
+      command: "head -n 3 /proc/meminfo"
+
+- id: kvm-off
+  means: disabled
+  match: 'KVM virtuali[sz]ation configured, but not available'
+  because: "KVM virtualization was not available[[ on {elsewhere}]]"
+  sample: "KVM virtualisation configured, but not available."
+  press:
+    - text: "Enable virtualization (VT-x or AMD-V) in the firmware[[ on {node}]]"
+
+- id: cpu-feature
+  means: version
+  match: '[Hh]ost doesn''t support requested feature'
+  because: "the CPU[[ on {elsewhere}]] lacked a feature of the configured CPU type"
+  sample: "kvm: warning: host doesn't support requested feature: CPUID.01H:ECX.aes [bit 25]"
+  press:
+    - text: "Select a CPU type for the VM that all of its nodes support"
+
+- id: qemu-too-old
+  means: version
+  match: 'is too old to run machine type|unsupported machine type'
+  because: "QEMU[[ on {elsewhere}]] was too old for the machine type of the VM"
+  sample: "Installed QEMU version '8.1.5' is too old to run machine type 'pc-q35-9.0+pve0', please upgrade node 'beta'"
+  press:
+    - text: "Upgrade pve-qemu-kvm[[ on {node}]], or select an older machine version for the VM"
+
+- id: shutdown-ignored
+  means: timed_out
+  match: 'powerdown failed'
+  because: "the guest did not shut down in time"
+  sample: "VM quit/powerdown failed - got timeout"
+  press:
+    - text: "Check on the guest's console why it does not shut down, and use Stop only as a last resort, because it is equivalent to a power loss"
+
+- id: device-files
+  means: unsupported
+  match: 'Cannot mknod'
+  because: "the device files in the archive could not be created"
+  sample: "tar: ./dev/null: Cannot mknod: Operation not permitted"
+  press:
+    - text: "Restore the backup as a privileged container (`--unprivileged 0`)"
+
+- id: distribution-unknown
+  means: unsupported
+  match: 'detect OS distribution'
+  because: "the distribution of the container was not recognized"
+  sample: "unable to detect OS distribution"
+  press:
+    - text: "Create the container with `--ostype unmanaged`, so that Proxmox VE does not modify its operating system"
+
+- id: distribution-too-new
+  means: version
+  match: '(?i)unsupported (?!format)[\w ]{0,30}(?:release|version) '''
+  because: "pve-container did not support that release of the distribution"
+  sample: "unsupported Ubuntu version '30.04'"
+  press:
+    - text: "Update pve-container[[ on {node}]], or create the container with `--ostype unmanaged`"
+
+# These errors do not name one cause, so the headline quotes them.
+
+- id: id-mapping
+  means: missing
+  match: 'newuidmap'
+  general: true
+  sample: "newuidmap failed to write mapping"
+  press:
+    - text: "Add the line `root:100000:65536` to /etc/subuid and /etc/subgid if it is missing"
+      on: "{node}"
+      command: "cat /etc/subuid /etc/subgid"
+
+- id: osd-keyring
+  means: missing
+  match: 'bootstrap-osd'
+  general: true
+  sample: "unable to find a keyring on /var/lib/ceph/bootstrap-osd/ceph.keyring"
+  press:
+    - text: "Export the Ceph bootstrap-osd keyring[[ on {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 ceph auth get client.bootstrap-osd -o /var/lib/ceph/bootstrap-osd/ceph.keyring"
+
+- id: sdn-dhcp
+  means: unavailable
+  match: 'dnsmasq'
+  general: true
+  sample: "The name uk.org.thekelleys.dnsmasq.zone1 was not provided by any .service files"
+  press:
+    - text: "Start the DHCP service of the guest's SDN zone, or install dnsmasq and apply the SDN configuration again if it is missing"
+
+- id: network-device
+  means: missing
+  match: 'create network device'
+  general: true
+  sample: "Failed to create network device"
+  press:
+    - text: "Check that the bridge and the VLAN of the guest exist[[ on {node}]]"
+      on: "{node}"
+      command: "{tool} config {vmid} && ip -br link"
+
+- id: address-not-local
+  means: missing
+  match: 'Cannot assign requested address'
+  general: true
+  sample: "Failed to bind socket: Cannot assign requested address"
+  press:
+    - text: "Remove or correct the configured address that does not exist[[ on {node}]]"
+
+- id: address-in-use
+  means: locked
+  match: 'Address already in use'
+  general: true
+  sample: "unable to create socket - Address already in use"
+  press:
+    - text: "Check which process is using the port"
+      on: "{node}"
+      command: "ss -tulpn"
+
+- id: name-unresolved
+  means: unresolved
+  match: 'Name or service not known|Temporary failure in name resolution|Could not resolve host'
+  general: true
+  because: "a host name could not be resolved"
+  sample: "ssh: Could not resolve hostname beta: Name or service not known"
+  press:
+    - text: "Check the host name, and the DNS settings[[ on {node}]]"
+      on: "{node}"
+      command: "cat /etc/resolv.conf /etc/hosts"
+
+- id: unreachable
+  means: unreachable
+  match: '(?i)No route to host|Connection (?:refused|timed out|reset|closed)|Network is unreachable|(?:send disconnect|write failed|port \d+): Broken pipe'
+  general: true
+  sample: "Can't connect to 192.0.2.9:8007 (Connection refused)"
+  press:
+    - text: "Check that the service that the error names is running, and check the network path to it"
+
+- id: io-error
+  means: io_error
+  match: 'Input/output error'
+  general: true
+  sample: "job failed with err -5 - Input/output error"
+  press:
+    - text: "Check which disk or storage returns the I/O errors"
+      on: "{node}"
+      command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
+
+- id: storage-inactive
+  means: unavailable
+  match: 'activate storage'
+  general: true
+  sample: "could not activate storage 'nas'"
+  press:
+    - text: "Check that the storage exists and that its disk or server is reachable[[ from {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 pvesm status"
+
+- id: cluster-files-read-only
+  means: no_quorum
+  match: 'cfs-lock |Permission denied.*/etc/pve'
+  general: true
+  sample: "cfs-lock 'file-replication_cfg' error: pve cluster filesystem not online"
+  press:
+    - text: "Check that pve-cluster is running and that the node has quorum"
+      on: "{node}"
+      command: "pvecm status"
+
+- id: not-permitted
+  means: permission
+  match: 'Operation not permitted'
+  general: true
+  sample: "Could not open '/var/lib/vz/a.raw': Operation not permitted"
+  press:
+    - text: "Check with `lsattr` whether the file in the error is immutable (`i`), as template disks are, and clear the flag with `chattr -i` if it is unintended"
+      where: {during: start}
+
+- id: permission-denied
+  means: permission
+  match: 'Permission denied'
+  general: true
+  sample: "tar: /mnt/pve/nas/dump/a.tmp: Cannot open: Permission denied"
+  press:
+    - text: "Allow the container's mapped users to write to the backup storage (on NFS, map all users to one with write access), or set `tmpdir` in /etc/vzdump.conf to a local directory[[ on {node}]]"
+      where: {during: backup, guests: {contains: "ct:"}}
+
+- id: interrupted
+  means: interrupted
+  match: 'interrupted by signal'
+  general: true
+  sample: "interrupted by signal"
+  press:
+    - text: "Check who or what stopped the task"
+
+- id: storage-command-timeout
+  means: timed_out
+  match: 'command ''(?:\S*/)?(?P<program>lvs|vgs|pvs|lvcreate|lvremove|lvchange|vgchange|zfs|zpool|rbd|iscsiadm|qemu-img)\b.*'' failed: got timeout'
+  because: "the {error.fields.program} command timed out"
+  sample: "command '/sbin/vgs --noheadings' failed: got timeout"
+  press:
+    - text: "Check the load of the storage[[ {error.fields.storage}]][[ on {node}]], and check that its disks or its server respond"
+      on: "{node}"
+      command: "timeout -k 5 20 pvesm status"
+
+- id: timed-out
+  means: timed_out
+  match: 'can''t lock file|got timeout|is locked'
+  general: true
+  sample: "got timeout"
+
+- id: already-exists
+  means: exists
+  match: 'already exists|does not match|has been modified'
+  general: true
+  sample: "snapshot already exists"
+
+- id: something-missing
+  means: missing
+  match: 'does not exist|is disabled'
+  general: true
+  sample: "job '101-0' is disabled"
+
+# ssh and every failing Proxmox VE command exit with 255, so these words do not show why the command failed.
+
+- id: command-failed
+  means: command_failed
+  match: '(?i)exit code 255|no result|broken pipe'
+  general: true
+  sample: "command 'pvesm export' failed: exit code 255"

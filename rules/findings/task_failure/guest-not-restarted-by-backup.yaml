@@ -1,0 +1,71 @@
+id: guest-not-restarted-by-backup
+class: task_failure
+title: "{task.fields.left_stopped} could not be restarted after its backup[[ on {node}]]"
+summary: "A backup[[ on {node}]] stopped {task.fields.left_stopped} and could not start it again."
+check: "Guest restarts after backups in stop mode"
+course: event
+headline:
+  subject: "{task.fields.left_stopped}"
+  says: "could not be restarted after its backup[[ on {node}]]"
+  weight: 10
+impact: {effect: unknown, text: "Not restarted after the backup"}
+error: {text: "{task.fields.restart_reason}", during: start}
+criticality: medium
+severity_reason: "the backup stopped a running guest and did not start it again"
+confidence: 0.95
+per: node
+find:
+  - {as: task, state: task.failed, where: {left_stopped: {not: ""}}, on: same}
+guests: "{task.fields.left_stopped}"
+look:
+  - text: "Check whether the guest is running"
+    on: "{node}"
+    command: "{tool} status {vmid}"
+hold: []
+press:
+  - text: "Start {guests} once the cause is fixed"
+    on: "{node}"
+    command: "{tool} start {vmid}"
+    haste: off
+why: |
+  A backup in stop mode shuts the guest down and starts it again. It does not retry a start that fails.
+not_to_confuse:
+  - "A guest that was already stopped when its backup began."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
+examples:
+  - name: the restart fails
+    files:
+      alpha/task.log: |
+        INFO: starting new backup job: vzdump 101 --mode stop --storage local
+        INFO: Starting Backup of VM 101 (lxc)
+        INFO: Backup started at 2026-03-14 02:13:00
+        INFO: restarting vm
+        command 'pct start 101 --skiplock' failed: exit code 255
+        ERROR: Backup of VM 101 failed - unable to write the archive
+        TASK ERROR: job errors
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: true}
+  - name: the restart succeeds
+    files:
+      alpha/task.log: |
+        INFO: starting new backup job: vzdump 101 --mode stop --storage local
+        INFO: Starting Backup of VM 101 (lxc)
+        INFO: Backup started at 2026-03-14 02:13:00
+        INFO: restarting vm
+        INFO: guest is online again after 20 seconds
+        ERROR: Backup of VM 101 failed - unable to write the archive
+        TASK ERROR: job errors
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
+  - name: the log of one other daemon
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}

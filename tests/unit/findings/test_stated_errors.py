@@ -1,0 +1,110 @@
+"""The reason that a failed operation states reaches the headline, with the remedy of its meaning."""
+
+import pytest
+from pve import case
+
+from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
+from pveforensics.model import Evidence
+from pveforensics.reasons import find_reason, find_reason_around
+from pveforensics.rulepack.errors import error_meanings, look_up_error
+
+AT = "2026-03-14 02:13:07"
+UPID = "UPID:alpha:00003CEF:01EB9DE4:69B4C42B"
+
+
+def finding_of(rule, text):
+    return next(each for each in case({"alpha/output.txt": text}).findings if each.rule == rule)
+
+
+@pytest.mark.parametrize("meaning", error_meanings(), ids=lambda meaning: meaning.id)
+def test_each_entry_is_reachable_and_its_commands_are_safe(meaning):
+    assert look_up_error(meaning.sample).meaning is meaning
+    for remedy in meaning.press:
+        assert not list(remedy_problems(remedy))
+        assert remedy.caution or not why_dangerous(remedy.command)
+
+
+@pytest.mark.parametrize(
+    ("lines", "closing", "text", "node"),
+    [
+        ([f"{AT} [beta] bridge 'v1' does not exist"], "migration problems", "bridge 'v1' does not exist", "beta"),
+        (["could not set a label", "VM is locked (clone)"], "job errors", "VM is locked (clone)", ""),
+        (["cp: No space left on device"], "unable to copy the image", "cp: No space left on device", ""),
+        (["could not set a label"], "start failed: the disk is odd", "the disk is odd", ""),
+    ],
+)
+def test_the_most_specific_error_is_the_reason(lines, closing, text, node):
+    assert find_reason(lines, closing)[:2] == (text, node)
+
+
+@pytest.mark.parametrize(
+    ("above", "ending", "is_reason"),
+    [
+        ("02:13:07 alpha pveproxy[9]", "code=exited, status=1/FAILURE", True),
+        ("02:13:07 alpha pveproxy[9]", "code=killed, status=11/SEGV", False),
+        ("02:13:07 alpha pvestatd[9]", "code=exited, status=1/FAILURE", False),
+        ("02:10:07 alpha pveproxy[9]", "code=exited, status=1/FAILURE", False),
+    ],
+)
+def test_a_line_above_explains_only_the_exit_of_its_own_program(above, ending, is_reason):
+    text = f"Mar 14 02:13:07 alpha systemd[1]: pveproxy.service: Main process exited, {ending}"
+    line = Evidence("syslog", 2, "alpha", text, before=(f"Mar 14 {above}: cannot read the key",))
+    assert find_reason_around([line]).text == ("cannot read the key" if is_reason else "")
+
+
+def test_an_error_of_the_target_is_not_put_on_the_source():
+    log = f"{AT} starting migration of VM 101 to node 'beta' (192.0.2.2)\n{AT} [beta] storage 'a' is not online\n"
+    (finding,) = case({"alpha/task.log": f"{log}TASK ERROR: migration problems\n"}).findings
+    assert finding.headline.because == "storage a was not online on beta"
+    assert [step.node for step in finding.remedies if "pvesm status" in step.command] == ["beta"]
+
+
+@pytest.mark.parametrize(("error", "is_generic"), [("no PCI device found for '01:00'", False), ("odd error", True)])
+def test_the_remedy_of_a_known_error_replaces_the_generic_step(error, is_generic):
+    steps = finding_of("guest-start-failed", f"TASK ERROR: start failed: {error}\n").remedies
+    assert any(step.text.startswith("Fix the error") for step in steps) is is_generic
+    assert any("hostpci" in step.text for step in steps) is not is_generic
+
+
+def test_the_reason_of_one_guest_is_not_claimed_for_another():
+    log = (
+        "INFO: Starting Backup of VM 101 (qemu)\nERROR: Backup of VM 101 failed - VM is locked (clone)\n"
+        "INFO: Starting Backup of VM 102 (qemu)\nERROR: Backup of VM 102 failed - odd error\nTASK ERROR: job errors\n"
+    )
+    assert not finding_of("backup-task-failed", log).headline.because
+
+
+def test_a_replication_run_has_the_reason_that_its_target_stated():
+    log = (
+        f"{AT} 101-0: start replication job\n{AT} 101-0: (remote_prepare_local_job) storage 'a' is not online\n"
+        f"{AT} 101-0: end replication job with error: command 'ssh -o 'HostKeyAlias=beta' x' failed: exit code 255\n"
+    )
+    finding = finding_of("job-failed", log)
+    assert finding.headline.because == "storage a was not online on beta"
+    assert all(cause.confidence < 0.05 for cause in finding.causes if cause.cause == "network")
+
+
+def test_the_mail_of_a_failed_job_is_read():
+    mail = (
+        "Replication job '101-0' with target 'beta' and schedule '*/5' failed!\n\n"
+        f"Last successful sync: {AT}\nFailure count: 2\n\nError:\nHost key verification failed.\n"
+    )
+    assert "host key" in finding_of("job-failing-by-state", mail).headline.because
+
+
+def test_grep_over_task_logs_keeps_the_guest():
+    line = f"/var/log/pve/tasks/B/{UPID}:qmclone:101:root@pam::TASK ERROR: clone failed: odd error here\n"
+    assert finding_of("task-failed", line).guests == ("vm:101",)
+
+
+@pytest.mark.parametrize(
+    ("message", "rule"),
+    [
+        ("pvestatd[9]: pbs: error fetching datastores - 403 Forbidden", "storage-refuses-login"),
+        ("pvestatd[9]: pbs: error fetching datastores - 500 read timeout", "backup-server-offline"),
+        ("iscsid[9]: conn 0 login rejected: initiator failed authorization with target", "storage-refuses-login"),
+    ],
+)
+def test_a_refusal_is_not_an_outage(message, rule):
+    log = "".join(f"Mar 14 02:13:{second}0 alpha {message}\n" for second in range(4))
+    assert [each.rule for each in case({"alpha/syslog": log}).findings] == [rule]
