@@ -807,9 +807,18 @@
   standing: true
   because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
 
+# A missing redundant link does not explain why a configuration keeps a starting node out.
 - causes: misconfiguration
   effects: [quorum_loss, fencing, near_miss]
-  cause_rules: [even-number, expected-votes, one-corosync, one-node, corosync-, knet-, links-share, token-, two-node, versions-differ]
+  cause_rules: [one-corosync, links-share]
+  except_rules: start-without
+  shared: any
+  standing: true
+  because: the collected configuration makes this failure more likely, although the time at which it was set is unknown
+
+- causes: misconfiguration
+  effects: [quorum_loss, fencing, near_miss]
+  cause_rules: [even-number, expected-votes, one-node, corosync-, knet-, token-, two-node, versions-differ]
   shared: any
   standing: true
   because: the collected configuration makes this failure more likely, although the time at which it was set is unknown

@@ -58,6 +58,15 @@ def test_two_nodes_that_lose_each_other_are_one_finding_and_no_switch(tmp_path):
     assert len(report.summary.incidents) == 1
 
 
+def test_loss_of_the_last_peer_does_not_blame_the_survivor(tmp_path):
+    story = started(THREE)
+    story.shut_down("ash", 600, off=True, ha=False)
+    story.links_down("cedar", ("birch",), CUT)
+    story.corosync("cedar", CUT + 7, "TOTEM", "A new membership (3.7e) was formed. Members left: 2")
+    story.corosync("cedar", CUT + 7, "QUORUM", "This node is within the non-primary component.")
+    assert [each.rule for each in network_findings(report_of(story, tmp_path, ("birch",)))] == ["one-end-unknown"]
+
+
 @pytest.mark.parametrize("names", [THREE, FIVE])
 @pytest.mark.parametrize("without", [(), *combinations(THREE, 1)])
 def test_one_broken_path(tmp_path, names, without):

@@ -12,11 +12,11 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.by_node import group_neighbours, remembered, sort_times_by_name
+from pveforensics.history.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.connectivity import NetworkFault, count_lost_at_once, find_faults
+from pveforensics.history.trackers.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.trackers.links import ALL as ALL_LINKS
 from pveforensics.history.trackers.mirrored_losses import mark_mirrors
 from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
@@ -90,12 +90,24 @@ def _troubles_of_fault(
     if fault.end is not None:
         trouble = replace(trouble, end=fault.end.at)
         fields["closed_by"] = fault.end.closed_by
-    evidence = tuple(dict.fromkeys(fault.evidence + trouble.evidence))
+    lines = fault.evidence + trouble.evidence
+    recovery = _recovery_lines(view, trouble.end) if fields["closed_by"] == "up" else ()
+    evidence = tuple(dict.fromkeys(lines[:4] + recovery + lines[4:]))
     last_us = 1 << 62 if trouble.end is None else trouble.end.us + 10 * SECOND
     harmed = (node for node in view.nodes if view.times_of(node, *_HARM).any_between(fault.signs[0].at.us, last_us))
     for node in dict.fromkeys((*fault.nodes, *harmed)):
         own_log = "yes" if node in fields["reporters"].split() else "no"
         yield replace(trouble, subject=f"node:{node}", fields={**fields, "own_log": own_log}, evidence=evidence)
+
+
+def _recovery_lines(view: TimelineIndex, end: Instant | None) -> tuple[Evidence, ...]:
+    """Return a line that shows the recovery. After a reset it is in another boot than the loss."""
+    if end is None:
+        return ()
+    kinds = ("knet_link_up", "knet_pmtud_link_change", "totem_membership_changed")
+    return first_lines(
+        (event for node in view.nodes for _, event in view.events_between(node, end.us, end.us, *kinds)), 1
+    )
 
 
 def _mark_total_outages(view: TimelineIndex, troubles: list[Interval], signs: Iterable[NetworkSign]) -> list[Interval]:
@@ -159,7 +171,7 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
     newest: dict[tuple[str, str], _NetworkEpisode] = {}
     for burst in group_neighbours(signs, lambda group, sign: sign.at.us - group[-1].at.us <= gap):
         for explained, part in _by_explanation(burst).items():
-            culprit = find_culprit(part, known_losses)
+            culprit = _culprit_of_burst(view, part, known_losses)
             why = "pause" if not explained and culprit.shape == "pause" else explained
             for node in culprit.nodes:
                 # signs that name nodes belong to those they name; others to all of the burst
@@ -177,6 +189,18 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
                     done.append(episode)
                 episode.add(culprit, concern)
     return done
+
+
+def _culprit_of_burst(view: TimelineIndex, signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit:
+    return _last_peer_lost(view, signs, known_losses) or find_culprit(signs, known_losses)
+
+
+def _last_peer_lost(view: TimelineIndex, signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit | None:
+    """If only two members of a larger cluster remain, the loss of quorum does not show which of them failed."""
+    ends = {name for sign in signs if sign.last_link and not sign.explained for pair in sign.pairs for name in pair}
+    if len(ends) != 2 or len(known_losses.names) <= 2 or any(sign.kind in ("nic", "pause") for sign in signs):
+        return None
+    return _blame(ends, "isolated", decided=False) if set(members_before(view, signs)) == ends else None
 
 
 def _by_explanation(burst: list[NetworkSign]) -> dict[str, list[NetworkSign]]:

@@ -20,7 +20,7 @@ headline:
   now: "is down"
   recovered: "worked again"
   consequence: "The links to {trouble.fields.via} stayed up."
-  reason: "the network path between {trouble.fields.path} failed[[ {trouble.fields.direction}]] while the links to {trouble.fields.via} stayed up"
+  reason: "the network path between {trouble.fields.path} failed[[ {trouble.fields.direction}]]"
 criticality: high
 severity_reason: "one broken path can block /etc/pve on all nodes, even on those with quorum"
 criticality_when:

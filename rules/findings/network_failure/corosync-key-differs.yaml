@@ -14,8 +14,8 @@ headline:
   since: "has been unable to join the cluster"
   now: "cannot join the cluster"
   recovered: "joined the cluster"
-  because: "the corosync key (authkey) or cipher of {node} did not match that of {key.fields.peer_names}"
-  reason: "the corosync key (authkey) or cipher of {node} did not match that of {key.fields.peer_names}"
+  because: "the corosync key (authkey) or cipher of {node} was different"
+  reason: "the corosync key (authkey) or cipher of {node} was different"
   weight: 35
 criticality: high
 severity_reason: "a node with a different key cannot join the cluster"

@@ -19,7 +19,7 @@ headline:
   now: "is losing packets at {trouble.fields.suspect}"
   recovered: "was stable again"
   consequence: "The corosync links of {trouble.fields.suspect} flapped."
-  reason: "packet loss on the network of {trouble.fields.suspect} made its corosync links flap"
+  reason: "packet loss at {trouble.fields.suspect} disrupted the cluster network"
 criticality: high
 severity_reason: "packet loss at one node can block /etc/pve and cost quorum on all nodes"
 criticality_when:

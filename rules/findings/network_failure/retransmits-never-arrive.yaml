@@ -18,7 +18,7 @@ headline:
   now: "keeps losing the same messages"
   recovered: "could send large packets again"
   consequence: "The network likely dropped large packets (MTU)[[ at {trouble.fields.suspect}]]."
-  reason: "the same corosync messages kept getting lost, as when the network drops large packets (MTU)[[ at {trouble.fields.suspect}]]"
+  reason: "corosync kept losing messages (typical of an MTU problem[[ at {trouble.fields.suspect}]])"
 criticality: high
 severity_reason: "one undelivered message blocks /etc/pve on all nodes, although they keep quorum"
 confidence: 0.85

@@ -15,7 +15,7 @@ confidence: 0.9
 course: event
 per: node
 find:
-  - {as: trouble, state: node.network_trouble, where: {explained_by: boot_end}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {explained_by: boot_end, reporters: {not: "{node}"}}, on: same}
   - {as: end, state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 2m, trouble.start + 10s]}
   - {as: seen, event: [totem_token_lost, totem_leave_not_received, totem_token_warning, knet_no_active_links], on: other, between: [trouble.start - 5s, trouble.start + 30s], optional: true}
 # The errors are in the logs of the peers, so the finding concerns them too. Its sentences name only the lost node.

@@ -3,7 +3,7 @@ class: service_failure
 component: cluster
 check: "Nodes that leave corosync right after joining"
 title: "{node} left the cluster right after it had joined"
-summary: "{node} joined the cluster[[ at {join.start}]] and left it again within seconds. The corosync configuration had been reloaded while the node was away, so its corosync.conf was likely outdated.[[ It joined again at {join.end}.]]"
+summary: "{node} joined the cluster[[ at {join.start}]] and left it again within seconds. The corosync configuration had been reloaded while the node was offline, so its corosync.conf was likely outdated.[[ It joined again at {join.end}.]]"
 course: outage
 headline:
   says: "failed to rejoin the cluster"
@@ -40,7 +40,7 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#pvecm_edit_corosync_conf
 examples:
-  - name: the configuration changed while the node was away
+  - name: the configuration changed while the node was offline
     base: three-nodes
     lines:
       alpha: |

@@ -12,8 +12,8 @@ headline:
   now: "is not running"
   recovered: "was started again"
   node_state: cluster_stopped
-  because: "the local corosync.conf (version {older.fields.mine}) was older than that of the cluster (version {older.fields.theirs})"
-  reason: "corosync.conf[[ on {elsewhere}]] (version {older.fields.mine}) was older than that of the cluster (version {older.fields.theirs})"
+  because: "the local corosync.conf (version {older.fields.mine}) was older than the cluster's ({older.fields.theirs})"
+  reason: "corosync.conf[[ on {elsewhere}]] (version {older.fields.mine}) was older than the cluster's ({older.fields.theirs})"
   weight: 35
 proof: [older, stop]
 criticality: high
