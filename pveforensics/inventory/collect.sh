@@ -2,7 +2,7 @@
 # pveforensics collect @VERSION@: collects the evidence of one Proxmox VE node (6 to 9) into an archive. Run it as root.
 #
 # The script does not change the node. It writes only the archive and a temporary directory, which it removes afterward.
-# It works without quorum and does not access the mount points of storages. Every command has a time limit. A command that
+# It works without quorum and does not activate, mount or import any storage. Every command has a time limit. A command that
 # hangs in the kernel is left running.
 #
 # Secrets stay on the node. Only known files are copied from /etc/pve, and their passwords, keys, tokens and notes are masked.
@@ -189,7 +189,8 @@ take() {
             mkdir -p "$base/${path%/*}" && cp -P "$path" "$base/$path" && note taken "$path" 'link'
         elif [ -f "$path" ] && [ -r "$path" ]; then
             bounded 5 "$work/small" /dev/null cat "$path"
-            touch -r "$path" "$work/small"
+            # Files of the kernel show the present, whatever their modification time says.
+            case $path in proc/* | sys/*) ;; *) touch -r "$path" "$work/small" ;; esac
             if [ "$code" = 0 ]; then keep "$work/small" "$path"; else note failed "$path" "$path could not be read (exit status $code)"; fi
         fi
     done
@@ -296,15 +297,18 @@ logs() {
     choose sys/fs/pstore var/lib/systemd/pstore -size -1024k
     choose var/log/pve/tasks -maxdepth 1 \( -name index -o -name index.1 -o -name active \)
     choose var/log/pve/replicate var/log/corosync
-    choose var/log -maxdepth 1 \( -name wtmp -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
-    choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' \)
-    choose var/lib/wtmpdb -name wtmp.db
+    choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
+    choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)
+    choose var/lib/wtmpdb -name wtmp.db # In newer versions of wtmpdb, this is a link to var/log/wtmp.db.
+    choose var/lib/rrdcached/db/pve2-node var/lib/rrdcached/db/pve-node-* -maxdepth 1 -name "$node" -newermt "@$since"
     choose var/log/pve/tasks -mindepth 2 -newermt "@$since"
     choose var/log/vzdump -name '*.log' -newermt "@$since"
     choose var/crash -name 'dmesg.*' -size -10240k
     choose run/log/journal var/log/journal \( -name '*.journal' -o -name '*.journal~' \) -newermt "@$since"
     choose var/log -maxdepth 1 \( -name 'syslog*' -o -name 'messages*' -o -name 'daemon.log*' -o -name 'kern.log*' \
         -o -name 'user.log*' -o -name 'pve-firewall.log*' \) -newermt "@$since"
+    # Ceph monitors log health changes here, not in the journal. ceph.audit.log stays on the node, because it can contain keys.
+    choose var/log/ceph -maxdepth 1 -name 'ceph.log*' -newermt "@$since"
     if [ -n "$access" ]; then
         choose var/log/pveproxy var/log -maxdepth 1 \( -name 'access.log*' -o -name 'auth.log*' \) -newermt "@$since"
     else
@@ -325,9 +329,34 @@ files() {
     note 'left out' 'var/lib/pve-cluster/config.db' 'the database contains the secrets of /etc/pve'
 }
 
+# Every node has the ceph command, but only a node with a Ceph configuration has a cluster to query.
+ceph_commands() {
+    if ! [ -L etc/ceph/ceph.conf ] && ! [ -f etc/ceph/ceph.conf ]; then
+        note absent commands/ceph-status.txt 'Ceph is not configured'
+        return
+    fi
+    run ceph-status 20 ceph --connect-timeout 10 status
+    run ceph-health-detail 20 ceph --connect-timeout 10 health detail
+    run ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
+}
+
+# Disks behind a RAID controller share one device, and only their type (such as megaraid,3) tells them apart.
+# Other types are not passed on, because the scan lists SATA disks as scsi, which would hide their attributes.
+disk_commands() {
+    run smartctl-scan 20 smartctl --scan
+    sed -n -E 's|^(/dev/[A-Za-z0-9/_-]+) (-d ([a-z0-9+]+,[0-9,/]+) )?.*|\1 \3|p' "$base/commands/smartctl-scan.txt" 2>/dev/null |
+        head -n 64 >"$work/disks"
+    while read -r disk type; do
+        run "smartctl-$(printf %s "${disk#/dev/}${type:+-$type}" | tr /, '[-*]')" 10 \
+            smartctl -n standby -H -i -A -l error ${type:+-d "$type"} "$disk"
+    done <"$work/disks"
+}
+
 # The cluster commands are the most important, so they run first, before the total time limit is reached.
 # Do not add wdctl, because opening the watchdog device arms it.
+# Do not add pvesm, because it activates every enabled storage: it mounts shares and imports pools.
 commands() {
+    run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
     run pvecm-status 10 pvecm status
     run corosync-quorumtool 10 corosync-quorumtool -siH
     run corosync-cfgtool-s 10 corosync-cfgtool -s
@@ -346,23 +375,22 @@ commands() {
     run pveversion 20 pveversion -v
     run pvesr-list 20 pvesr list
     run pvesr-status 20 pvesr status
-    run pvesm-status 30 pvesm status
+    run storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
     run qm-list 20 qm list
     run pct-list 20 pct list
     run zpool-status 20 zpool status
     run zpool-list 20 zpool list
     run zfs-list 20 zfs list -p -t filesystem,volume -o name,used,avail,refer,written,guid,origin
     run zfs-snapshots 60 zfs list -p -t snapshot -o name,guid,creation,used,refer
-    run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm
     run df-local 10 df -lT
     run lvs 20 lvs
     run pvs 20 pvs
     run lsblk 10 lsblk --ascii -o NAME,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
     run multipath 20 multipath -ll
     run iscsi-sessions 10 iscsiadm -m session
-    run ceph-status 20 ceph --connect-timeout 10 status
+    ceph_commands
     run cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
-    run guest-locks 10 find run/lock -maxdepth 2 -name 'lock-*' -printf '%TF %TT %p\n'
+    run guest-locks 10 find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%TF %TT %p\n'
     run certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
     run ip-address 10 ip -details -statistics address
     run ip-route 10 ip route
@@ -375,11 +403,7 @@ commands() {
         run "ethtool-${card##*/}" 10 ethtool "${card##*/}"
         run "ethtool-${card##*/}-counters" 10 ethtool -S "${card##*/}"
     done
-    run smartctl-scan 20 smartctl --scan
-    sed -n 's,^\(/dev/[A-Za-z0-9/_-]*\) .*,\1,p' "$base/commands/smartctl-scan.txt" 2>/dev/null | head -n 24 >"$work/disks"
-    while IFS= read -r disk; do
-        run "smartctl-$(printf %s "${disk#/dev/}" | tr / -)" 10 smartctl -n standby -H -A -l error "$disk"
-    done <"$work/disks"
+    disk_commands
 }
 
 # --- main ----------------------------------------------------------------------------------------

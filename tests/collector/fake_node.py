@@ -183,7 +183,7 @@ STUBS = {
     "pvecm": f'[ "$1" = status ] || exec sleep 60\ncat <<"X"\n{QUORUM}X',
     "corosync-cfgtool": f'[ "$1" = -s ] || exit 1\ncat <<"X"\n{CFGTOOL}X',
     "systemctl": f"cat <<'X'\n{COMMAND_LINES}X",
-    "pvesm": "echo 'storage nas: unable to activate, password={secret}' >&2; exit 255",
+    "pvesh": "echo 'storage nas: unable to activate, password={secret}' >&2; exit 255",
     "pvesr": "[ $1 = status ] || exit 0; trap '' TERM; sleep 60",
     "zfs": f'case $* in *snapshot*) cat <<"X"\n{SNAPSHOTS}X\n;; esac',
     "ha-manager": "printf 'quorum No quorum on node {node}!\\nmaster beta (old timestamp - dead?, Sun Mar 15 09:00:00 2026)\\nlrm alpha (active, Sun Mar 15 09:00:00 2026)\\n'",

@@ -48,7 +48,8 @@ def test_a_sick_node_gives_a_bundle_that_tells_what_failed(sick):
     assert told["commands/pvecm-nodes.txt"][0] == "limit"
     assert told["commands/pvecm-nodes.txt"][1].startswith("pvecm nodes: timed out after ")
     assert told["commands/pvesr-status.txt"][0] == "limit"
-    assert told["commands/pvesm-status.txt"] == ("failed", "pvesm status: failed with exit status 255")
+    assert told["commands/storage-usage.txt"][0] == "failed"
+    assert told["commands/storage-usage.txt"][1].endswith(": failed with exit status 255")
     assert told["commands/last.txt"] == ("absent", "last is not installed")
     first, second, *output, last = files["alpha/commands/pvecm-status.txt"].decode().splitlines()
     assert first == "### [alpha] pvecm status ###"
