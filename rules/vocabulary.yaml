@@ -41,6 +41,11 @@ files:  # Display names of files, keyed by the type of command output or configu
   apt_term: /var/log/apt/term.log
   dpkg_log: dpkg.log
   interface_counters: 'output of `ip -s link`'
+  link_settings: 'output of `ethtool` for each NIC'
+  processes: 'output of `ps -eo pid,ppid,stat,etimes,wchan:32,comm`'
+  meminfo: /proc/meminfo
+  pressure: 'output of `head /proc/pressure/*`'
+  module_options: configuration in /etc/modprobe.d
 
 # States are time spans that are reconstructed from multiple log lines by the trackers in pveforensics/history.
 # A rule refers to a state as `state: node.inquorate` and can test or display its `fields`.

@@ -32,6 +32,7 @@ from pveforensics.sources.documents.dumps.command_output import is_terminal_sess
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
 from pveforensics.sources.documents.dumps.task_text import dated_lines
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
+from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
 from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_binary_journal, recognize
 from pveforensics.sources.logs.scan import make_matcher, scan_log
@@ -351,11 +352,7 @@ class _MemberReader:
             )
         problems = member.problems if isinstance(member, RestoredMember) else ()
         if scan is None and document is None:
-            reason = (
-                reason_not_read(stored_head, stored.path)
-                if len(start) < LONGEST_DOCUMENT
-                else "larger than the limit for configuration files and command output"
-            )
+            reason = _why_not_read(stored.path, stored_head, len(start))
             return _MemberReading(
                 skipped=NotRead(stored.path, next(iter(problems), reason).removeprefix(REMARK), damage=False)
             )
@@ -366,6 +363,15 @@ class _MemberReader:
         if document is not None and isinstance(member, RestoredMember):
             document = _mark_restored(document, member)
         return _reading_of(stored, _without_false_hosts(scan, document, start), document)
+
+
+def _why_not_read(path: str, head: bytes, size: int) -> str:
+    """Return why a file is neither a log nor a document."""
+    if size >= LONGEST_DOCUMENT:
+        return "larger than the limit for configuration files and command output"
+    if is_known_log(path) and not is_binary(head):
+        return "a known log in which no line was recognized"
+    return reason_not_read(head, path)
 
 
 def _mark_restored(document: Document, member: RestoredMember) -> Document:

@@ -78,6 +78,7 @@ def expired_certificates(view: TimelineIndex, known: Estate, _: Sequence[Interva
         # what the cluster writes in their subject (pve-cluster:src/PVE/Cluster/Setup.pm `gen_pve_ssl_cert`)
         is_served = name in ("pve-ssl.pem", "pveproxy-ssl.pem")
         row = next((each for each in dump.rows if is_served or "PVE Cluster Node" in each.get("subject", "")), {})
+        name = name if is_served else "pve-ssl.pem"
         seen = max(filter(None, (dump.at, view.last_sign(dump.node))), default=None)
         until = Instant(whole_number(row.get("not_after")) * SECOND)
         # pveupdate renews a node's certificate in its last two weeks (pve-manager:bin/pveupdate): one that is older than that was not renewed

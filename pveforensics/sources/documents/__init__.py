@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.sources.documents import dumps, settings
+from pveforensics.sources.documents import dumps, reference_files, settings
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
@@ -21,7 +21,11 @@ SURE_ENOUGH = 0.5
 STUMBLES = (ValueError, IndexError, KeyError, TypeError, OverflowError, RecursionError, csv.Error)
 """What a reader may raise of a page that is not of its kind, or damaged."""
 
-ALL: tuple[DocumentReader, ...] = (*settings.READERS, *sorted(dumps.READERS, key=lambda reader: reader.pasted))
+ALL: tuple[DocumentReader, ...] = (
+    *settings.READERS,
+    *sorted(dumps.READERS, key=lambda reader: reader.pasted),
+    reference_files.READER,
+)
 """Of equal scores the first wins."""
 
 EMPTY = next(reader for reader in ALL if reader.kind == "section config")

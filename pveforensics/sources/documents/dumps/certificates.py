@@ -55,20 +55,23 @@ def _blocks(page: DocumentPage) -> Iterator[dict[str, str]]:
 
 
 def _printed(page: DocumentPage) -> Iterator[dict[str, str]]:
-    """What openssl printed; `notAfter` comes second, names follow it."""
-    rows: list[dict[str, str]] = []
+    """Yield what openssl printed. Its lines follow the order of its options, so a repeated key starts a new certificate."""
+    rows: list[dict[str, str]] = [{}]
     lines = CommandOutput(page)
     for line in lines.as_written():
         if found := _DATE.match(line):
             stated = find_date(found["date"].removesuffix(" GMT"))  # openssl prints no other zone
             epoch = parse_local(stated.local) if stated is not None else None
             seconds = str(epoch // SECOND) if epoch is not None else ""
-            if found["key"] == "notBefore":
-                rows.append({"not_before": seconds})
-            elif rows:
-                rows[-1] |= {"not_after": seconds, **lines.line_and_text()}
-        elif rows and (found := _NAME.match(line)):
-            rows[-1].setdefault(found["key"], found["name"][:200])
+            is_start = found["key"] == "notBefore"
+            values = {"not_before": seconds} if is_start else {"not_after": seconds, **lines.line_and_text()}
+        elif found := _NAME.match(line):
+            values = {found["key"]: found["name"][:200]}
+        else:
+            continue
+        if values.keys() & rows[-1].keys():
+            rows.append({})
+        rows[-1] |= values
     yield from (row for row in rows if "line" in row)
 
 
@@ -103,4 +106,4 @@ def _common_name(names: bytes) -> str:
     return found[2][: found[1][0]].decode("utf-8", "replace") if found else ""
 
 
-READERS = (DocumentReader(KIND, score_by_lines(re.compile(rf"^\s*(?:{_BEGIN}|notBefore=)")), read),)
+READERS = (DocumentReader(KIND, score_by_lines(re.compile(rf"^\s*(?:{_BEGIN}|not(?:Before|After)=)")), read),)

@@ -16,6 +16,8 @@ _BEGIN = re.compile(r"^\s*(?:smartctl \d+\.\d+\b|Smart Log for NVME device:\s*(?
 _COMMAND = re.compile(
     r"\b(?:smartctl|nvme smart-log)\b.*?\s(?P<dev>/dev/\S+)|^\W*(?:/dev/)?(?P<heading>sd[a-z]{1,2}|nvme\d+(?:n\d+)?)\W*$"
 )
+_RAID_DISK = re.compile(r"\bsmartctl\b.*\s(?:-d\s*|--device=)(?:sat\+)?(?P<type>[a-z0-9]+,\d+)\b", re.ASCII)
+"""Disks behind a RAID controller share one device, so their type names them: `megaraid,3`."""
 _FILE_DISK = re.compile(r"(?:^|[^a-z0-9])(?P<dev>nvme\d+(?:n\d+)?|sd[a-z]{1,2})(?![a-z0-9])")
 
 _FIELDS = {name: re.compile(text) for name, text in read_table(__file__, "disk_health.toml").items()}
@@ -36,7 +38,7 @@ def read(page: DocumentPage) -> DocumentReading:
     output, dev = CommandOutput(page), ""
     for text in output:
         if found := _COMMAND.search(text):
-            dev = found["dev"] or found["heading"]
+            dev = _disk_of_command(text, found["dev"] or found["heading"])
             continue
         begun = _BEGIN.match(text)
         values = {key: found[1].strip()[:100] for key, pattern in _FIELDS.items() if (found := pattern.match(text))}
@@ -53,6 +55,15 @@ def read(page: DocumentPage) -> DocumentReading:
             disk.fields["dev"] or (named["dev"] if named and len(output.dumps) == 1 else "")
         ).removeprefix("/dev/")
     return output.reading(KIND)
+
+
+def _disk_of_command(command: str, device: str) -> str:
+    """Return the device, or a name such as `megaraid,3` for a disk behind a RAID controller."""
+    found = _RAID_DISK.search(command)
+    if not found:
+        return device
+    bus = device.removeprefix("/dev/bus/")
+    return f"{found['type']} (bus {bus})" if bus.isdecimal() else found["type"]
 
 
 _ATTRIBUTES = {5: "reallocated", 197: "pending", 198: "uncorrectable", 199: "cable_errors"}

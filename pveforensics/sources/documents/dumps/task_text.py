@@ -106,8 +106,8 @@ def dated_lines(lines: Sequence[str]) -> list[tuple[int, int]]:
 
 
 def is_named_after_task(name: str) -> bool:
-    """True for a file that somebody named after the type of a task, such as `task-qmstart.log`."""
-    return _NAMED.search(name) is not None
+    """True for a file that somebody named after the type of a task, such as `task-qmstart.log`, but not vzdump.conf."""
+    return _NAMED.search(name) is not None and not name.endswith((".conf", ".cron", ".cfg"))
 
 
 def says_what_task_does(lines: Sequence[str]) -> bool:

@@ -1,11 +1,12 @@
 """Readers of configuration files, one kind each: what a node was told to do."""
 
 from pveforensics.sources.documents.page import DocumentReader
-from pveforensics.sources.documents.settings import corosync_conf, guest_conf, host_files, sections
+from pveforensics.sources.documents.settings import corosync_conf, guest_conf, host_files, module_options, sections
 
 READERS: tuple[DocumentReader, ...] = (
     *corosync_conf.READERS,
     *host_files.READERS,
+    *module_options.READERS,
     *sections.READERS,
     *guest_conf.READERS,
 )

@@ -1,0 +1,58 @@
+"""Readers of /proc/meminfo and /proc/pressure: how much memory was left, and how long tasks waited for resources."""
+
+import re
+
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading
+
+MEMORY, PRESSURE = "meminfo", "pressure"
+
+_TOTAL = re.compile(r"^\s*MemTotal:\s+(?P<kib>[1-9]\d{0,14}) kB", re.ASCII)
+_AVAILABLE = re.compile(r"^\s*MemAvailable:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
+_RESOURCE = re.compile(r"\bpressure[/_-](?P<resource>cpu|io|memory|irq)\b")
+_AVERAGES = re.compile(r"(?:^|:)\s*(?P<scope>some|full) avg10=[\d.]+ avg60=[\d.]+ avg300=(?P<percent>\d+\.\d+) total=")
+
+
+def read_memory(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot for each listing, with `total_mib`, `available_mib` and `available_percent`."""
+    output, total_kib = CommandOutput(page), 0
+    for text in output.printed():
+        if found := _TOTAL.match(text):
+            total_kib = int(found["kib"])
+        elif total_kib and (found := _AVAILABLE.match(text)):
+            available_kib = int(found["kib"])
+            output.begin(
+                total_mib=str(total_kib // 1024),
+                available_mib=str(available_kib // 1024),
+                available_percent=f"{100 * available_kib / total_kib:.1f}",
+            )
+    return output.reading(MEMORY, runs=True)
+
+
+def read_pressure(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot for each resource. `percent` is the share of the last 5 minutes in which some task waited for it.
+
+    Only a path names the resource. The files of a cgroup (`io.pressure`) describe one guest and give no snapshot.
+    """
+    output = CommandOutput(page)
+    resource = _only_resource(page.path)
+    for text in output:
+        if output.command is not None or "pressure" in text:
+            resource = _only_resource(text)
+        found = _AVERAGES.search(text)
+        if resource and found and found["scope"] == "some":
+            output.begin(resource=resource, percent=f"{float(found['percent']):.0f}")
+            resource = ""
+    return output.reading(PRESSURE)
+
+
+def _only_resource(text: str) -> str:
+    resources = _RESOURCE.findall(text)
+    return resources[0] if len(resources) == 1 else ""
+
+
+READERS = (
+    DocumentReader(MEMORY, score_by_lines(_TOTAL, _AVAILABLE), read_memory, pasted=True),
+    DocumentReader(PRESSURE, score_by_lines(_AVERAGES), read_pressure, pasted=True),
+)

@@ -1,0 +1,92 @@
+"""Reader of process lists (`ps`) with a state column: which processes were in uninterruptible sleep."""
+
+import re
+from collections.abc import Iterator
+
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading
+from pveforensics.wording import join_names
+
+KIND = "processes"
+
+_HEADING = re.compile(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
+_AGE = re.compile(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
+_SECONDS = {"days": 86_400, "hours": 3600, "minutes": 60, "seconds": 1}
+_KTHREADD = "2"
+_OLD_S = 120
+"""The age from which a process counts. The kernel reports a hung task after the same time."""
+_SEVERAL = 3
+_QUICK_COMMANDS = frozenset({"df", "ls", "stat", "mount", "umount", "pvesm", "lvs", "vgs", "pvs", "blkid", "lsblk"})
+"""Commands that normally finish within seconds. `mount.nfs` and its relatives count as `mount`."""
+
+
+def read(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot, with a row for each process in state D that is neither new nor a kernel thread.
+
+    `ps` shows the age of a process, not the time that it has spent in its state, and any process that does I/O is
+    briefly in state D. The field `sign` therefore says why the list indicates a hang: `command` (a quick command is
+    old), `several` (several old processes wait at once), `pvestatd`, or nothing.
+    """
+    output = CommandOutput(page)
+    for process in _processes(output):
+        if _is_blocked(process):
+            output.add({"name": _name(process), "age_s": str(_age_s(process))})
+    rows = sorted(output.rows, key=lambda row: (not _is_quick(row["name"]), -int(row["age_s"])))
+    if not rows:
+        output.number, output.text = next(each for each in page.filled() if _HEADING.match(each[1].lstrip("> ")))
+        output.begin(sign="")
+        return output.reading(KIND)
+    names = list(dict.fromkeys(row["name"] for row in rows))
+    fields = {
+        "sign": _sign(names, len(rows)),
+        "count": str(len(rows)),
+        "names": join_names(names[:5]),
+        "first": rows[0]["name"],
+        "age_minutes": str(int(rows[0]["age_s"]) // 60),
+    }
+    return output.table(KIND, rows, fields)
+
+
+def _processes(output: CommandOutput) -> Iterator[dict[str, str]]:
+    """Yield the processes of the first list by column. Later lists would count a process twice."""
+    columns: list[str] = []
+    for text in output:
+        is_heading = bool(_HEADING.match(text))
+        if columns and (is_heading or output.command is not None):
+            return
+        if is_heading:
+            columns = [{"S": "STAT", "CMD": "COMMAND"}.get(word, word) for word in text.split()]
+        elif columns and len(cells := text.split(None, len(columns) - 1)) == len(columns):
+            yield dict(zip(columns, cells, strict=True))
+
+
+def _is_blocked(process: dict[str, str]) -> bool:
+    """Return whether an old user process is in state D. Some kernel threads are in that state whenever they are idle."""
+    is_kernel_thread = process.get("PPID") == _KTHREADD or process["COMMAND"].startswith(("[", "kworker/", "jbd2/"))
+    return process["STAT"].startswith("D") and not is_kernel_thread and _age_s(process) >= _OLD_S
+
+
+def _name(process: dict[str, str]) -> str:
+    return process["COMMAND"].split()[0].rpartition("/")[2][:40]
+
+
+def _age_s(process: dict[str, str]) -> int:
+    """Return the seconds of `etimes` or `etime`."""
+    found = _AGE.fullmatch(process["ELAPSED"])
+    return sum(int(found[unit] or 0) * seconds for unit, seconds in _SECONDS.items()) if found else 0
+
+
+def _is_quick(name: str) -> bool:
+    return name.partition(".")[0] in _QUICK_COMMANDS
+
+
+def _sign(names: list[str], count: int) -> str:
+    if any(map(_is_quick, names)):
+        return "command"
+    if count >= _SEVERAL:
+        return "several"
+    return "pvestatd" if "pvestatd" in names else ""
+
+
+READERS = (DocumentReader(KIND, score_by_lines(_HEADING), read, pasted=True),)
