@@ -34,6 +34,7 @@ REFERENCE_FILES = {
     "etc/pve/vzdump.cron": '# cluster wide vzdump cron schedule\n\nPATH="/usr/sbin:/usr/bin:/sbin:/bin"\n',
     "etc/pve/firewall/cluster.fw": "[OPTIONS]\n\nenable: 1\n",
     "etc/pve/nodes/alpha/host.fw": "[RULES]\n\nIN SSH(ACCEPT)\n",
+    "etc/pve/status.cfg": "influxdb: metrics\n\tserver 192.0.2.7\n",
     "etc/pve/ha/crm_commands": "migrate vm:100 beta\n",
     "etc/pve/sdn/zones.cfg": "simple: lab\n\tipam pve\n",
     "etc/pve/virtual-guest/cpu-models.cfg": "cpu-model: own\n\tflags +aes\n",

@@ -11,7 +11,7 @@ _FIRST_LINES = 5
 _BEGINNINGS = re.compile(
     r"(?a)^\s*(?:"
     r"all pools are healthy|no pools available|NAME\s+MAJ:MIN\b|total\s+used\s+free\b|TARGET\s+SOURCE\s+FSTYPE\b|\S+ on /\S* type \w+ \("
-    r"|\w[\w.-]*(?:@\w+)?\s+(?:UP|DOWN|UNKNOWN|LOWERLAYERDOWN)\s+(?:[0-9a-f.:]+/\d+|[0-9a-f:]{17}|$)|Settings for \w+:|driver: \w+$"
+    r"|\w[\w.-]*(?:@\w+)?\s+(?:UP|DOWN|UNKNOWN|LOWERLAYERDOWN)\s+(?:[0-9a-f.:]+/\d+|[0-9a-f:]{17}|$)|driver: \w+$"
     r"|Reference ID\s+:|MS Name/IP address\b|remote\s+refid\s+st\b|\d\d:\d\d:\d\d up .*load average:|(?:reboot )?system boot\s+\d{4}-\d\d-\d\d"
     r"|Linux [\w.-]+ \d+\.\d+\.\d+\S* #\d|PV\s+VG\s+Fmt\b|VG\s+#PV\b|Architecture:\s+\w+|USER\s+PID\s+%CPU\b|PID\s+(?:USER|PPID|TTY)\b|Netid\s+State\b"
     r"|Kernel IP routing table|default via [\d.]+ dev|UNIT FILE\s+STATE\b|Module\s+Size\s+Used by\b|Node\s+SN\s+Model\b|Listing\.\.\."

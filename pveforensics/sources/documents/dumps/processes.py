@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator
 
+from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
-from pveforensics.wording import join_names
 
 KIND = "processes"
 
@@ -34,8 +34,6 @@ def read(page: DocumentPage) -> DocumentReading:
             output.add({"name": _name(process), "age_s": str(_age_s(process))})
     rows = sorted(output.rows, key=lambda row: (not _is_quick(row["name"]), -int(row["age_s"])))
     if not rows:
-        output.number, output.text = next(each for each in page.filled() if _HEADING.match(each[1].lstrip("> ")))
-        output.begin(sign="")
         return output.reading(KIND)
     names = list(dict.fromkeys(row["name"] for row in rows))
     fields = {
@@ -49,13 +47,14 @@ def read(page: DocumentPage) -> DocumentReading:
 
 
 def _processes(output: CommandOutput) -> Iterator[dict[str, str]]:
-    """Yield the processes of the first list by column. Later lists would count a process twice."""
+    """Begin a dump at the first list and yield its processes by column. Later lists would count a process twice."""
     columns: list[str] = []
     for text in output:
         is_heading = bool(_HEADING.match(text))
         if columns and (is_heading or output.command is not None):
             return
         if is_heading:
+            output.begin(sign="")
             columns = [{"S": "STAT", "CMD": "COMMAND"}.get(word, word) for word in text.split()]
         elif columns and len(cells := text.split(None, len(columns) - 1)) == len(columns):
             yield dict(zip(columns, cells, strict=True))
