@@ -39,7 +39,7 @@ def read(page: DocumentPage) -> DocumentReading:
     fields = {
         "sign": _sign(names, len(rows)),
         "count": str(len(rows)),
-        "names": join_names(names[:5]),
+        "names": join_names(names),
         "first": rows[0]["name"],
         "age_minutes": str(int(rows[0]["age_s"]) // 60),
     }
