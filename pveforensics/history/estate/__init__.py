@@ -141,7 +141,10 @@ class HaResource(Struct, frozen=True):
 
 
 class AffinityRule(Struct, frozen=True):
-    """A rule of PVE 9, or a group of PVE 4 to 8: by `kind` its resources are bound to `nodes` (with priorities), or kept together or apart."""
+    """A rule of PVE 9, or a group of PVE 4 to 8: by `kind` its resources are bound to `nodes` (with priorities), or kept together or apart.
+
+    `avoided` are the nodes that a negative node affinity rule names. Its `nodes` are all other known nodes.
+    """
 
     id: str
     nodes: Mapping[str, int]
@@ -149,6 +152,7 @@ class AffinityRule(Struct, frozen=True):
     resources: frozenset[str] = frozenset()
     kind: str = "nodes"
     evidence: Evidence | None = None
+    avoided: frozenset[str] = frozenset()
 
 
 class DatasetSnapshot(Struct, frozen=True):
@@ -213,6 +217,8 @@ class Estate(Struct, frozen=True):
     syncs: tuple[ReplicationState, ...] = ()
     recovery_clears: frozenset[str] = RECOVERY_CLEARS
     whole: bool = False
+    has_all_nodes: bool = False
+    """Whether `nodes` comes from the cluster configuration. Otherwise the cluster may have more nodes."""
 
     def storage(self, name: str) -> Storage | None:
         """The storage of a name; `local` is there even if no file says so (pve-storage:src/PVE/Storage/Plugin.pm)."""

@@ -28,12 +28,22 @@ def read_affinity_rules(lines: Iterable[tuple[Mapping[str, str], Evidence | None
         )
         if not is_set(row, "disable") and row["_type"] in ("node-affinity", "resource-affinity"):
             resources, nodes = frozenset(split_words(row.get("resources", ""))), priorities(row.get("nodes", ""))
-            rules.append(AffinityRule(row["_id"], nodes, row.get("strict") == "1", resources, kind, line))
+            rule = AffinityRule(row["_id"], nodes, row.get("strict") == "1", resources, kind, line)
+            is_negative = row.get("affinity") == "negative"
+            rules.append(replace(rule, nodes={}, avoided=frozenset(nodes)) if is_negative else rule)
     return rules
 
 
+def invert_negative_rules(rules: Iterable[AffinityRule], nodes: Sequence[str]) -> list[AffinityRule]:
+    """Return the rules, with each negative node affinity rule bound to the nodes that it does not name."""
+    return [
+        replace(rule, nodes={node: 0 for node in nodes if node not in rule.avoided}) if rule.avoided else rule
+        for rule in rules
+    ]
+
+
 def ignored_rules(rules: Sequence[AffinityRule], nodes: int) -> tuple[tuple[AffinityRule, str], ...]:
-    """The rules that HA ignores but for a line in the log, and why."""
+    """The rules that HA ignores but for a line in the log, and why. `nodes` is the cluster's size, or 0 if unknown."""
     reasons: dict[str, str] = {}
     for conflicting, why in _conflicts(rules, nodes):
         for rule in conflicting:
@@ -67,23 +77,35 @@ def _conflicts(rules: Sequence[AffinityRule], nodes: int) -> Iterator[tuple[Sequ
                 names = join_names([each.id for each in joined])
                 yield [rule, *joined], f"resources that {rule.id} keeps apart are kept together by {names}"
     for rule in others:
-        paired = [each for each in affine if rule.resources & each.resources]
-        if any(len(set(each.nodes.values())) > 1 for each in paired):
-            yield (
-                [rule, *paired],
-                "a guest in a resource affinity rule also has a node affinity rule with several priorities",
-            )
-        bound = rule.resources & {sid for each in paired for sid in each.resources}
-        allowed = {node for each in paired for node in each.nodes}
-        if rule.kind == "apart" and len(allowed) < len(bound):
-            yield (
-                [rule, *paired],
-                f"{len(bound)} resources must be kept apart, but the number of allowed nodes is {len(allowed)}",
-            )
+        yield from _conflicts_with_node_rules(rule, affine, nodes)
     for group, joined in groups:
         paired = [each for each in affine if group & each.resources]
         if len(paired) > 1:
             yield [*joined, *paired], "resources that are kept together are in several node affinity rules"
+
+
+def _conflicts_with_node_rules(
+    rule: AffinityRule, affine: Sequence[AffinityRule], nodes: int
+) -> Iterator[tuple[Sequence[AffinityRule], str]]:
+    """Yield the conflicts of a resource affinity rule with the node affinity rules of its resources."""
+    paired = [each for each in affine if rule.resources & each.resources]
+    conflicting = [rule, *paired]
+    if any(len(set(each.nodes.values())) > 1 for each in paired):
+        yield conflicting, "a guest in a resource affinity rule also has a node affinity rule with several priorities"
+    if not nodes and any(each.avoided for each in paired):
+        return  # A negative rule also allows nodes that the bundle does not name.
+    bound = rule.resources & {sid for each in paired for sid in each.resources}
+    allowed = {node for each in paired for node in each.nodes}
+    if rule.kind == "apart" and len(allowed) < len(bound):
+        yield (
+            conflicting,
+            f"{len(bound)} resources must be kept apart, but the number of allowed nodes is {len(allowed)}",
+        )
+
+
+def are_all_targets_known(estate: Estate, bound: AffinityRule | None) -> bool:
+    """Return whether the bundle names every node that HA may choose for a guest under this rule or group."""
+    return estate.has_all_nodes or (bound is not None and bound.strict and not bound.avoided)
 
 
 def _kept_together(rules: Iterable[AffinityRule]) -> list[frozenset[str]]:

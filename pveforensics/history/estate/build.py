@@ -27,6 +27,7 @@ from pveforensics.history.estate.affinity import (
     guests_bound_to_nodes,
     guests_kept_apart,
     ignored_rules,
+    invert_negative_rules,
     priorities,
     read_affinity_rules,
 )
@@ -55,10 +56,11 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         )
         for row, line in groups or ()
     }
-    nodes = _nodes(view, guests, affinities)
     rules = _section_lines(copies, "ha_rules")
-    enabled = read_affinity_rules(rules or ())
-    ignored = ignored_rules(enabled, len(nodes))
+    stated = read_affinity_rules(rules or ())
+    nodes = _nodes(view, guests, (*affinities.values(), *stated))
+    enabled = invert_negative_rules(stated, nodes)
+    ignored = ignored_rules(enabled, _cluster_size(view))
     valid = [rule for rule in enabled if rule.id not in {each.id for each, _ in ignored}]
     storages, resources = _section_lines(copies, "storage_cfg"), _section_lines(copies, "ha_resources", "vm", "ct")
     managed = (
@@ -99,6 +101,7 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         syncs=replication_states(view, copies),
         recovery_clears=_removed_by_recovery(copies),
         whole=copies.is_whole,
+        has_all_nodes=_cluster_size(view) > 0,
     )
 
 
@@ -120,11 +123,17 @@ def _removed_by_recovery(copies: CopiesOfEtcPve) -> frozenset[str]:
     return OLD_RECOVERY_CLEARS if old else RECOVERY_CLEARS
 
 
-def _nodes(view: TimelineIndex, guests: Mapping[str, Guest], groups: Mapping[str, AffinityRule]) -> tuple[str, ...]:
-    """The members that the configuration names, else all nodes that are known, those with guests and those in groups among them."""
-    if view.timeline.clusters and view.cluster.members:
+def _cluster_size(view: TimelineIndex) -> int:
+    """Return the number of configured nodes, or 0 if unknown. Logs show only the nodes that were online."""
+    return len(view.cluster.members) if view.timeline.clusters else 0
+
+
+def _nodes(view: TimelineIndex, guests: Mapping[str, Guest], rules: Iterable[AffinityRule]) -> tuple[str, ...]:
+    """The members that the configuration names, else all nodes that are known, those with guests and those in groups or rules among them."""
+    if _cluster_size(view):
         return tuple(member.name for member in view.cluster.members)
-    named = [guest.node for guest in guests.values()] + [node for group in groups.values() for node in group.nodes]
+    named = [guest.node for guest in guests.values()]
+    named += [node for rule in rules for node in (*rule.nodes, *sorted(rule.avoided))]
     return tuple(dict.fromkeys((*view.naming.nodes, *(node for node in named if node and node != "unknown"))))
 
 

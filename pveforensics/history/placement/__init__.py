@@ -7,7 +7,13 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.history.estate import AffinityRule, Estate, Guest, HaResource
-from pveforensics.history.estate.affinity import HaTarget, affinity_of, ha_targets, nodes_taken_by_others
+from pveforensics.history.estate.affinity import (
+    HaTarget,
+    affinity_of,
+    are_all_targets_known,
+    ha_targets,
+    nodes_taken_by_others,
+)
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow, check_guest, decisive_check
 from pveforensics.history.timeline_index import TimelineIndex
@@ -62,7 +68,7 @@ def _of_guest(estate: Estate, resource: HaResource, guest: Guest, now: Instant |
         return
     lines = distinct_lines(resource.evidence, bound.evidence if bound is not None else None)
     chosen, taken = ha_targets(estate, resource, guest.node), nodes_taken_by_others(estate, resource)
-    if not chosen and (bound is not None or taken):
+    if not chosen and _is_confined(estate, bound, taken):
         verdict = PlacementCheck(
             PlacementRow.NO_OTHER_NODE, "start_fails", _why_no_node_is_left(guest, bound, taken), lines
         )
@@ -73,12 +79,24 @@ def _of_guest(estate: Estate, resource: HaResource, guest: Guest, now: Instant |
     yield from (replace(target, lower=could) if blocked and target.first else target for target in places)
 
 
+def _is_confined(estate: Estate, bound: AffinityRule | None, taken: Mapping[str, str]) -> bool:
+    """Return whether rules explain the lack of a target, rather than nodes that are missing from the bundle."""
+    return (bound is not None or bool(taken)) and are_all_targets_known(estate, bound)
+
+
 def _why_no_node_is_left(guest: Guest, bound: AffinityRule | None, taken: Mapping[str, str]) -> str:
     rest = f"the guest stays down if {guest.node} fails"
     if taken:
         others = ", ".join(f"{name_guests(sid)} on {node}" for node, sid in sorted(taken.items()))
         return f"the guest must be kept apart from {others}, which leaves only {guest.node}, so {rest}"
+    if bound is not None and bound.avoided:
+        return f"{bound.id} excludes all other nodes, so {rest}"
     return f"{bound.id if bound is not None else 'the cluster'} allows only {guest.node}, so {rest}"
+
+
+def _why_unlisted_node_is_possible(bound: AffinityRule, node: str) -> str:
+    condition = "no other node is available" if bound.avoided else "all nodes listed there are down"
+    return f"{bound.id} is not strict, so HA may choose {node} if {condition}"
 
 
 def _judge_node(
@@ -94,9 +112,7 @@ def _judge_node(
         PlacementRow.SHARED_STORAGE, "ok", "the guest does not depend on any local resources"
     )
     if top.verdict == "start_fails" and top.row in _DISK_IS_MISSING and not candidate.listed and bound is not None:
-        why = (
-            f"{top.why}; {bound.id} is not strict, so HA may choose {candidate.node} if all nodes listed there are down"
-        )
+        why = f"{top.why}; {_why_unlisted_node_is_possible(bound, candidate.node)}"
         top = replace(top, row=PlacementRow.UNRESTRICTED_GROUP, why=why)
     stale = [each for each in every if each.verdict == "stale"]
     if top.verdict == "stale" and len({each.age_s for each in stale}) > 1:

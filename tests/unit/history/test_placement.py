@@ -369,6 +369,35 @@ def test_rules_that_ha_drops(name):
     assert {each.fields["what"] for each in found if each.subject == "config:rules"} == dropped
 
 
+STRICTLY_NEGATIVE = "\tstrict 1\n\taffinity negative\n"
+
+
+def test_a_negative_node_rule_names_the_nodes_to_avoid():
+    rules = rules_cfg(bind("vm:100", nodes="beta", strict=STRICTLY_NEGATIVE))
+    assert placed(tree(vm(scsi0=ZFS), jobs=job(), **rules)) == {"gamma": ("start_fails", 6)}
+
+
+def test_a_negative_node_rule_that_is_not_strict_leaves_its_nodes_as_the_last_choice():
+    rules = rules_cfg(bind("vm:100", nodes="gamma", strict="\taffinity negative\n"))
+    found = {each.node: each for each in case(tree(vm(scsi0=ZFS), jobs=job(), **rules), rules=False).history.placement}
+    assert "may choose gamma if no other node is available" in found["gamma"].why
+
+
+def test_a_negative_node_rule_leaves_no_node_only_if_all_nodes_are_known():
+    rules = rules_cfg(bind("vm:100", nodes="beta,gamma", strict=STRICTLY_NEGATIVE))
+    files = tree(vm(scsi0="nas:100/a.qcow2"), **rules)
+    assert placed(files) == {"alpha": ("start_fails", 26)}
+    files.pop("alpha/etc/pve/corosync.conf")
+    assert placed(files) == {}
+
+
+def test_a_rule_is_not_measured_by_the_nodes_that_happen_to_be_in_the_bundle():
+    rules = (keep("negative", "vm:100", "vm:101"), bind("vm:100", "vm:101", nodes="alpha", strict=STRICTLY_NEGATIVE))
+    files = tree(vm(scsi0="nas:100/a.qcow2"), **rules_cfg(*rules))
+    files.pop("alpha/etc/pve/corosync.conf")
+    assert [each for each in case(files, rules=False).history.intervals if each.subject == "config:rules"] == []
+
+
 def test_a_strict_rule_for_nodes_that_the_bundle_does_not_know_claims_nothing():
     files = tree(
         vm(scsi0="nas:100/a.qcow2"),
