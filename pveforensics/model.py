@@ -246,6 +246,7 @@ class Cluster(Struct, frozen=True):
     config_version: int | None = None
     links: int = 0
     evidence: tuple[Evidence, ...] = ()
+    consensus_ms: int | None = None
 
 
 class Boot(Struct, frozen=True):

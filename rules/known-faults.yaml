@@ -6,11 +6,11 @@
 - id: block-flush-crash
   package: kernel
   since: "6.8.4"
-  cured: "6.8.4-4"
+  cured: "6.8.8-1"  # The first fix, in 6.8.4-4, froze nodes with their root file system on LVM.
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: [blk_flush_complete_seq, blk_insert_flush]}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "the kernel can crash when a disk is flushed, especially with LVM"
-  until: "Boot the previous kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`) until the update is installed"
+  says: "the kernel can crash when a disk is flushed"
+  until: "Boot a 6.5 kernel (`proxmox-boot-tool kernel pin` with its version, then `proxmox-boot-tool refresh`) until the update is installed. Do not use 6.8.4-4, which can freeze nodes with their root file system on LVM"
   sources: ["https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog"]
 
 - id: aacraid-resets

@@ -199,7 +199,7 @@ states:
     expected: {fields: what present why shown, shown_by: totem}
     links: {fields: what present why , shown_by: totem}
     flags: {fields: what present why nodes expected votes, shown_by: totem}
-    token: {fields: what present why runtime nodes token coefficient seconds, shown_by: totem}
+    token: {fields: what present why runtime nodes token coefficient consensus seconds too_high, shown_by: totem}
     copies: {fields: what present why path version newer_path newer, shown_by: totem}
     tree: {fields: what present why version newer other since behind missing, shown_by: config_db}
     network: {fields: what present why addresses network user, shown_by: interfaces}

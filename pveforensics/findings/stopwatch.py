@@ -47,7 +47,19 @@ class TokenTimeout:
                 stated, self.source = [cluster.token_ms], "corosync.conf"
         self.low, self.high = (stated[0] + more) / 1000, (stated[-1] + more) / 1000
         # Seconds from the cut of a network to the new membership: token and consensus.
-        self.new_ring: Range = (self.low * (1 + _CONSENSUS), self.high * (1 + _CONSENSUS))
+        shortest, longest = _consensus_range(facts, (self.low, self.high))
+        self.new_ring: Range = (self.low + shortest, self.high + longest)
+
+
+def _consensus_range(facts: Facts, token: Range) -> Range:
+    """Return the consensus timeout in seconds: as corosync logged it, else as configured, else by the token."""
+    values = (event.fields.get("consensus_ms", "") for event in facts.events if event.kind == "totem_token_lost")
+    logged = sorted(int(value) for value in values if value.isascii() and value.isdigit() and len(value) < 8)
+    if logged:
+        return logged[0] / 1000, logged[-1] / 1000
+    if configured := facts.history.cluster.consensus_ms:
+        return configured / 1000, configured / 1000
+    return token[0] * _CONSENSUS, token[1] * _CONSENSUS
 
 
 def add_stopwatch(findings: Sequence[Finding], facts: Facts) -> tuple[Finding, ...]:

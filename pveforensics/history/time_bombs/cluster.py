@@ -22,6 +22,15 @@ SMALL_TOKEN_MS, SMALL_STEP_MS = 1000, 100
 DEFAULT_TOKEN_MS, DEFAULT_COEFFICIENT_MS = 3000, 650
 """corosync 3.1 and later (corosync:exec/totemconfig.c)."""
 
+CONSENSUS_PER_TOKEN = 1.2
+"""The consensus timeout is this multiple of the runtime token unless corosync.conf sets it."""
+
+NEW_COEFFICIENT_MS = 125
+"""The token coefficient that new clusters get, and that the manual recommends for large ones."""
+
+LONG_MEMBERSHIP_MS, SAFE_MEMBERSHIP_MS = 45_000, 30_000
+"""HA fences after 50 to 60 s without a membership. The advice aims at the second value, which leaves a margin."""
+
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 SharedFault = tuple[str, str, Sequence[Evidence], Mapping[str, object]]
@@ -170,10 +179,27 @@ def _token(view: TimelineIndex) -> Iterator[SharedFault]:
     lines = _conf_lines(view, r"totem\.token(?:_coefficient)?" if is_stated else _NODE_NAMES)
     if is_stated and (token < SMALL_TOKEN_MS or runtime < SMALL_TOKEN_MS + more * SMALL_STEP_MS):
         yield "token", "small", lines, {**facts, "token": token, "coefficient": coefficient}
-    both = 2.2 * runtime / 1000  # consensus is 1.2 times the token unless it is set
-    # token and consensus together near the 50 to 60 s after which HA fences: then the loss of one node fences healthy ones
-    if both >= 45.0:
-        yield "token", "long", lines, {**facts, "seconds": f"{both:.0f}"}
+    consensus = cluster.consensus_ms or round(CONSENSUS_PER_TOKEN * runtime)
+    if runtime + consensus < LONG_MEMBERSHIP_MS:
+        return
+    if cluster.consensus_ms:
+        lines = _conf_lines(view, r"totem\.consensus", r"totem\.token(?:_coefficient)?")
+    facts |= {"token": token, "coefficient": coefficient, "consensus": consensus}
+    too_high = " ".join(_timeouts_to_lower(token, coefficient, more, cluster.consensus_ms or 0))
+    yield "token", "long", lines, {**facts, "seconds": f"{(runtime + consensus) / 1000:.0f}", "too_high": too_high}
+
+
+def _timeouts_to_lower(token: int, coefficient: int, nodes_beyond_two: int, stated_consensus: int) -> Iterator[str]:
+    """Yield the totem settings that have to be lowered for a new membership to form well before HA fences."""
+    if token > DEFAULT_TOKEN_MS:
+        yield "token"
+    base = min(token, DEFAULT_TOKEN_MS)
+    runtime = base + nodes_beyond_two * coefficient
+    if coefficient > NEW_COEFFICIENT_MS and (1 + CONSENSUS_PER_TOKEN) * runtime > SAFE_MEMBERSHIP_MS:
+        yield "token_coefficient"
+        runtime = base + nodes_beyond_two * NEW_COEFFICIENT_MS
+    if stated_consensus > CONSENSUS_PER_TOKEN * runtime:
+        yield "consensus"
 
 
 def _copies(view: TimelineIndex) -> Iterator[Interval]:

@@ -40,18 +40,19 @@ look:
 hold:
   - text: "Do not start {guests} on another node until you have confirmed that it is not running anywhere and that its disks are available there"
 press:
-  - text: "If {guests} is running, set its HA state to `ignored` to clear the error without stopping it, then set `--state started` once `ha-manager status` no longer lists it"
+  - text: "If {guests} is running, remove it from HA to clear the error without stopping it, then add it again with `ha-manager add` once `ha-manager status` no longer lists it"
     follows_check: true
     on: "any node"
-    command: "ha-manager set {error.fields.sid} --state ignored"
+    caution: "Note the guest's settings in `ha-manager config` first. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
+    command: "ha-manager remove {error.fields.sid}"
   - text: "If {guests} is stopped, fix the error in its task log, disable the HA service to clear the error state, then set `--state started`"
     follows_check: true
     on: "any node"
     caution: "Do this only if the guest is stopped, because HA shuts down a running guest."
     command: "ha-manager set {error.fields.sid} --state disabled"
 why: |
-  HA does not act on a service in the error state. It refuses commands for the guest and does not recover it if its node
-  fails.
+  HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not
+  recover the guest if its node fails. A guest whose stop failed can still be running.
 not_to_confuse:
   - "A locked or hung guest. Its task log names a lock, and HA still manages it."
 references:

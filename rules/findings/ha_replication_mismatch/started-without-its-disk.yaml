@@ -42,7 +42,7 @@ press:
     haste: off
     text: "Remove {guests} from HA, which also clears any error state"
     on: "any node"
-    caution: "The guest is not recovered automatically until you add it to HA again."
+    caution: "The guest is not recovered automatically until you add it to HA again. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
     command: "ha-manager remove {start.fields.guest}"
   - while: down
     haste: off

@@ -1,7 +1,7 @@
 id: token-near-fence-time
 class: misconfiguration
-title: "The corosync token timeout is too long for HA fencing"
-summary: "With {bomb.fields.nodes} nodes, corosync needs about {bomb.fields.seconds} s to form a new membership after it loses a node (token {bomb.fields.runtime} ms, plus consensus). The HA watchdog expires after 60 s."
+title: "The corosync timeouts are too long for HA fencing"
+summary: "With {bomb.fields.nodes} nodes, corosync needs about {bomb.fields.seconds} s to form a new membership after it loses a node (token {bomb.fields.runtime} ms, plus consensus {bomb.fields.consensus} ms). The HA watchdog expires after 60 s."
 check: "Upper limit of the corosync token timeout"
 component: cluster
 course: fault
@@ -22,11 +22,18 @@ look:
   - text: "Check the effective corosync token timeout"
     on: "any node"
     command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
-    expect: "the sum of `token` and `consensus` is well below 50000 ms."
+    expect: "the sum of `token` and `consensus` is well below 45000 ms."
 hold: []
 press: []
 later:
-  - text: "Remove `token` from /etc/pve/corosync.conf or lower it to at most 10000, and increase `config_version` by one"
+  - text: "Remove `token` from /etc/pve/corosync.conf to restore the default of 3000 ms, and increase `config_version` by one"
+    where: {too_high: {has: token}}
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
+  - text: "Lower the token coefficient from {bomb.fields.coefficient} ms per node with `token_coefficient: 125` in the `totem` section of /etc/pve/corosync.conf, and increase `config_version` by one"
+    where: {too_high: {has: token_coefficient}}
+    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
+  - text: "Remove `consensus` from /etc/pve/corosync.conf so that corosync derives it from the token timeout, and increase `config_version` by one"
+    where: {too_high: {has: consensus}}
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
   No node can renew its HA lock while corosync forms a new membership. If this takes nearly as long as the watchdog

@@ -140,6 +140,7 @@ def _cluster(root: _ConfSection, page: DocumentPage) -> Cluster:
         auto_tie_breaker=quorum.is_yes("auto_tie_breaker"),
         token_ms=totem.number("token"),
         token_coefficient_ms=totem.number("token_coefficient"),
+        consensus_ms=totem.number("consensus"),
         config_version=totem.number("config_version"),
         links=len(links) or len(totem.sections("interface")),
         evidence=(Evidence(page.path, first, "", page.lines[first - 1].strip()[:200]),),
