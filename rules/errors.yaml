@@ -99,7 +99,7 @@
 - id: config-db-damaged
   means: damaged
   match: 'missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name|inode with parent inode|database disk image is malformed|file is not a database'
-  because: "the database was damaged"
+  because: "the pmxcfs database was damaged"
   sample: "[database] crit: missing directory inode (inode = 0000000000000A01)"
   press:
     - text: "Copy config.db to a safe place before you change anything"
@@ -245,6 +245,14 @@
     - text: "Allow the initiator name of {node} on the iSCSI target, and compare the CHAP credentials on both sides"
       on: "{node}"
       command: "cat /etc/iscsi/initiatorname.iscsi"
+
+- id: iscsi-target-unknown
+  means: login
+  match: 'login rejected: initiator error - target not found'
+  because: "the iSCSI portal did not offer that target"
+  sample: "conn 0 login rejected: initiator error - target not found (02/03)"
+  press:
+    - text: "Compare the target name of the storage with the targets that the iSCSI server offers to this node"
 
 - id: api-login
   means: login

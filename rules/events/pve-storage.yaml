@@ -847,7 +847,7 @@
   kind: storage.iscsi_connect_failed
   says: An iSCSI target is unreachable or has refused the login.
   program: [iscsid, iscsiadm]
-  match: '(?:connect to (?P<portal>\S+) failed \((?P<reason>[^)]+)\)|cannot make connection to (?P<portal2>[^:\s]+): (?P<reason2>.+)|(?:session |conn |connection)\d+(?::\d+)? login rejected: (?P<reason3>.+)|connection login retries \(reopen_max\) \d+ exceeded)'
+  match: '(?:connect to (?P<portal>\S+) failed \((?P<reason>[^)]+)\)|cannot make connection to (?P<portal2>[^:\s]+): (?P<reason2>.+)|(?:session |conn |connection)\d+(?::\d+)? login rejected: (?P<reason3>.+)|Login failed to authenticate with target|connection login retries \(reopen_max\) \d+ exceeded)'
   versions: all
   source: 'open-iscsi/open-iscsi:usr/io.c, initiator.c, login.c'
   severity: err

@@ -1030,3 +1030,16 @@
     - line: 'Mar 14 02:12:11 alpha systemd-journald[391]: Under memory pressure, flushing caches.'
   not:
     - 'Mar 14 02:12:11 alpha systemd-journald[391]: Received client request to flush runtime journal.'
+- id: initramfs-tool-no-space
+  kind: packages.no_space
+  general: true
+  says: A tool that package scripts use found no space left on a device.
+  program: [zstd, gzip, xz, pigz, cpio, cp, dpkg-deb, grub-install, grub-mkconfig, depmod]
+  match: '(?P<reason>No space left on device)'
+  source: 'strerror(ENOSPC), as the compressors of update-initramfs and the boot loader tools print it'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:13:07 alpha gzip[900]: stdout: No space left on device'
+      fields: {reason: No space left on device}
+  not:
+    - 'Mar 14 02:13:07 alpha gzip[900]: stdout: Broken pipe'

@@ -14,6 +14,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
 from pveforensics.model import Interval, Snapshot
+from pveforensics.reasons import shorten_command
 from pveforensics.timebase import SECOND, Instant, duration_words
 
 DAY_S = 86_400.0
@@ -113,7 +114,7 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         last=last,
         last_known=last is not None or word in ("0", "-"),
         failures=whole_number(row.get("fail_count")),
-        error=(row.get("error") or ("" if state in ("OK", "SYNCING") else state))[:300],
+        error=_shorten_error(row.get("error") or ("" if state in ("OK", "SYNCING") else state)),
         duration_s=float(duration[0]) if duration else None,
         seen=seen,
         running=("pid" in row and cut_at is None) or state == "SYNCING",
@@ -121,8 +122,13 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         jobid=row.get("job", ""),
         evidence=evidence_of_row(dump, row),
         next_run=_next_run(view, dump, row),
-        last_written=word if last is not None and dump.kind == "pvesr_status" else "",
+        last_written=word if last is not None and dump.kind == "pvesr_status" and "mail" not in row else "",
     )
+
+
+def _shorten_error(error: str) -> str:
+    """Shorten a long error within its command, because the end states how it failed."""
+    return error if len(error) <= _LONGEST_ERROR else shorten_command(error)[:_LONGEST_ERROR]
 
 
 def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Instant | None:
@@ -133,6 +139,7 @@ def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> In
     return None if is_past else due
 
 
+_LONGEST_ERROR = 300
 _BARE_STATES = ("failed", "error")  # These states say that a job failed, but not why.
 INTERVALS = 2  # a job may be late by one run, not by more
 GRACE_S = 600.0

@@ -73,6 +73,8 @@ causes:
     prior: -2.0
     for:
       - {weight: 5.0, because: "the node had no quorum, and corosync or NIC errors were logged", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: no_quorum}, on: same}, {state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [job.start - 10m, job.start]}]}
+    against:
+      - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
     decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
 look:

@@ -15,7 +15,7 @@ headline:
 phrases:
   run.fields.how: {cut: "The apt run was interrupted", half: "dpkg left packages partly installed", failed: "dpkg reported an error[[: {run.fields.error}]]"}
   run.fields.died: {"yes": "The node went down before it was completed"}
-error: {lines: run}
+error: {lines: [full, run]}
 criticality: medium
 severity_reason: "partly installed packages can keep services or the node from starting"
 criticality_when:
@@ -25,6 +25,7 @@ per: node
 merge: 1h
 find:
   - {as: run, state: packages.broken, where: {how: [cut, failed, half]}, on: same}
+  - {as: full, event: [packages.no_space, host.disk_full], on: same, between: [run.start - 1m, run.start], optional: true}
 look:
   - text: "List the partly installed packages and review the output of the last apt run"
     on: "{node}"

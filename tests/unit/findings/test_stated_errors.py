@@ -108,3 +108,20 @@ def test_grep_over_task_logs_keeps_the_guest():
 def test_a_refusal_is_not_an_outage(message, rule):
     log = "".join(f"Mar 14 02:13:{second}0 alpha {message}\n" for second in range(4))
     assert [each.rule for each in case({"alpha/syslog": log}).findings] == [rule]
+
+
+def test_a_full_disk_several_lines_above_explains_a_failed_upgrade():
+    output = (
+        "root@alpha:~# apt full-upgrade\ngzip: stdout: No space left on device\nE: mkinitramfs failure gzip 1\n"
+        "update-initramfs: failed for /boot/initrd.img with 1.\nrun-parts: a hook exited with return code 1\n"
+        "dpkg: error processing package initramfs-tools (--configure):\n"
+    )
+    assert "full" in finding_of("broken-upgrade", output).headline.because
+
+
+def test_a_damaged_database_explains_the_failure_of_its_unit():
+    log = (
+        "Mar 14 02:13:07 alpha pmxcfs[9]: [database] crit: inode has no name (inode = 0000000000000A01)\n"
+        "Mar 14 02:13:07 alpha systemd[1]: pve-cluster.service: Failed with result 'exit-code'.\n"
+    )
+    assert "damaged" in finding_of("daemon-crashed", log).headline.because

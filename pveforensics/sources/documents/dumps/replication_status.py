@@ -23,6 +23,7 @@ _MAIL_FIELD = re.compile(
     r"|Failure count: *(?P<fail_count>\d{1,6})|Error:(?P<state>.*))"
 )
 _MAIL_DEFAULTS = {
+    "mail": "yes",
     "enabled": "yes",
     "last_sync": "",
     "next_sync": "",
