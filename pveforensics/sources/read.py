@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob
 from pveforensics.bundle.stream import SizeAndHash
 from pveforensics.bundle.unpack import read_deferred_file
-from pveforensics.errors import InputError
+from pveforensics.errors import InputError, UsageError
 from pveforensics.model import REMARK, BundleInfo, NotRead
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.documents import read_document, score_document
@@ -36,6 +36,7 @@ from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
 from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_binary_journal, recognize
 from pveforensics.sources.logs.scan import make_matcher, scan_log
+from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
 from pveforensics.sources.logs.scan.line_batches import LineSink, OpenSink
 from pveforensics.sources.logs.scan.matcher import Matcher
 from pveforensics.sources.members import MadeMember, ReadableBundle, TextMember
@@ -211,6 +212,8 @@ def _try_to_read(path: str, read: Callable[[], _MemberReading]) -> _MemberReadin
     """What was read; a post-mortem with a hole beats none."""
     try:
         return read()
+    except UsageError:
+        raise  # This machine cannot read such files, which is no fault of this one.
     except Exception as error:  # noqa: BLE001 - whatever it is, it costs this file only
         return _MemberReading(skipped=NotRead(path, f"reader failed: {type(error).__name__}: {error}"))
 
@@ -275,6 +278,7 @@ class _MemberReader:
         """Make here once what processes that are forked from this one share."""
         self._search(long=True)
         for module in ("scan.page_scan", *(("journal",) if journals else ())) if workers > 1 else ():
+            require_x86_64_v2()
             importlib.import_module(f"pveforensics.sources.logs.{module}")
 
     def read_deferred(self, job: ReadJob) -> tuple[_MemberReading, int, str, tuple[NotRead, ...]]:
@@ -398,6 +402,7 @@ def _read_journal(
     stored: TextMember, chunks: Iterable[bytes], index: SignatureIndex, about: dict[str, Any]
 ) -> _MemberReading:
     """One of systemd's binary journals; a file that lost its head is known by its name and by the entries in it."""
+    require_x86_64_v2()
     from pveforensics.sources.logs.journal import scan_journal  # noqa: PLC0415 - much to load, and many bundles have none
 
     scan = scan_journal(stored.path, chunks, index, **about)

@@ -10,6 +10,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+
 if TYPE_CHECKING:
     import pandas as pd
     import pyarrow as pa
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
     from pveforensics.model import Case
 
 __all__ = ["to_arrow", "to_pandas"]
+
+require_x86_64_v2()  # This runs before any module of the package imports pyarrow.
 
 
 def to_arrow(case: Case) -> pa.Table:

@@ -219,7 +219,7 @@ class BatchSpool:
 
     def release(self) -> None:
         """Give the memory of all pages back that were looked at: the system reads them again where they are needed."""
-        if self._pages is not None:
+        if self._pages is not None and hasattr(mmap, "MADV_DONTNEED"):  # Windows has no madvise.
             self._pages.madvise(mmap.MADV_DONTNEED)
 
     def close(self) -> None:

@@ -9,6 +9,7 @@ from pveforensics.sources.logfiles import is_full_system_log
 from pveforensics.sources.logs.formats.recognize import HEAD, FileKind, recognize
 from pveforensics.sources.logs.scan import time_hints
 from pveforensics.sources.logs.scan.by_line import scan_by_line
+from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
 from pveforensics.sources.logs.scan.hyperscan_matcher import HyperscanMatcher
 from pveforensics.sources.logs.scan.line_batches import LineSink
 from pveforensics.sources.logs.scan.matcher import MARKS, MakeMatcher, Matcher, cut_literals
@@ -76,6 +77,7 @@ def scan_log(
     scan = TextScan(index, keeps_everyday=keeps_everyday)
     read = scan_by_line
     if fast and len(first) >= READ_BY_LINE_BELOW:
+        require_x86_64_v2()
         from pveforensics.sources.logs.scan.page_scan import scan_by_page as read  # noqa: PLC0415 - numpy only where a long log is read
     read(chain([first.removeprefix(b"\xef\xbb\xbf")], source), scan, matcher or make_matcher(index), sink)
     return _result(path, seen, scan)

@@ -5,9 +5,12 @@ import platform
 import sys
 from pathlib import Path
 
+from pveforensics.errors import UsageError
+
 _X86 = frozenset({"x86_64", "amd64", "i386", "i686", "x86"})
 _ARM = frozenset({"aarch64", "arm64"})
 _NEEDED = frozenset({"sse4_2", "popcnt"})
+_X86_64_V2 = _NEEDED | {"ssse3", "sse4_1"}
 
 
 @functools.cache
@@ -27,3 +30,13 @@ def runs_hyperscan() -> bool:
     if machine in _ARM or sys.platform == "darwin":  # no Mac that runs a supported Python lacks it
         return True
     return machine in _X86 and flags() >= _NEEDED
+
+
+def require_x86_64_v2() -> None:
+    """Raise UsageError on a CPU on which importing numpy or pyarrow would end in "Illegal instruction"."""
+    is_known_x86 = platform.machine().lower() in _X86 and bool(flags())
+    if is_known_x86 and (missing := sorted(_X86_64_V2 - flags())):
+        raise UsageError(
+            f"Large logs, journal files and timelines need a CPU with x86-64-v2, but this one lacks {', '.join(missing)}. "
+            "In a VM, set the CPU type to x86-64-v2-AES or host; otherwise use another machine."
+        )

@@ -14,6 +14,7 @@ from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.line import ParsedLine
+from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import SECOND
 
@@ -93,6 +94,7 @@ class LogRecords:
         """Nothing seen yet; everyday lines may be kept apart."""
         self.everyday: EverydayCollector | None = None
         if keeps_everyday:
+            require_x86_64_v2()
             from pveforensics.sources.logs.everyday import gathered  # noqa: PLC0415 - numpy only where a long log is read
 
             self.everyday = gathered.EverydayCollector()
