@@ -336,7 +336,7 @@
   effects: service_failure
   effect_rules: [pvestatd, pmxcfs, corosync, daemon]
   except_rules:
-    [boot-loader, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
+    [boot-loader, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
      path-failed, data-]
   shared: same
   within: 5m
@@ -411,7 +411,7 @@
 - causes: storage_failure
   effects: [fencing, near_miss]
   except_rules:
-    [boot-loader, backup-server, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-,
+    [boot-loader, backup-server, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-,
      snapshot-over, path-failed, data-, share-full, storage-refuses]
   shared: same
   within: 5m
@@ -420,7 +420,7 @@
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
   effects: storage_failure
   effect_rules: ceph-
-  except_rules: [ceph-told, corosync-stopped, removed-while]
+  except_rules: [ceph-bluestore, ceph-told, corosync-stopped, removed-while]
   shared: other
   within: 5m
   because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable

@@ -50,6 +50,7 @@
   package: kernel
   since: "5.15"
   cured: "5.15.35-3"
+  cured_release: "5.15.35-1"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {module: atlantic}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
   says: "the atlantic driver for Aquantia NICs can crash the kernel"
@@ -61,9 +62,25 @@
   package: kernel
   since: "6.11"
   cured: "6.11.11-2"
-  rules: [kernel-oops, kernel-panicked]
-  when: {state: node.kernel_fault, where: {module: openvswitch}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "Open vSwitch can crash the kernel when a packet capture (`ovs-tcpdump`) ends"
+  rules: [kernel-oops, kernel-panicked, cpu-lockup]
+  when:
+    any:
+      - {state: node.kernel_fault, where: {module: openvswitch}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
+      - {event: [kernel_fault_place, kernel_trace_module], where: {module: openvswitch}, on: same, between: [trouble.start, trouble.start + 5s]}
+  says: "Open vSwitch can crash the kernel or lock up a CPU when a packet capture (`ovs-tcpdump`) ends"
+  sources:
+    - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
+
+- id: open-vswitch-capture-crash-6-8
+  package: kernel
+  since: "6.8"
+  cured: "6.8.12-8"
+  rules: [kernel-oops, kernel-panicked, cpu-lockup]
+  when:
+    any:
+      - {state: node.kernel_fault, where: {module: openvswitch}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
+      - {event: [kernel_fault_place, kernel_trace_module], where: {module: openvswitch}, on: same, between: [trouble.start, trouble.start + 5s]}
+  says: "Open vSwitch can crash the kernel or lock up a CPU when a packet capture (`ovs-tcpdump`) ends"
   sources:
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
 
@@ -71,6 +88,7 @@
   package: kernel
   since: "5.11"
   cured: "5.11.22-9"
+  cured_release: "5.11.22-4"
   rules: [kernel-oops, kernel-panicked]
   when: {state: node.kernel_fault, where: {function: [blk_mq_put_rq_ref, bt_iter]}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
   says: "the kernel can crash while it iterates over the requests of a disk that is being flushed"
@@ -139,13 +157,24 @@
     - https://github.com/openzfs/zfs/issues/15918
     - https://git.proxmox.com/?p=pve-kernel.git;a=blob;f=debian/changelog
 
+# The ZFS module is part of the kernel package; zfsutils-linux holds only the tools.
 - id: zfs-receive-panic
-  package: zfsutils-linux
-  since: "2.1.7"
-  cured: "2.1.10"
+  package: kernel
+  since: "5.15.83-1"
+  cured: "5.15.107-1"
   rules: [zfs-panic]
   when: {event: zfs_panic, where: {func: dsl_dataset_deactivate_feature_impl}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
-  says: "ZFS can panic while it receives a snapshot, for example during replication"
+  says: "its ZFS module (2.1.7 to 2.1.9) can panic while it receives a snapshot, for example during replication"
+  until: "Pause the replication to this node until the update is installed"
+  sources: ["https://github.com/openzfs/zfs/issues/14252"]
+
+- id: zfs-receive-panic-6-1
+  package: kernel
+  since: "6.1"
+  cured: "6.2.11-1"
+  rules: [zfs-panic]
+  when: {event: zfs_panic, where: {func: dsl_dataset_deactivate_feature_impl}, on: same, between: [trouble.start - 10s, trouble.start + 10s]}
+  says: "its ZFS module (2.1.7 to 2.1.9) can panic while it receives a snapshot, for example during replication"
   until: "Pause the replication to this node until the update is installed"
   sources: ["https://github.com/openzfs/zfs/issues/14252"]
 

@@ -56,7 +56,7 @@ files:  # Display names of files, keyed by the type of command output or configu
 #                 the absence of the state can be confirmed regardless of the period that the logs cover.
 states:
   node:
-    running: {fields: boot_id kernel}
+    running: {fields: boot_id kernel kernel_package}
     ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
     outlived_log: {}
     stopping: {fields: by}
@@ -183,7 +183,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned count closed_by io blocks condition cause quota_pool quota mon_quorum episode spells guests lying}
+    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}
@@ -227,7 +227,7 @@ states:
     broken: {fields: how packages died error command, shown_by: apt_history apt_term dpkg_log pveversion}
 
   package:
-    installed: {fields: package version, shown_by: pveversion dpkg_list}
+    installed: {fields: package version kernel_package, shown_by: pveversion dpkg_list}
 
   lock:
     set: {fields: guest vmid lock action held reason why task task_node status cleared_by written ha tool, shown_by: guest_config}

@@ -1,5 +1,7 @@
 """Matches a finding to a known bug. The bundle must show both the affected version and the symptom."""
 
+from collections.abc import Iterable, Sequence
+
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -12,6 +14,7 @@ from pveforensics.rulepack.clauses import ClauseWindow, FieldTest, KnownFault, R
 from pveforensics.rulepack.package_versions import compare, is_version
 
 KERNEL = "kernel"
+_KERNEL_PACKAGE = "kernel_package"
 _ABI = "-pve"  # This suffix follows the version in the release name of a running kernel.
 _AT_ITS_START = ClauseWindow(WindowEdge("trouble", "start"), WindowEdge("trouble", "start"))
 _RUNNING = StateClause(("node.running",), between=_AT_ITS_START)
@@ -64,25 +67,39 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
 
 def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -> FoundFault | None:
     """Return the affected version. The kernel that was running takes precedence over the installed one."""
-    if KERNEL in fault.package:
-        running = evaluate(_RUNNING, context)
-        logged = [match.fields.get(KERNEL, "") for match in running.matches[:1]] if isinstance(running, Holds) else []
-        if ran := trouble.fields.get(KERNEL) or "".join(logged):
-            version = ran.removesuffix(_ABI)
-            return FoundFault(fault, KERNEL, version) if _is_affected(fault, version) else None
-    installed = evaluate(
+    installed = _matches(
         StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),)), context
     )
-    for match in installed.matches if isinstance(installed, Holds) else ():
-        version = match.fields.get("version", "").removesuffix(_ABI)
-        if _is_affected(fault, version):
-            return FoundFault(fault, match.fields.get("package", ""), version, match.evidence[:1])
+    if KERNEL in fault.package:
+        running = _matches(_RUNNING, context)[:1]
+        if release := trouble.fields.get(KERNEL) or "".join(match.fields.get(KERNEL, "") for match in running):
+            version = _affected_version(fault, release, _package_of_release(release, (*running, *installed)))
+            return FoundFault(fault, KERNEL, version) if version else None
+    for match in installed:
+        fields = match.fields
+        if version := _affected_version(fault, fields.get("version", ""), fields.get(_KERNEL_PACKAGE, "")):
+            return FoundFault(fault, fields.get("package", ""), version, match.evidence[:1])
     return None
 
 
-def _is_affected(fault: KnownFault, version: str) -> bool:
-    return (
-        is_version(version)
-        and compare(fault.since, version) <= 0
-        and (not fault.cured or compare(version, fault.cured) < 0)
-    )
+def _matches(clause: StateClause, context: RuleContext) -> Sequence[FactMatch]:
+    answer = evaluate(clause, context)
+    return answer.matches if isinstance(answer, Holds) else ()
+
+
+def _package_of_release(release: str, matches: Iterable[FactMatch]) -> str:
+    """Return the package version that the boot banner or the package list gives for a kernel release, or empty."""
+    same = (match.fields for match in matches if release in (match.fields.get(KERNEL), match.fields.get("version")))
+    return next(filter(None, (fields.get(_KERNEL_PACKAGE) for fields in same)), "")
+
+
+def _affected_version(fault: KnownFault, release: str, kernel_package: str) -> str:
+    """Return the version if it has the fault, or else an empty string.
+
+    Up to Proxmox VE 7, the last number of a kernel release counts ABI changes, so one release can be several packages.
+    """
+    version = kernel_package or release.removesuffix(_ABI)
+    cured = fault.cured if kernel_package else fault.cured_release or fault.cured
+    if not is_version(version) or compare(version, fault.since) < 0:
+        return ""
+    return version if not cured or compare(version, cured) < 0 else ""

@@ -293,6 +293,8 @@ class KnownFault(Struct, frozen=True):
     sources: tuple[str, ...] = ()
     path: str = ""
     line: int = 0
+    cured_release: str = ""
+    """The first kernel release that may have the fix, where its number differs from that of the package."""
 
 
 class CausalPath(Struct, frozen=True):

@@ -44,6 +44,7 @@ _FAULT: Table = {
     "package": Required(fields.parse_one_or_more(fields.parse_text)),
     "since": Required(_version),
     "cured": _version,
+    "cured_release": _version,
     "rules": Required(fields.parse_one_or_more(fields.parse_identifier)),
     "where": parse_field_tests,
     "when": parse_clause,

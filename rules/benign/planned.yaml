@@ -231,9 +231,9 @@
       expect: {fires: false}
 - id: osds-of-a-node-that-was-stopped
   state: ceph.unhealthy
-  where: {planned: "yes"}
+  where: {maintenance: shutdown}
   text: "Ceph reported OSDs as down"
-  why: "A node was shut down cleanly at about that time, and `noout` had been set. The OSDs of such a node are expected to be down."
+  why: "A node was shut down cleanly at about that time, and a maintenance flag such as `noout` had been set. The OSDs of such a node are expected to be down."
   examples:
     - name: noout is set, then the node is powered off
       lines:
@@ -249,6 +249,52 @@
         alpha: |
           Mar 14 02:05:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: noout flag(s) set (OSDMAP_FLAGS)
           Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 2 osds down (OSD_DOWN)
+      expect: {fires: false}
+    - name: noout is set for one host, which is then powered off
+      lines:
+        alpha: |
+          Mar 14 02:05:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set (OSD_FLAGS)
+          Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 osds down (OSD_DOWN)
+        beta: |
+          Mar 14 02:13:00 beta systemd-logind[702]: System is powering down.
+          Mar 14 02:13:15 beta systemd[1]: Reached target poweroff.target - System Power Off.
+      expect: {fires: true}
+- id: osds-that-were-restarted
+  state: ceph.unhealthy
+  where: {maintenance: restart}
+  text: "Ceph reported OSDs as down during a planned restart"
+  why: "An OSD was stopped or restarted on request at that time, and Ceph cleared the warning afterward."
+  examples:
+    - name: a task restarts one OSD
+      lines:
+        alpha: |
+          Mar 14 02:13:05 alpha pvedaemon[1700]: <root@pam> starting task UPID:alpha:00001B21:0031C4A0:69B4C43B:srvrestart:osd.4:root@pam:
+          Mar 14 02:13:09 alpha pvedaemon[1700]: <root@pam> end task UPID:alpha:00001B21:0031C4A0:69B4C43B:srvrestart:osd.4:root@pam: OK
+          Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 osds down (OSD_DOWN)
+          Mar 14 02:13:30 alpha ceph-mon[1300]: cluster [INF] Health check cleared: OSD_DOWN (was: 1 osds down)
+      expect: {fires: true}
+    - name: an OSD with noout is restarted with systemctl
+      lines:
+        alpha: |
+          Mar 14 02:05:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set (OSD_FLAGS)
+          Mar 14 02:13:08 alpha systemd[1]: Stopping ceph-osd@4.service - Ceph object storage daemon osd.4...
+          Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 osds down (OSD_DOWN)
+          Mar 14 02:13:30 alpha ceph-mon[1300]: cluster [INF] Health check cleared: OSD_DOWN (was: 1 osds down)
+      expect: {fires: true}
+    - name: the OSD stays down after the task
+      lines:
+        alpha: |
+          Mar 14 02:05:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set (OSD_FLAGS)
+          Mar 14 02:13:05 alpha pvedaemon[1700]: <root@pam> starting task UPID:alpha:00001B21:0031C4A0:69B4C43B:srvrestart:osd.4:root@pam:
+          Mar 14 02:13:09 alpha pvedaemon[1700]: <root@pam> end task UPID:alpha:00001B21:0031C4A0:69B4C43B:srvrestart:osd.4:root@pam: OK
+          Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 osds down (OSD_DOWN)
+      expect: {fires: false}
+    - name: the flag alone explains nothing
+      lines:
+        alpha: |
+          Mar 14 02:05:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set (OSD_FLAGS)
+          Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 osds down (OSD_DOWN)
+          Mar 14 02:13:30 alpha ceph-mon[1300]: cluster [INF] Health check cleared: OSD_DOWN (was: 1 osds down)
       expect: {fires: false}
 - id: disk-taken-out-of-its-pool
   event: [storage.disk_error, storage.disk_lost]

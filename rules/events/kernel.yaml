@@ -125,7 +125,7 @@
   kind: boot_started
   says: The kernel started booting and reported its version.
   program: [kernel]
-  match: 'Linux version (?P<release>\S+) \('
+  match: 'Linux version (?P<release>\S+) \((?:.* PVE (?P<package>\d[\w.+~-]*))?'
   versions: all
   source: 'torvalds/linux:init/version.c (linux_banner)'
   severity: notice
@@ -136,6 +136,7 @@
     - line: 'Mar 14 02:20:41 alpha kernel: [    0.000000] Linux version 5.15.108-1-pve (build@proxmox) (gcc (Debian 10.2.1-6) 10.2.1 20210110) #1 SMP PVE 5.15.108-1'
       fields:
         release: '5.15.108-1-pve'
+        package: '5.15.108-1'
   not:
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, still trying'
 - id: kernel.cmdline
@@ -715,7 +716,7 @@
   kind: kernel_trace_module
   says: This line of a kernel trace identifies a module that was involved in the operation.
   program: [kernel]
-  match: '^(?: *|Workqueue: \S+ )(?P<function>[\w.]+)(?:\+0x[0-9a-f]+/0x[0-9a-f]+)? \[(?P<module>zfs|nfs|nfsv4|nfsd|sunrpc|cifs|ceph|libceph|rbd|btrfs|overlay|drbd|dm_thin_pool|nvme|mpt3sas|megaraid_sas|usb_storage|uas|xhci_hcd|kvm|kvm_intel|kvm_amd|vhost_net|i915|xe|amdgpu|nvidia|e1000e|igb|igc|ixgbe|i40e|ice|tg3|bnx2x|bnxt_en|bnxt_re|mlx4_en|mlx5_core|r8125|r8168|r8169|bridge|bonding|nf_conntrack|nf_tables)\]'
+  match: '^(?: *|Workqueue: \S+ )(?P<function>[\w.]+)(?:\+0x[0-9a-f]+/0x[0-9a-f]+)? \[(?P<module>zfs|nfs|nfsv4|nfsd|sunrpc|cifs|ceph|libceph|rbd|btrfs|overlay|drbd|dm_thin_pool|nvme|mpt3sas|megaraid_sas|usb_storage|uas|xhci_hcd|kvm|kvm_intel|kvm_amd|vhost_net|i915|xe|amdgpu|nvidia|e1000e|igb|igc|ixgbe|i40e|ice|tg3|bnx2x|bnxt_en|bnxt_re|mlx4_en|mlx5_core|r8125|r8168|r8169|bridge|bonding|openvswitch|nf_conntrack|nf_tables)\]'
   versions: all
   source: 'torvalds/linux:arch/x86/kernel/dumpstack.c (show_trace_log_lvl)'
   severity: warning

@@ -1080,7 +1080,6 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: service ''vm:100'' stop failed (exit code 1)'
 - id: crm.rebalance
   kind: ha_auto_rebalance
-  timeline: true
   says: HA is moving a guest to another node to balance the load.
   program: [pve-ha-crm]
   match: 'auto rebalance - (?P<kind>migrate|relocate) (?P<sid>\S+) to (?P<node>\S+) \((?P<detail>.*)\)'

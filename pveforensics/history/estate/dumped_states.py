@@ -10,7 +10,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import boot_end_after
 from pveforensics.history.trackers.services import OWN, RESULTS, unit_of
-from pveforensics.model import Evidence, Interval
+from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import SECOND, Instant
 
 _VIRTUAL = re.compile(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")
@@ -63,9 +63,14 @@ def installed_packages(view: TimelineIndex, _: Estate, __: Sequence[Interval]) -
                     "installed",
                     None,
                     None,
-                    {"package": package, "version": version},
+                    {"package": package, "version": version, "kernel_package": _kernel_package(dump, version)},
                     lines,
                 )
+
+
+def _kernel_package(dump: Snapshot, release: str) -> str:
+    """Return the version of the package that holds a kernel release of Proxmox VE 7 or earlier, if the dump lists it."""
+    return next((row["version"] for row in dump.rows if row["package"] == f"pve-kernel-{release}"), "")
 
 
 def expired_certificates(view: TimelineIndex, known: Estate, _: Sequence[Interval]) -> Iterator[Interval]:

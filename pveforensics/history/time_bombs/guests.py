@@ -24,9 +24,17 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     yield from _unsafe_caches(estate)
     yield from _disabled_replication(view, estate)
     yield from _journals(view)
+    yield from _default_watchdogs(view)
+
+
+def _default_watchdogs(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the nodes that have no hardware watchdog configured, unless their log names the driver in use.
+
+    watchdog-mux loads softdog only if /dev/watchdog does not exist yet (pve-ha-manager:src/watchdog-mux.c).
+    """
     for dump in view.dumps_of_known_nodes("ha_defaults"):
-        # without a module in /etc/default/pve-ha-manager watchdog-mux loads softdog (pve-ha-manager:src/watchdog-mux.c)
-        if dump.fields.get("WATCHDOG_MODULE", "") in ("", "softdog"):
+        is_default = dump.fields.get("WATCHDOG_MODULE", "") in ("", "softdog")
+        if is_default and not view.events_of(dump.node, "watchdog_driver"):
             lines = lines_of_settings(view, dump.evidence[0], r"ha_defaults\.WATCHDOG_MODULE")
             yield time_bomb("watchdog", dump.node, "softdog", lines)
 

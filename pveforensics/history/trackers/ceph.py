@@ -9,6 +9,7 @@ from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import MEANINGS, meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.ceph_maintenance import find_maintenance
 from pveforensics.history.trackers.episodes import FOREVER_US, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
 from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
@@ -35,8 +36,6 @@ _LOGGED = (
 )
 _ALL = "ALL"
 """The code of a line that sums up the whole health."""
-_STOP_US = 180 * SECOND
-"""The OSDs of a node are told to be down from the begin of its shutdown on until their peers miss them."""
 _EARLY = frozenset({"filling", "crashed"})
 """Complaints before which all still works."""
 _PASSING, _PASSES_US = frozenset({"inactive", "manager"}), 60 * SECOND
@@ -178,26 +177,9 @@ def _add_knowledge(view: TimelineIndex, health: Interval) -> Interval:
     if len(lost) > _MOST_DAEMONS:
         hosts = [each.partition(" on ")[2] for each in lost]
         lost = [f"{len(lost)} OSDs{f' on {join_names(tuple(dict.fromkeys(hosts)))}' if all(hosts) else ''}"]
-    planned = "yes" if _is_planned(view, health) else "no"
-    return replace(
-        health, fields={**health.fields, "who": who, "lost": ", ".join(lost), "planned": planned}, evidence=lines
-    )
-
-
-def _is_planned(view: TimelineIndex, health: Interval) -> bool:
-    """True if only OSDs are away, as a node was shut down in order after somebody had told Ceph not to rebuild what lies there (`noout`)."""
-    if health.fields["how"] != "osd" or health.start is None:
-        return False
-    began = health.start.us
-    signs = (
-        (at.us, event.kind == "storage.ceph_health" and "noout" in event.fields["what"])
-        for at, event in view.events_of_all("storage.ceph_health", "storage.ceph_healthy")
-        if at.us <= began and (event.fields.get("code", _ALL) in ("OSDMAP_FLAGS", _ALL))
-    )
-    stopped = any(
-        view.ends_of_boots(node, "clean").any_between(began - _STOP_US, began + _STOP_US) for node in view.nodes
-    )
-    return max(signs, default=(0, False))[1] and stopped
+    maintenance = find_maintenance(view, health)
+    planned = {"planned": "yes" if maintenance else "no", "maintenance": maintenance}
+    return replace(health, fields={**health.fields, "who": who, "lost": ", ".join(lost), **planned}, evidence=lines)
 
 
 def _clocks_of(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -219,10 +219,10 @@ def _nodes_booted_with(view: TimelineIndex, life: NodeLife) -> str:
 
 def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator[Interval]:
     subject, opening = f"node:{life.node}", life.opening
-    kernel = ""
+    banner: Mapping[str, str] = {}
     if opening.at is not None and opening.last is not None:
         starts = view.events_between(life.node, opening.at.us - SECOND, opening.last.us + SECOND, "boot_started")
-        kernel = next((event.fields.get("release", "") for _, event in starts), "")
+        banner = next((event.fields for _, event in starts), banner)
     last = max((span.end for span in view.timeline.coverage), default=None)
     # other logs go on after the last line of this one for so long that a node that ran would have written
     ends_early = life.end is not None and last is not None and last.us - life.end.us > HOLE_US
@@ -232,7 +232,7 @@ def _intervals(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Iterator
         "running",
         life.start,
         running_end,
-        {"boot_id": opening.boot_id, "kernel": kernel},
+        {"boot_id": opening.boot_id, "kernel": banner.get("release", ""), "kernel_package": banner.get("package", "")},
         opening.evidence[:1],
     )
     following = life.next.evidence[:1] if life.next is not None else ()

@@ -23,6 +23,9 @@ find:
   - as: arrived
     absence: {event: ha_migration_failed, where: {sid: "{first.fields.sid}"}, on: any, between: [first.at, first.at + 10m]}
     coverage: best_effort
+  - as: unbalanced
+    absence: {event: ha_auto_rebalance, where: {sid: "{first.fields.sid}"}, on: any, between: [first.at - 30s, first.at + 10m], count: 2}
+    coverage: best_effort
   # The last migration ends when the service is started on its target.
   - {as: span, threshold: {event: crm_service_state_changed, where: {sid: "{first.fields.sid}", to: [migrate, relocate, started]}, on: any, between: [first.at, move.end + 5m]}, count: 4, within: 10m}
 end: span.end
@@ -52,6 +55,22 @@ examples:
         Mar 14 02:16:20 beta pve-ha-crm[2061]: service 'vm:140': state changed from 'started' to 'migrate'  (node = alpha, target = gamma)
         Mar 14 02:17:20 beta pve-ha-crm[2061]: service 'vm:140': state changed from 'started' to 'migrate'  (node = gamma, target = alpha)
     expect: {fires: {count: 1}}
+  - name: the load balancer moves it
+    lines:
+      beta: |
+        Mar 14 02:00:00 beta CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 beta pvestatd[1820]: starting server
+        Mar 14 02:07:00 beta sshd[3001]: Server listening on 0.0.0.0 port 22.
+        Mar 14 02:14:20 beta pve-ha-crm[2061]: auto rebalance - relocate ct:140 to gamma (expected change for imbalance from 0.41 to 0.32)
+        Mar 14 02:14:20 beta pve-ha-crm[2061]: service 'ct:140': state changed from 'started' to 'relocate'  (node = alpha, target = gamma)
+        Mar 14 02:15:20 beta pve-ha-crm[2061]: auto rebalance - relocate ct:140 to alpha (expected change for imbalance from 0.41 to 0.32)
+        Mar 14 02:15:20 beta pve-ha-crm[2061]: service 'ct:140': state changed from 'started' to 'relocate'  (node = gamma, target = alpha)
+        Mar 14 02:16:20 beta pve-ha-crm[2061]: auto rebalance - relocate ct:140 to gamma (expected change for imbalance from 0.41 to 0.32)
+        Mar 14 02:16:20 beta pve-ha-crm[2061]: service 'ct:140': state changed from 'started' to 'relocate'  (node = alpha, target = gamma)
+        Mar 14 02:17:20 beta pve-ha-crm[2061]: auto rebalance - relocate ct:140 to alpha (expected change for imbalance from 0.41 to 0.32)
+        Mar 14 02:17:20 beta pve-ha-crm[2061]: service 'ct:140': state changed from 'started' to 'relocate'  (node = gamma, target = alpha)
+        Mar 14 02:40:00 beta CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
   - name: four guests move once
     lines:
       beta: |

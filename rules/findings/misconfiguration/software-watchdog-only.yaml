@@ -1,7 +1,9 @@
 id: software-watchdog-only
 class: misconfiguration
-title: "HA on {node} uses the software watchdog"
-summary: "HA on {node} uses the kernel's software watchdog (softdog)[[, as logged at {bomb.at}]]."
+title: "HA on {node} {bomb.fields.what} the software watchdog"
+summary: "HA on {node} {bomb.fields.what} the kernel's software watchdog (softdog)[[, as logged at {bomb.at}]]."
+phrases:
+  bomb.fields.what: {softdog: "likely uses", "": "uses"}
 check: "Software watchdog on nodes with active HA"
 component: ha
 course: fault
@@ -15,12 +17,15 @@ find:
     any:
       - {event: watchdog_driver, where: {identity: "Software Watchdog"}, on: same}
       - {state: config.watchdog, on: same}
+  - as: current
+    absence: {event: watchdog_driver, where: {identity: {not: "Software Watchdog"}}, on: same, between: [bomb.start, bomb.start + 3650d]}
+    coverage: best_effort
   - {as: used, state: ha.armed, on: same}
 look:
   - text: "Check whether the node has a hardware watchdog and which watchdog HA uses"
     on: "{node}"
     command: "lsmod | grep -E 'ipmi_watchdog|iTCO_wdt|sp5100'; cat /etc/default/pve-ha-manager"
-    expect: "`WATCHDOG_MODULE` names the module that HA uses. If it is not set, HA uses softdog."
+    expect: "`WATCHDOG_MODULE` names the module that HA uses. If it is not set, HA uses a watchdog driver that is already loaded, or else softdog."
 hold: []
 press: []
 later:
@@ -34,6 +39,19 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_fencing
 examples:
+  - name: a hardware driver is loaded although no module is configured
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:01:02 alpha watchdog-mux[903]: Watchdog driver 'SP5100 TCO timer', version 0
+        Mar 14 02:02:00 alpha pvestatd[1820]: starting server
+        Mar 14 02:03:00 alpha pve-ha-lrm[2001]: watchdog active
+        Mar 14 02:03:00 alpha pve-ha-lrm[2001]: status change wait_for_agent_lock => active
+    files:
+      alpha/etc/default/pve-ha-manager: |
+        # select watchdog module (default is softdog)
+        #WATCHDOG_MODULE=ipmi_watchdog
+    expect: {fires: false}
   - name: the LRM is armed on it
     lines:
       alpha: |

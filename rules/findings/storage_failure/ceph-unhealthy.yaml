@@ -79,8 +79,15 @@ press:
     where: {how: [full, filling], cause: {not: quota}}
     while: lasting
   - text: "Restart the OSDs, monitors and other Ceph daemons that are down"
-    where: {how: {not: [full, filling, damaged]}}
+    where: {how: {not: [full, filling, damaged, slow]}}
     follows_check: true
+    while: lasting
+  - text: "Restart the OSDs, monitors and other Ceph daemons that are down"
+    where: {how: slow, detail: {contains: down}}
+    follows_check: true
+    while: lasting
+  - text: "Check the disks and the network of the daemons that report slow operations"
+    where: {how: slow}
     while: lasting
   - text: "Identify the disks that hold the damaged placement groups, and check their SMART data before you run a repair"
     where: {how: damaged}
