@@ -21,7 +21,7 @@ from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.incidents import order_incidents
 from pveforensics.findings.stopwatch import add_stopwatch
-from pveforensics.findings.unexplained import find_unexplained_lines
+from pveforensics.findings.unexplained import drop_lines_of_successful_tasks, find_unexplained_lines
 from pveforensics.history import reconstruct, reconstruct_boots
 from pveforensics.masking import mask_texts
 from pveforensics.model import Case, Facts, History, Options, Timeline
@@ -61,7 +61,9 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
     facts = facts_of(names, timeline, history)
     verdicts = apply_rules(pack.rules, pack.questions, facts, pack.benign)
     verdicts = replace(verdicts, findings=add_stopwatch(verdicts.findings, facts))
-    alarms = date_alarming_lines(sources.logs, names, dated, options)
+    alarms = drop_lines_of_successful_tasks(
+        date_alarming_lines(sources.logs, names, dated, options), timeline.snapshots
+    )
     lines = sum(log.lines for log in sources.logs)
     cut = {log.path for log in sources.logs if log.is_cut}
     unexplained = find_unexplained_lines(

@@ -64,6 +64,11 @@ everyday:
     match: 'Failed to find module'
   - because: the iSCSI target does not report which blocks are allocated, which is harmless
     match: 'GET_LBA_STATUS'
+  - because: multipathd retries a new path until udev has finished with it
+    program: [multipathd]
+    match: 'failed to get (?:udev|sysfs|sgio) uid|spurious uevent'
+  - because: Proxmox VE 9 notes this in most live migrations
+    match: 'conntrack state migration not supported or disabled'
   - because: the operation is being retried
     match: '(?i)retry #1\b|reconnecting|will retry|retrying'
   - because: the message is logged at the info or debug level

@@ -65,6 +65,7 @@ states:
     inquorate: {fields: opened_by closed_by votes expected needed members}
     expired_undated: {}
     missed: {seen_by: any}
+    stop_announced: {seen_by: any}
     listed: {seen_by: any}
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
@@ -103,6 +104,7 @@ states:
   service:
     running: {fields: unit ended version}
     down: {fields: unit ended version restarted restarts own reason further_reason status result count closed_by}
+    flagged: {fields: unit status}
     blocked: {fields: unit how sign count closed_by}
 
   modules:
@@ -113,6 +115,7 @@ states:
     dead: {fields: age_s source startup, seen_by: any}
     silent: {fields: age_s source startup, seen_by: any}
     disarmed: {seen_by: any}
+    flagged: {fields: role status quorate, seen_by: any}
     active: {fields: armed regained to closed_by}
     idle: {fields: armed regained to closed_by}
     lost_agent_lock: {fields: armed regained to closed_by}
@@ -135,6 +138,7 @@ states:
     running: {fields: node basis, seen_by: any}
     listed: {fields: node status, seen_by: any}
     error: {fields: node source, seen_by: any}
+    flagged: {fields: guest status, seen_by: any}
     unplaced: {fields: node source, seen_by: any}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}

@@ -17,12 +17,15 @@ from pveforensics.account.status import has_recovered
 from pveforensics.account.times import Sentence, TimePhrases
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Case, Criticality, Finding, Phrase, Status, StoryRow
+from pveforensics.model import Case, Criticality, Event, Finding, Phrase, Status, StoryRow
 from pveforensics.timebase import HOUR, Instant, parse_moment
 from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
+
+_SHORTEST_QUOTE = 5
+"""A quotation of fewer words is left out."""
 
 _NO_FAILURE = Phrase("No failure was found", strong=True)
 
@@ -89,6 +92,8 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
     error = index.case.unexplained[0]
     nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
     subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
+    if error.fields.get("says"):
+        return _recognized_error(index, times, error, subject, nodes)
     kinds = len(index.case.unexplained)
     what = "an unrecognized error" if kinds == 1 else f"{kinds} kinds of unrecognized errors"
     begin: Sentence = (Phrase(f"{subject} logged {what}", strong=True),)
@@ -100,6 +105,21 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
     row = StoryRow(error.at, "", "", f"{subject} logged an unrecognized error.", nodes, evidence=lines[:1])
     return Opening((*begin, Phrase(f": {quote}.")), Status.UNKNOWN, story=(row,) if lines else ())
+
+
+def _recognized_error(
+    index: CaseIndex, times: TimePhrases, error: Event, subject: str, nodes: tuple[str, ...]
+) -> Opening:
+    """Lead with a known message that no finding covers, and say what it means."""
+    begin: Sentence = (Phrase(f"{subject} logged an error", strong=True),)
+    if error.at is not None:
+        begin += times.at("at" if error.count == 1 else "starting at", error.at)
+    meaning = Phrase(f" {error.fields['says'].partition('. ')[0].removesuffix('.')}.")
+    room = MOST_WORDS - count_headline_words((*begin, meaning))
+    quote = f": {quote_within(error.fields['text'], room)}" if room >= _SHORTEST_QUOTE else ""
+    lines = index.lines_at(error.at, error.evidence) if error.at else ()
+    row = StoryRow(error.at, "", "", f"{subject} logged an error.", nodes, evidence=lines[:1])
+    return Opening((*begin, Phrase(f"{quote}."), meaning), Status.UNKNOWN, story=(row,) if lines else ())
 
 
 def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:

@@ -358,6 +358,7 @@ def _event(event: model.Event, cited: CitedLines) -> schema.Event:
 def _unexplained(line: model.Event, cited: CitedLines) -> schema.UnexplainedLine:
     return schema.UnexplainedLine(
         text=mask_secrets(line.fields["text"]),
+        says=line.fields.get("says", ""),
         program=mask_secrets(line.program),
         nodes=_for_document(line.fields["nodes"].split(), cited),
         count=line.count,

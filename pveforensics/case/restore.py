@@ -118,7 +118,12 @@ class _Restorer:
 
     def unexplained(self, stored: schema.UnexplainedLine) -> model.Event:
         """Return an unrecognized error as the event that it was."""
-        fields = {"text": stored.text, "nodes": " ".join(stored.nodes), "weight": str(stored.weight)}
+        fields = {
+            "text": stored.text,
+            "says": stored.says,
+            "nodes": " ".join(stored.nodes),
+            "weight": str(stored.weight),
+        }
         return self.twin(model.Event, stored, kind="", node="", at=_instant(stored.start), fields=fields)
 
     def _value(self, kind: Any, stored: Any) -> Any:

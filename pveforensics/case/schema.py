@@ -322,6 +322,7 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """Lines of one kind that sound like trouble and that no rule explains."""
 
     text: str
+    says: str = ""
     program: str = ""
     nodes: list[str] = []
     count: int = 1

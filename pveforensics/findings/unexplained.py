@@ -6,7 +6,7 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import Benign, Boot, Event, Finding, Reason, Verdicts
+from pveforensics.model import Benign, Boot, Event, Finding, Reason, Snapshot, Verdicts
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
 from pveforensics.timebase import SECOND, Instant, merge_spans
@@ -40,6 +40,10 @@ _MOST = 4_096
 _QUOTED_LINES = 30  # so few lines are no log: somebody has picked them
 _JUDGED = "task.end"  # tasks that ended in error have rules of their own: what those pass over is no news
 _QUOTE = re.compile(r"“([^”…]{20,})")  # A shorter quotation may be part of an unrelated message.
+_SUBJECT = re.compile(r"([\w./-]{2,60}): ")
+_SUCCESS = re.compile(
+    r"(?i)(?<!not )\b(?:added|succeeded|success(?:ful(?:ly)?)?|established|connected|is up|online|ready)\b"
+)
 _VARYING = re.compile(r"UPID:\S+|'[^']*'|\"[^\"]*\"|`[^`]*`|(?<![\w/])/[\w./@+-]+|\b(?=\w*\d)[\w.:-]+")
 
 
@@ -50,6 +54,7 @@ class _Alarm(NamedTuple):
     weight: int
     signature: str
     heard: str = ""
+    says: str = ""
 
     @property
     def message(self) -> str:
@@ -98,7 +103,7 @@ def find_unexplained_lines(
         event for event in events if event.signature in by_id and by_id[event.signature].is_alarming and event.evidence
     )
     alarms = [
-        _Alarm(event, _CERTAIN, event.signature)
+        _Alarm(event, _CERTAIN, event.signature, says=by_id[event.signature].says)
         for event in certain
         # the cluster's daemons complain of an orderly stop, too, whose line may lack its end
         if event.evidence[0].path not in cut or not event.program.lower().startswith(_STACK)
@@ -132,11 +137,35 @@ def _find_alarms(
             continue
         known, _ = match_line(index, line.program, "", message) or (None, None)
         if known is None:
-            yield _Alarm(line, weight, "", message)
+            if not _is_overcome(line, message, vocabulary):
+                yield _Alarm(line, weight, "", message)
         elif known.timeline and known.is_alarming:  # in a long log nothing else looks for it
-            yield _Alarm(line, _CERTAIN, known.id, message)
+            yield _Alarm(line, _CERTAIN, known.id, message, known.says)
         elif quoted and known.severity == "warning" and known.kind != _JUDGED:
-            yield _Alarm(line, weight, known.id, message)
+            yield _Alarm(line, weight, known.id, message, known.says)
+
+
+def _is_overcome(line: Event, message: str, vocabulary: AlarmWords) -> bool:
+    """Return whether a single mild error is followed at once by a success of the same program with the same object."""
+    subject = _SUBJECT.match(message)
+    if subject is None or line.count > 1 or not line.program or vocabulary.weigh("", message) > TROUBLE:
+        return False
+    same_object = re.compile(rf"{re.escape(line.program)}(?:\[\d+\])?: +{re.escape(subject[1])}[: ].*")
+    later = [found[0] for text in line.evidence[0].after if (found := same_object.search(text))]
+    return bool(later) and _SUCCESS.search(later[-1]) is not None and not vocabulary.weigh("", later[-1])
+
+
+def drop_lines_of_successful_tasks(lines: Iterable[Event], snapshots: Iterable[Snapshot]) -> list[Event]:
+    """Return the lines without the output of tasks that ended with `TASK OK`. Unlike a log, that names no program."""
+    ends = {
+        end.path: end.line
+        for task in snapshots
+        if task.kind == "task_log" and task.fields.get("result") == "ok"
+        for end in task.evidence[:1]
+    }
+    return [
+        line for line in lines if line.program or not any(one.line <= ends.get(one.path, 0) for one in line.evidence)
+    ]
 
 
 class _ExplainedTimes:
@@ -230,6 +259,7 @@ def _row(group: Sequence[_Alarm]) -> Event:
         at=first.at,
         fields={
             "text": ordered[0].message,
+            "says": ordered[0].says,
             "nodes": " ".join(of_node),
             "weight": str(max(alarm.weight for alarm in ordered)),
         },

@@ -309,6 +309,19 @@
         reason: 'hardware watchdog timer expired'
   not:
     - 'Mar 14 02:14:07 alpha kernel: Kernel panic - not syncing: Watchdog pre-timeout'
+- id: kernel.fuse_wait
+  kind: fuse_wait
+  says: A call trace shows a process that is waiting for a FUSE file system, such as pmxcfs (/etc/pve).
+  program: [kernel]
+  match: '^\s*(?:\[<[0-9a-f]+>\] )?(?:request_wait_answer|fuse_simple_request|__fuse_simple_request|fuse_lock_inode)\+0x'
+  versions: all
+  source: 'torvalds/linux:fs/fuse/dev.c, fs/fuse/inode.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:07 alpha kernel:  request_wait_answer+0x133/0x210'
+      fields: {}
+  not:
+    - 'Mar 14 02:14:07 alpha kernel:  ? request_wait_answer+0x133/0x210'
 - id: kernel.oom
   kind: oom_kill
   says: The OOM killer terminated a process because the host or a cgroup ran out of memory.

@@ -13,6 +13,19 @@
         ups: 'rackups@192.0.2.60'
   not:
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, still trying'
+- id: power.on_battery
+  kind: ups_power_failure
+  general: true
+  says: A program reported a power failure or that the UPS is on battery.
+  match: '(?:(?:^|[,:;.] |is |now )[Rr]unning on batter|[Ss]witch(?:ed|ing) to batter|(?:is|UPS|now) on batter|[Oo]n battery (?:for|power|since)|(?:[Mm]ains|[Uu]tility|AC) power (?:is )?(?:off\b|lost|fail)|[Mm]ains (?:is |are )?(?:off\b|lost|fail)|[Pp]ower outage).*'
+  versions: when installed
+  source: common wording of UPS monitors and site scripts
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:10:00 alpha ups-watch[980]: Utility power failed'
+      fields: {}
+  not:
+    - 'Mar 14 02:10:00 alpha ups-watch[980]: no longer running on battery'
 - id: ipmi.sel_over
   kind: bmc_event_over
   timeline: true

@@ -518,11 +518,27 @@
         error: 'Can''t call method "push_write" on an undefined value at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 2106.'
   not:
     - 'Mar  4 02:14:31 alpha pveproxy[40212]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.'
+- id: firewall-without-pmxcfs
+  kind: service.firewall_status
+  timeline: true
+  guard: true
+  says: A firewall update failed because pmxcfs (/etc/pve) was unavailable.
+  program: [pve-firewall]
+  match: 'status update error: (?P<reason>.*(?:Connection refused|Transport endpoint|ipcc_send_rec|not mounted|no quorum).*)'
+  versions: PVE 4-9
+  source: 'proxmox/pve-firewall:src/PVE/Service/pve_firewall.pm'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: Connection refused'
+      fields:
+        reason: 'Connection refused'
+  not:
+    - 'Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: unable to apply firewall changes'
 - id: firewall-change-failed
   kind: service.firewall_not_applied
   says: The new firewall rules could not be applied, so the previous rules remain in effect.
   program: [pve-firewall]
-  match: 'status update error: (?P<reason>.*(?:iptables-restore|ebtables-restore|ipset|unable to apply firewall changes).*)'
+  match: 'status update error: (?P<reason>.+)'
   versions: PVE 4-9
   source: 'proxmox/pve-firewall:src/PVE/Service/pve_firewall.pm, src/PVE/Firewall.pm'
   severity: err
@@ -531,13 +547,13 @@
       fields:
         reason: 'unable to apply firewall changes'
   not:
-    - 'Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: Connection refused'
+    - 'Mar 14 02:13:07 alpha pve-firewall[1430]: firewall update time (6.402 seconds)'
 - id: firewall-update
   kind: service.firewall_status
   timeline: true
-  says: A firewall update failed or took unusually long.
+  says: A firewall update took unusually long.
   program: [pve-firewall]
-  match: '(?:^status update error: (?P<reason>.+)|firewall update time \((?P<seconds>[\d.]+) seconds\))'
+  match: 'firewall update time \((?P<seconds>[\d.]+) seconds\)'
   versions: PVE 3-9
   source: 'proxmox/pve-firewall:src/PVE/Service/pve_firewall.pm'
   severity: warning

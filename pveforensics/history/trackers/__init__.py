@@ -1,6 +1,7 @@
 """The trackers: each makes the intervals of one kind from the view."""
 
 from pveforensics.history.trackers import (
+    announced_stops,
     ceph,
     crm,
     damaged_data,
@@ -8,6 +9,7 @@ from pveforensics.history.trackers import (
     disks,
     end_records,
     failed_joins,
+    flagged_rows,
     guest_changes,
     guests,
     ha_daemons,
@@ -74,5 +76,7 @@ TRACKERS = tuple(
         packet_sizes,
         statistics,
         listed_members,
+        flagged_rows,
+        announced_stops,
     )
 )

@@ -330,6 +330,9 @@ ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data
 """One such line is enough; the others also occur singly at every membership change."""
 
 REFUSED = "pmxcfs_ipc_failed"
+_HA_ERRORS = ("crm_state_read_failed", "lrm_state_read_failed", "ha_unexpected_error")
+"""These are signs only if their reason is one of `_NO_PMXCFS`."""
+_NO_PMXCFS = ("Connection refused", "Transport endpoint is not connected")
 HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connect"})
 SETTLES_US = 3 * SECOND
 
@@ -347,7 +350,7 @@ def _blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
     # the HA daemons work in rounds of 5 to 10 s, the simulator's in rounds of 20 s
     episodes = NodeEpisodes(view, node, 120 * SECOND, is_grave=is_grave)
     subject = f"service:pve-cluster@{node}"
-    for at, event in events_of_kinds(view, node, *SIGNS, REFUSED, *HEALED):
+    for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, *HEALED):
         if event.kind in HEALED:
             if at is not None and event.fields.get("domain") != "status":
                 episodes.end((subject, "blocked", "stuck"), at, "synced")
@@ -372,7 +375,8 @@ def _without_false_recovery(blocked: Interval) -> Interval:
 
 def _is_ha_refused(event: Event) -> bool:
     """Return whether an HA service found no pmxcfs. That is no part of a boot, because HA starts after pmxcfs."""
-    return event.kind == "ha_cluster_fs_unavailable" and event.fields.get("error", "").endswith("Connection refused")
+    is_ha_error = event.kind == "ha_cluster_fs_unavailable" or event.kind in _HA_ERRORS
+    return is_ha_error and event.fields.get("error", "").endswith(_NO_PMXCFS)
 
 
 def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Event) -> str:
@@ -383,15 +387,11 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
         return ""
     if _is_ha_refused(event):
         return "refused"
-    if is_starting(view, node, at):
+    if event.kind in _HA_ERRORS or is_starting(view, node, at):
         return ""
     if event.kind == REFUSED:
         # what clients get from a pmxcfs that does not run (pve-cluster:src/PVE/IPCC.xs)
-        return (
-            "refused"
-            if event.fields.get("error") in {"Connection refused", "Transport endpoint is not connected"}
-            else ""
-        )
+        return "refused" if event.fields.get("error") in _NO_PMXCFS else ""
     return "stuck" if at is not None and _had_working_cluster(view, node, at) else ""
 
 

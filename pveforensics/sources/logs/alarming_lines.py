@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,6 +19,7 @@ MOST_ALIKE = 256
 
 LONGEST_LINE = 2_048
 
+_EXCERPT_LINES, _FOLLOWING_LINES = 30, 4
 _DIGITS = bytes(range(48, 58))
 _WORD = re.compile(rb"[A-Za-z][a-z]{2,}")
 _HEAD = re.compile(rb"(?:[A-Z][a-z]{2} [ \d]\d [\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,+Z-]+) (?=\S)")
@@ -52,6 +53,15 @@ class AlarmingLines:
                     self._known[written] = counted
                 counted.count += 1
                 counted.last = line
+
+    def note_following(self, lines: Sequence[bytes]) -> None:
+        """Keep what follows each line if `lines` are a whole short excerpt. It may show that all went well."""
+        if len(lines) > _EXCERPT_LINES:
+            return
+        for counted in filter(None, self._kinds.values()):
+            following = lines[counted.first.line : counted.first.line + _FOLLOWING_LINES]
+            after = tuple(line[:LONGEST_LINE].decode("utf-8", "replace") for line in following if line)
+            counted.first = replace(counted.first, after=after)
 
     def _kind(self, number: int, line: bytes) -> _Counted | None:
         """The kind of a line that is not known as it is written; None for one without a head, or if there are too many kinds."""

@@ -15,7 +15,7 @@ confidence: 0.85
 per: node
 merge: 10m
 find:
-  - {as: unfed, event: [ha_watchdog_error, corosync_watchdog_stopped, watchdog_mux_exit_active, kernel_watchdog_not_stopped, lrm_exit_without_lock, lrm_fence_requested, lrm_shutdown_blocked], on: same}
+  - {as: unfed, event: [ha_watchdog_error, corosync_watchdog_stopped, watchdog_mux_exit_active, kernel_watchdog_not_stopped, lrm_exit_without_lock, lrm_fence_requested], on: same}
   - as: known
     absence:
       any:

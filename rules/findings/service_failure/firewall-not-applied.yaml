@@ -18,12 +18,12 @@ merge: 1d
 find:
   - {as: error, event: service.firewall_not_applied, on: same}
 look:
-  - text: "Check which firewall rule is rejected"
+  - text: "Check why the firewall update fails"
     on: "{node}"
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
 hold: []
 press:
-  - text: "Correct or delete the firewall rule that the error refers to"
+  - text: "Fix the firewall rule or the program that the error refers to"
 why: |
   Rule changes do not take effect while the firewall cannot load them, and new guests may have no network access.
 not_to_confuse:
@@ -37,6 +37,11 @@ examples:
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: command 'iptables-restore -n' failed: exit code 2
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the update fails for another reason
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: command 'ip6tables-save' failed: exit code 1
     expect: {fires: {nodes: [alpha], count: 1}}
   - name: a slow pass
     lines:

@@ -75,6 +75,12 @@ examples:
         Mar 14 02:13:37 alpha pvestatd[1820]: ipcc_send_rec[1] failed: Connection refused
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: only the HA services report it
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pve-ha-crm[1950]: could not read manager status: Connection refused
+        Mar 14 02:13:17 alpha pve-ha-lrm[1962]: updating service status from manager failed: Connection refused
+    expect: {fires: {nodes: [alpha]}}
   - name: nothing is mounted there
     lines:
       alpha: |

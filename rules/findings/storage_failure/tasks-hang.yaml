@@ -17,6 +17,11 @@ per: node
 merge: 30m
 find:
   - {as: stuck, event: hung_task, on: same}
+  - as: no_fuse
+    # A Proxmox VE process that waits for FUSE has a rule of its own.
+    any:
+      - {absence: {event: fuse_wait, on: same, between: [stuck.start, stuck.start + 1s]}, coverage: best_effort}
+      - {absence: {event: hung_task, where: {comm: [pveproxy, pveproxy worker, pvedaemon, pvedaemon worke, pvestatd, pvescheduler, pve-firewall, pve-ha-lrm, pve-ha-crm, pvesr, pvecm, pvesh, qm, pct, spiceproxy]}, on: same, between: [stuck.start, stuck.start]}, coverage: best_effort}
   - as: calm
     absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
     coverage: best_effort

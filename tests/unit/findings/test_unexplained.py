@@ -84,3 +84,35 @@ def test_thousands_of_names_that_are_tried_at_the_door_leave_room_for_what_comes
     )
     document = told(QUIET + tries + "Mar 14 06:02:11 alpha kernel: frobnicator 3: firmware stall, giving up\n")
     assert [row.program for row in document.unexplained] == ["kernel"]
+
+
+def test_a_known_error_without_a_finding_leads_with_its_meaning(told):
+    error = "pmxcfs[1411]: [status] crit: cpg_send_message failed: 6"
+    document = told(f"{QUIET}Mar 14 06:02:11 alpha {error}\n")
+    assert document.unexplained[0].says.partition(".")[0] in document.summary.headline
+    assert "unrecognized" not in document.summary.headline
+
+
+@pytest.mark.parametrize(("later", "is_calm"), [("sdq: device added", True), ("sdr: device added", False)])
+def test_a_mild_error_is_dropped_if_the_same_object_succeeds_next(told, later, is_calm):
+    head = "Mar 14 06:02:11 alpha frobd[77]:"
+    document = told(f"{QUIET}{head} sdq: label not found\n{head} {later}\n")
+    assert (not document.unexplained) is is_calm
+
+
+def test_the_output_of_a_successful_task_raises_no_alarm(tmp_path):
+    (tmp_path / "task.log").write_text(
+        "2026-03-14 10:15:01 starting migration of VM 100 to node 'beta' (192.0.2.12)\n"
+        "2026-03-14 10:15:03 could not frob the cache\n"
+        "2026-03-14 10:15:15 migration finished successfully (duration 00:00:14)\n"
+        "TASK OK\n"
+    )
+    assert not analyze([str(tmp_path)], PACK, Options(year=2026)).unexplained
+
+
+def test_votes_that_were_joined_into_one_line_are_read(tmp_path):
+    (tmp_path / "votes.txt").write_text(
+        "root@alpha:~# pvecm status | xargs\nQuorate: No Expected votes: 3 Total votes: 1\n"
+    )
+    document = make_document(analyze([str(tmp_path)], PACK, Options(year=2026)))
+    assert "1 of 3" in markdown_summary(document)

@@ -23,10 +23,12 @@ from pveforensics.sources.documents.dumps import (
     processes,
     quorum_status,
     replication_status,
+    shell_commands,
     storage_usage,
     task_files,
     timedatectl,
     unit_status,
+    upgrade_check,
     zfs_list,
     zpool_status,
 )
@@ -61,6 +63,8 @@ READERS = tuple(
         processes,
         kernel_gauges,
         link_settings,
+        upgrade_check,
+        shell_commands,
         other_outputs,
     )
     for reader in module.READERS
@@ -70,6 +74,13 @@ DATED = frozenset({packages.DPKG})
 """Kinds of documents whose lines carry stamps and are no log all the same: they show nothing of what else went on."""
 
 QUOTING = frozenset(
-    {task_files.LOG, task_files.TYPED, arrays.LVM, collect_manifest.FAILED_COMMAND, collect_manifest.OTHER_COMMAND}
+    {
+        shell_commands.KIND,
+        task_files.LOG,
+        task_files.TYPED,
+        arrays.LVM,
+        collect_manifest.FAILED_COMMAND,
+        collect_manifest.OTHER_COMMAND,
+    }
 )
 """Kinds of documents in which daemons and tools speak without stamps: their lines are also searched for known messages."""

@@ -1,6 +1,7 @@
 """Reader of `pvecm status`, `pvecm nodes` and `corosync-quorumtool -s`, `-siH`, `-l`, `-p` (corosync:tools/corosync-quorumtool.c)."""
 
 import re
+from collections.abc import Iterator
 
 from msgspec import field
 from msgspec.structs import replace
@@ -35,6 +36,9 @@ _NAMES = {
     "total votes": "total",
 }
 _PAIR = re.compile(r"^\W{0,4}(?P<key>[A-Za-z][A-Za-z ]{2,24}?)\s*:(?:\s+(?P<value>.*)|\s*)$")
+_NEXT_PAIR = re.compile(
+    r"(?<=\w)[\s,;|]{1,40}(?=(?:Quorate|Expected votes|Highest expected|Total votes|Quorum|Flags):)"
+)
 _HEAD_ROW = re.compile(r"^\s*Nodeid\s+Votes\b(?P<rest>.*)$", re.IGNORECASE)
 _ROW = re.compile(r"^\s*(?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})\s+(?P<votes>\d{1,6})\s+(?P<rest>\S.*)$")
 _DEVICE = re.compile(r"(?P<state>NR|N?A,N?V,N?MW)(?:\s+(?P<rest>.*)|$)")
@@ -56,7 +60,7 @@ def read(page: DocumentPage) -> DocumentReading:
     section = ""
     sure = True
     output = CommandOutput(page)
-    for text in output:
+    for text in _one_pair_a_line(output):
         begun = _QuorumDump(output.number, text, output.node)
         if output.command is not None:
             section = ""
@@ -90,6 +94,13 @@ def read(page: DocumentPage) -> DocumentReading:
         if at is not None and one.local
     )
     return DocumentReading(snapshots=found, hints=hints)
+
+
+def _one_pair_a_line(output: CommandOutput) -> Iterator[str]:
+    """Yield the lines of the output, and separately each pair of a line into which several were joined."""
+    for text in output:
+        is_pair = output.command is None and _PAIR.match(text)
+        yield from _NEXT_PAIR.split(text) if is_pair else (text,)
 
 
 def _read_pair(text: str) -> tuple[str, str]:

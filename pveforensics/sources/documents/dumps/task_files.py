@@ -254,6 +254,11 @@ def read_typed(page: DocumentPage) -> DocumentReading:
     return DocumentReading(snapshots=tuple(failures.values()))
 
 
+def is_guest_command(line: str) -> bool:
+    """Return whether a line is a typed command whose failure is read as that of a task."""
+    return _TYPED.match(line) is not None
+
+
 def _task_type(tool: str, verb: str) -> str:
     """The type that the task of such a command has: `qm start` is qmstart."""
     if verb == "migrate":

@@ -1,0 +1,13 @@
+"""Planned stops of corosync, which every member logs with the ID of the node that stops."""
+
+from pveforensics.history.corosync_runs import ANNOUNCED
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `node:<n>` stop_announced for each such line."""
+    return tuple(
+        Interval(f"node:{view.resolve(event.fields['node'])}", "stop_announced", at, at, {}, event.evidence[:1])
+        for at, event in view.events_of_all(ANNOUNCED)
+    )

@@ -1,0 +1,75 @@
+"""Rows of status output that show a bad state. Rules report them where nothing else explains that state."""
+
+from collections.abc import Iterator, Mapping
+
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.boot_records import row_time
+from pveforensics.history.trackers.ha_dumps import DEAD, DEAD_AFTER_S
+from pveforensics.history.trackers.services import unit_of
+from pveforensics.model import Interval, Snapshot
+
+_BAD_DAEMON_STATES = (DEAD, "lost_agent_lock", "wait_for_agent_lock", "detected time drift", "unable to read")
+"""How the bad states of the master and the LRMs begin (pve-ha-manager:src/PVE/API2/HA/Status.pm)."""
+_BAD_GUEST_STATES = ("fence", "recovery", "freeze")
+_PLANNED_MODES = ("restart mode", "shutdown mode")
+_ALWAYS_RUNNING = frozenset({"pve-cluster", "pvedaemon", "pveproxy", "pvescheduler", "pvestatd"})
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `flagged` states of HA daemons (`ha:<n>`), HA guests (`guest:<sid>@<n>`) and units (`service:<unit>@<n>`)."""
+    # Of repeated runs on one node the last counts. Without quorum, the output is a frozen copy.
+    newest = {dump.node: dump for dump in view.dumps("ha_status")}
+    dumps = [dump for dump in newest.values() if dump.fields.get("quorate") != "no"]
+    return (
+        *(state for dump in dumps for state in _ha_daemons(view, dump)),
+        *(state for dump in dumps for state in _ha_guests(view, dump)),
+        *(state for node in view.nodes for state in _units(view, node)),
+    )
+
+
+def _ha_daemons(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
+    has_quorum_row = "quorate" in dump.fields
+    if has_quorum_row and not any(row["type"] == "service" for row in dump.rows):
+        return  # HA is not in use.
+    for row in dump.rows:
+        state = next(filter(row["status"].startswith, _BAD_DAEMON_STATES), "")
+        if not state or row["type"] not in ("master", "lrm") or (state == DEAD and _is_recent(view, dump, row)):
+            continue
+        node = view.resolve(row["name"])
+        since = row_time(view, node, row.get("at", "")) if state == DEAD else None
+        fields = {"role": row["type"], "status": row["status"], "quorate": "yes" if has_quorum_row else ""}
+        yield Interval(f"ha:{node}", "flagged", since, None, fields, lines_of_rows(dump, row))
+
+
+def _is_recent(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> bool:
+    """Return whether a row is about as new as those of the working daemons, so that only a clock differs."""
+    written = row_time(view, dump.node, row.get("at", ""))
+    others = (row_time(view, dump.node, each.get("at", "")) for each in dump.rows if DEAD not in each["status"])
+    now = max(filter(None, others), default=None)
+    return now is not None and written is not None and now.seconds_since(written) <= DEAD_AFTER_S
+
+
+def _ha_guests(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
+    restarting = {row["name"] for row in dump.rows if row["type"] == "lrm" and row["status"] in _PLANNED_MODES}
+    for row in dump.rows:
+        is_planned = row["status"] == "freeze" and row.get("node") in restarting
+        if row["type"] == "service" and row["status"] in _BAD_GUEST_STATES and not is_planned:
+            subject = f"guest:{row['name']}@{view.resolve(row.get('node', ''))}"
+            fields = {"guest": row["name"], "status": row["status"]}
+            yield Interval(subject, "flagged", None, None, fields, lines_of_rows(dump, row))
+
+
+def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield stopped core daemons, and failed units other than those that have a `down` state.
+
+    Many healthy nodes have some failed unit, so such a unit counts only if somebody picked that output.
+    """
+    dumps = view.snapshots_of(node, "unit_status")
+    newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
+    for name, (dump, row) in newest.items():
+        is_stopped = row["active"] == "inactive" and unit_of(name) in _ALWAYS_RUNNING
+        is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"
+        if is_stopped or (is_other_failure and not view.whole_coverage(node)):
+            fields = {"unit": name, "status": row["active"]}
+            yield Interval(f"service:{name}@{node}", "flagged", None, None, fields, lines_of_rows(dump, row))

@@ -1,0 +1,87 @@
+"""Reader of administrative commands that failed in a terminal session. It shows no exit status, so the output must say so."""
+
+import itertools
+import re
+from collections.abc import Iterator, Sequence
+
+from pveforensics.sources.documents.dumps.command_output import prompt_command
+from pveforensics.sources.documents.dumps.task_files import is_guest_command
+from pveforensics.sources.documents.dumps.task_text import read_task_text
+from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
+
+KIND = "shell_failure"
+
+_COMMAND = re.compile(
+    r"(?:sudo )?(?:/\S*/)?(?P<tool>pve(?:cm|sm|sr|sh|um|am|node|ceph|proxy|daemon|statd|-firewall)|qm|pct|vzdump|ha-manager"
+    r"|proxmox-[a-z-]+|zpool|zfs|[lpv][vg](?:create|remove|extend|resize|change|convert|reduce|rename)|u?mount|systemctl"
+    r"|ceph|ceph-volume|rbd|ifreload|ifup|iscsiadm|qemu-img|update-grub|update-initramfs)(?P<words>(?: [a-z][a-z-]*(?!\S)){0,2})(?!\S)"
+)
+"""A tool with its subcommands. Other arguments are not reported, because they may hold a password."""
+_QUERY = re.compile(
+    r"\s(?:status|list\S*|ls|show\S*|config|get|cat|log|health|-s|-w|events|history|is-\w+|--failed|help|--help|nodes"
+    r"|crash|tree|df|info|dump|enter|exec|monitor|guest|terminal)(?!\S)|[|;&]"
+)
+"""Errors in the output of a query are its data, and in a pipeline they may be those of another program."""
+_VERDICT = re.compile(
+    r"\bcommand '.*' failed: |^Job for \S+ failed|^(?:4\d\d|5\d\d) [A-Za-z]+ [a-z]|^TASK ERROR: |^Failed to \w+ \S+\.service"
+    r"|^detected the following error|^mount(?:\.\w+)?: (?!\(hint\)).*(?:wrong fs|denied|failed|not exist)"
+)
+"""These lines mean that the command failed, whatever follows them."""
+_ERROR = re.compile(
+    r"(?i)\b(?:failed|error|cannot|can't|could not|unable to|not found|no such|does not exist|already (?:exists|defined)"
+    r"|denied|refused|timed out|got timeout|no quorum|not online|is busy|insufficient|invalid|aborting)\b"
+)
+_NO_ERROR = re.compile(
+    r"(?i)^\W*(?:warn|info|note|hint)|\b(?:no|0) (?:known data )?errors?\b|Could not kill node|ignor"
+)
+_SUCCESS = re.compile(r"(?i)^TASK OK|^done\b|(?<!un)successfully")
+_MOST_LINES = 5_000
+
+
+def _commands(page: DocumentPage) -> Iterator[tuple[str, str, list[tuple[int, str]]]]:
+    """Yield the node and the command of each prompt, with the numbered lines of its output."""
+    lines = page.lines[:_MOST_LINES]
+    prompts = [(index, typed) for index, line in enumerate(lines) if "#" in line and (typed := prompt_command(line))]
+    ends = [*(index for index, _ in prompts[1:]), len(lines)]
+    for (index, (node, command)), end in zip(prompts, ends, strict=False):
+        # The banners of `collect` and pvereport are no prompts, and a guest command is read as a task.
+        if node and not lines[index].lstrip().startswith("#") and not is_guest_command(lines[index]):
+            below = enumerate(lines[index + 1 : end], index + 2)
+            output = itertools.takewhile(lambda each: not LOG_LINE.match(each[1]), below)
+            yield node, command, [(number, text.strip()) for number, text in output if text.strip()]
+
+
+def _line_of_failure(output: Sequence[tuple[int, str]]) -> tuple[int, str] | None:
+    """Return the line that shows the failure: a verdict, or an error as the last line."""
+    if not output or _SUCCESS.search(output[-1][1]):
+        return None
+    if verdicts := [each for each in output if _VERDICT.search(each[1])]:
+        return verdicts[-1]
+    last = output[-1][1]
+    return output[-1] if _ERROR.search(last) and not _NO_ERROR.search(last) else None
+
+
+def read(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot with `command` and `reason` for each failure. Of several tries, the last one counts."""
+    failures: dict[tuple[str, str], UndatedSnapshot] = {}
+    for node, typed, output in _commands(page):
+        command = _COMMAND.match(typed)
+        if command is None or _QUERY.search(typed):
+            continue
+        name = command["tool"] + command["words"]
+        failures.pop((node, name), None)
+        if failure := _line_of_failure(output):
+            number, line = failure
+            reason = read_task_text([text for _, text in output], "", line).reason
+            fields = {"command": name, "reason": reason}
+            failures[node, name] = UndatedSnapshot(KIND, number, line[:300], node=node, fields=fields)
+    return DocumentReading(snapshots=tuple(failures.values()))
+
+
+def score(page: DocumentPage) -> float:
+    """Return a score just above that of an unknown command, so that every specific reader goes first."""
+    return 0.52 if read(page).snapshots else 0.0
+
+
+READERS = (DocumentReader(KIND, score, read, beside_logs=True, pasted=True),)

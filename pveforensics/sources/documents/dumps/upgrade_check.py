@@ -1,0 +1,47 @@
+"""Reader of the checklist that is run before an upgrade: `pve8to9` and its predecessors (pve-manager:PVE/CLI)."""
+
+import re
+
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading
+from pveforensics.wording import count_words
+
+KIND = "upgrade_check"
+
+_TOOL = re.compile(r"\bpve\dto\d{1,2}\b")
+_HEADING = re.compile(r"^\s*= (?:CHECKING [A-Z /-]+|MISCELLANEOUS CHECKS|SUMMARY) =$")
+_PASSED = re.compile(r"^\s*(?:PASS|SKIP): \S")
+_FAILED = re.compile(r"^\s*FAIL: (?P<text>\S.*)")
+_TOTAL = re.compile(r"^\s*FAILURES: +(?P<count>\d{1,4})$")
+
+
+def score(page: DocumentPage) -> float:
+    """Recognize the output by two of its parts. The name of the file counts as one."""
+    least = 1 if _TOOL.search(page.name) else 2
+    return score_by_lines(_TOOL, _HEADING, _PASSED, _FAILED, _TOTAL, least=least, sure=0.7)(page)
+
+
+def read(page: DocumentPage) -> DocumentReading:
+    """Return the last run with a row for each failed check, their `count`, and the text of the `first`."""
+    output = CommandOutput(page)
+    named = _TOOL.search(page.name)
+    output.begin(tool=named[0] if named else "", count="0", first="")
+    for text in output:
+        fields = output.dumps[-1].fields
+        if typed := _TOOL.match(output.command or ""):
+            output.dumps.clear()
+            output.begin(tool=typed[0], count="0", first="")
+        elif failed := _FAILED.match(text):
+            output.add({"result": "fail"})
+            fields.update(count=str(len(output.rows)), first=fields["first"] or failed["text"][:300])
+        elif total := _TOTAL.match(text):
+            fields["count"] = str(max(int(total["count"]), len(output.rows)))
+            if fields["count"] != "0" and not output.rows:
+                output.add({"result": "fail"})
+    fields = output.dumps[-1].fields
+    fields["failed"] = count_words(int(fields["count"]), "failed check")
+    return output.reading(KIND)
+
+
+READERS = (DocumentReader(KIND, score, read, pasted=True),)

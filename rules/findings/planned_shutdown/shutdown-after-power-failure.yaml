@@ -1,0 +1,52 @@
+id: shutdown-after-power-failure
+class: planned_shutdown
+title: "{node} began to shut down after a power failure was reported"
+summary: "A power problem was logged on {node}[[ at {battery.start}]]: “{battery.quote}”. A shutdown of the node was under way[[ at {asked.start}]]."
+headline:
+  says: "began to shut down"
+  consequence: "A power failure or UPS battery operation had been reported before."
+  reason: "the node[[ {elsewhere}]] was shut down"
+course: event
+criticality: low
+severity_reason: "a shutdown stops every guest on the node"
+confidence: 0.85
+per: node
+find:
+  - {as: asked, state: node.stopping, where: {by: {not: [reboot, kexec]}}, on: same}
+  - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 1h, asked.start]}
+  - as: unexplained
+    absence:
+      any:
+        - {state: node.ended, where: {trigger: ups}, on: same, between: [asked.start, asked.start + 1h]}
+        - {event: ups_shutdown_started, on: same, between: [asked.start - 5m, asked.start + 5m]}
+    coverage: best_effort
+proof: [battery, asked]
+look:
+  - text: "Check the event log of the UPS and the power supply of {node}"
+hold: []
+press: []
+why: |
+  A UPS monitor shuts a node down before the battery is empty.
+not_to_confuse:
+  - "A planned shutdown that happened to follow a self-test of the UPS."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
+examples:
+  - name: a site script watches the UPS
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha ups-watch[980]: switched to battery
+        Mar 14 02:20:03 alpha systemd-logind[880]: System is powering down.
+        Mar 14 02:20:49 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+    expect: {fires: {nodes: [alpha]}}
+  - name: no power problem
+    lines:
+      alpha: |
+        Mar 14 02:20:03 alpha systemd-logind[880]: System is powering down.
+        Mar 14 02:20:49 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+    expect: {fires: false}
+  - name: only one unrelated line
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}

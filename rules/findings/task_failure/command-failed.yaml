@@ -1,0 +1,59 @@
+id: command-failed
+class: task_failure
+title: "The command `{run.fields.command}` failed[[ on {node}]]"
+summary: "The command `{run.fields.command}` failed[[ on {node}]][[: “{run.fields.reason}”]]."
+headline:
+  subject: "The command `{run.fields.command}`"
+  says: "failed[[ on {node}]]"
+  detail: "[[{run.fields.reason}]]"
+course: event
+criticality: low
+severity_reason: "a failed command normally leaves the node and its guests running"
+confidence: 0.85
+per: node
+find:
+  - {as: run, snapshot: shell_failure, on: same}
+look:
+  - text: "Check which steps of the command were completed before it failed"
+hold: []
+press:
+  - text: "Fix the error that the command printed, then run it again"
+why: |
+  A command that fails may have been carried out only in part.
+not_to_confuse:
+  - "A command that succeeded on a later attempt that is not in the saved session."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
+examples:
+  - name: a pool cannot be imported
+    files:
+      alpha/session.txt: |
+        root@alpha:~# zpool import tank
+        cannot import 'tank': no such pool available
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a hint follows the error
+    files:
+      alpha/session.txt: |
+        root@alpha:~# systemctl restart pveproxy
+        Job for pveproxy.service failed because the control process exited with error code.
+        See "systemctl status pveproxy.service" for details.
+    expect: {fires: {count: 1}}
+  - name: the second try succeeds on another node only
+    files:
+      alpha/session.txt: |
+        root@beta:~# zpool import tank
+        cannot import 'tank': no such pool available
+        root@alpha:~# zpool import tank
+    expect: {fires: {nodes: [beta], count: 1}}
+  - name: the second try succeeds
+    files:
+      alpha/session.txt: |
+        root@alpha:~# zpool import tank
+        cannot import 'tank': pool was previously in use from another system.
+        root@alpha:~# zpool import -f tank
+    expect: {could_not_check: true}
+  - name: a log without a session
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
