@@ -115,8 +115,8 @@ def _recognized_error(
     if error.at is not None:
         begin += times.at("at" if error.count == 1 else "starting at", error.at)
     meaning = Phrase(f" {error.fields['says'].partition('. ')[0].removesuffix('.')}.")
-    room = MOST_WORDS - count_headline_words((*begin, meaning))
-    quote = f": {quote_within(error.fields['text'], room)}" if room >= _SHORTEST_QUOTE else ""
+    spare_words = MOST_WORDS - count_headline_words((*begin, meaning))
+    quote = f": {quote_within(error.fields['text'], spare_words)}" if spare_words >= _SHORTEST_QUOTE else ""
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
     row = StoryRow(error.at, "", "", f"{subject} logged an error.", nodes, evidence=lines[:1])
     return Opening((*begin, Phrase(f"{quote}."), meaning), Status.UNKNOWN, story=(row,) if lines else ())

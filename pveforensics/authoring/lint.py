@@ -302,15 +302,23 @@ def _unused_signatures(pack: LintedPack) -> Iterator[LintProblem]:
     parts = [part for entry in (*pack.beside, *pack.entries) for part in all_clauses(entry)]
     used = kinds_read().union(*(part.kinds for part in parts if isinstance(part, clauses.EventClause)))
     for each in pack.own_signatures:
-        if each.kind not in used and each.is_alarming:
-            message = f"the error event '{each.kind}' is unused. Add a finding that reports it or a benign message that explains it"
-        elif each.kind not in used and not each.timeline:
-            message = f"the event '{each.kind}' is unused. Set `timeline: true` if it is only meant for the timeline"
-        elif each.timeline and each.is_alarming:
-            message = "large logs are not searched for this error. Remove `timeline: true`"
-        else:
-            continue
-        yield LintProblem(each.path, each.line, f"{each.id}: {message}", advice=each.is_alarming)
+        if message := _problem_of_use(each, is_used=each.kind in used):
+            yield LintProblem(each.path, each.line, f"{each.id}: {message}", advice=each.is_alarming or each.timeline)
+
+
+def _problem_of_use(signature: Signature, *, is_used: bool) -> str:
+    """Return what is wrong with the way that a signature is used, or an empty string."""
+    kind = signature.kind
+    if is_used:
+        is_hidden_error = signature.timeline and signature.is_alarming
+        return "large logs are not searched for this error. Remove `timeline: true`" if is_hidden_error else ""
+    if signature.is_alarming:
+        return f"the error event '{kind}' is unused. Add a finding that reports it or a benign message that explains it"
+    if not signature.timeline:
+        return f"the event '{kind}' is unused. Set `timeline: true` if it is only meant for the timeline"
+    if signature.severity == "warning" and not signature.unused_because:
+        return f"the warning '{kind}' is unused. Add a rule, or state the reason under `unused_because`"
+    return ""
 
 
 def _unclear_signatures(pack: LintedPack) -> Iterator[LintProblem]:

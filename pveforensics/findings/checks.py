@@ -25,6 +25,7 @@ _GENERAL_COMPONENTS = ("", "cluster")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
 _ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
 _ONLY_COMMAND_OUTPUT = "Only command output was checked, which shows the state at the time of collection"
+_ONLY_A_FALLBACK = "This rule only reports what it finds, and its silence proves nothing"
 _COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
 
@@ -137,6 +138,8 @@ def qualify_checks(
         if rule.component and rule.component not in components:
             reason = f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
             row = Check(rule.id, Outcome.NOT_APPLICABLE, reason)
+        elif rule.id in _TABLES["fallbacks"] and check.outcome is not Outcome.FOUND:
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
         elif check.outcome is Outcome.CLEAR and (opposite := _find_opposite(rule, ranked, by_id)):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {opposite.title}")
         elif check.outcome is Outcome.COULD_NOT_CHECK and (answer := _find_answer(rule, check.node, ranked, by_id)):

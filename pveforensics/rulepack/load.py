@@ -105,6 +105,7 @@ _SIGNATURE: Table = {
     "pid": fields.parse_scalar,
     "severity": fields.parse_text,
     "everyday": _everyday,
+    "unused_because": fields.parse_text,
     **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged"), fields.parse_flag),
     **dict.fromkeys(("since", "until", "versions"), fields.parse_scalar),
 }

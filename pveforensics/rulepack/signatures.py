@@ -56,6 +56,7 @@ class Signature(Struct, frozen=True):
     anchors: tuple[str, ...] = ()
     path: str = ""
     line: int = 0
+    unused_because: str = ""
 
     @property
     def pattern(self) -> re.Pattern[str]:

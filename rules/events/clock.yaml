@@ -16,6 +16,7 @@
 - id: chrony.wrong
   kind: clock_wrong
   timeline: true
+  unused_because: The step of the clock that follows is what rules use.
   says: The chrony service detected a large offset between the system clock and its time source.
   program: [chronyd]
   match: 'System clock wrong by (?P<seconds>-?[\d.]+) seconds(?P<adj>, adjustment started)?'
@@ -119,6 +120,7 @@
 - id: rsyslog-drop
   kind: logloss.rate_limited
   timeline: true
+  unused_because: It affects only the completeness of one program's log.
   says: The rsyslog service dropped messages because a process exceeded the rate limit.
   program: [rsyslogd]
   match: '(?:begin to drop messages due to rate-limiting|(?P<count>\d+) messages lost due to rate-limiting)'

@@ -168,6 +168,7 @@
 - id: totem.discard_join
   kind: totem_flush_discard
   timeline: true
+  unused_because: It accompanies a fault that other messages show, and proves none by itself.
   says: Corosync discarded a join or leave message while it was flushing its receive queue.
   program: [corosync]
   match: '\[TOTEM *\] Discarding (?P<kind>JOIN|LEAVE) message during flush, nodeid=(?P<nodeid>\d+)'
@@ -200,6 +201,7 @@
 - id: totem.bad_message
   kind: totem_message_malformed
   timeline: true
+  unused_because: Unrelated traffic also causes it, and a wrong key has messages of its own.
   says: Corosync dropped a malformed packet. Possible causes are incompatible versions, a wrong authentication key or unrelated traffic on its port.
   program: [corosync]
   match: '\[TOTEM *\] Received (?P<kind>orf_token|mcast|memb_merge_detect|memb_join|memb_commit_token|token_hold_cancel) message (?:is too (?P<what>short|long)|rtr_entries is corrupted|list_entries exceeds the maximum allowed value)\.\.\.  ?ignoring\.'
@@ -523,6 +525,7 @@
 - id: knet.rejected
   kind: knet_packet_rejected
   timeline: true
+  unused_because: A port scan or a removed node also causes it.
   says: Corosync rejected a packet from an address that is not in its node list.
   program: [corosync]
   match: '\[KNET *\] rx: Packet rejected from (?P<ip>\S+?):(?P<port>\d+)'
@@ -1002,6 +1005,7 @@
 - id: main.mlock_rr
   kind: corosync_realtime_unavailable
   timeline: true
+  unused_because: It is logged at the start and shows no failure.
   says: Corosync is running without real-time priority or locked memory, which makes it more sensitive to high load.
   program: [corosync]
   match: '\[MAIN *\] Could not (?:set SCHED_RR at priority -?\d+|set priority -?\d+|lock memory of service to avoid page faults|increase RLIMIT_MEMLOCK)'
@@ -1104,6 +1108,7 @@
 - id: cpg.downlist
   kind: corosync_cpg_downlist
   timeline: true
+  unused_because: Every membership change logs it.
   says: Corosync exchanged the lists of departed nodes during a membership change.
   program: [corosync]
   match: '\[CPG *\] downlist left_list: (?P<n>\d+) received(?: in state (?P<state>\d+))?'

@@ -243,6 +243,7 @@
 - id: bond-active
   kind: net.bond_failover
   timeline: true
+  unused_because: The loss of the link is what rules use.
   says: A bond switched to a different active interface.
   program: [kernel]
   match: '(?P<bond>\S+): (?:\(slave (?P<iface>[^)]+)\): making interface the new active one|making interface (?P<iface2>\S+) the new active one|(?:first )?active interface up!)'
@@ -291,6 +292,7 @@
 - id: bridge-topology
   kind: net.stp_change
   timeline: true
+  unused_because: Any port that comes up or goes down can cause it.
   says: A bridge detected a change in the spanning tree (STP) topology.
   program: [kernel]
   match: '(?P<bridge>\S+): (?:topology change detected, (?P<what>propagating|sending tcn bpdu)|port \d+\((?P<iface>[^)]+)\) (?:neighbor \S+ lost|received tcn bpdu))'

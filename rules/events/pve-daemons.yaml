@@ -505,6 +505,7 @@
 - id: ev-error
   kind: service.ev_error
   timeline: true
+  unused_because: It affects a single request.
   says: The web interface encountered an internal error and continued to run.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'EV: error in callback \(ignoring\): (?P<error>.+)'
@@ -521,6 +522,7 @@
 - id: firewall-without-pmxcfs
   kind: service.firewall_status
   timeline: true
+  unused_because: The failure of pmxcfs is what rules report.
   guard: true
   says: A firewall update failed because pmxcfs (/etc/pve) was unavailable.
   program: [pve-firewall]
@@ -551,6 +553,7 @@
 - id: firewall-update
   kind: service.firewall_status
   timeline: true
+  unused_because: It accompanies a fault that other messages show, and proves none by itself.
   says: A firewall update took unusually long.
   program: [pve-firewall]
   match: 'firewall update time \((?P<seconds>[\d.]+) seconds\)'
@@ -610,6 +613,7 @@
 - id: cert-tls-error
   kind: cert.tls_error
   timeline: true
+  unused_because: It affects a single request.
   says: An API request to another node or server failed with a connection or TLS error.
   program: [pveproxy, pvedaemon, pvestatd]
   match: '\b(?P<code>59[56]) (?P<reason>Connection (?:refused|timed out)|No route to host|Errors during connection establishment|Broken pipe|tls_process_server_certificate: certificate verify failed|ssl3_get_server_certificate: certificate verify failed)'
@@ -646,6 +650,7 @@
 - id: access-peer-unreachable
   kind: web.peer_unreachable
   timeline: true
+  unused_because: It affects a single request.
   says: An API request failed because the target node or server could not be reached.
   program: [pveproxy]
   match: '\] "(?P<method>[A-Z]+) /api2/\w+/nodes/(?P<target>[\w.-]+)/\S* HTTP/[\d.]+" (?P<code>59[56]) '
@@ -706,6 +711,7 @@
   kind: replication.scheduler_error
   general: true
   timeline: true
+  unused_because: The scheduler tries again a minute later, and failed jobs are reported.
   says: The scheduler could not run its replication or backup jobs.
   program: [pvescheduler]
   match: '\b(?P<jobtype>replication|jobs): (?P<error>(?:cfs-lock|error |can''t|unable|ipcc_send_rec|command|got ).+)'

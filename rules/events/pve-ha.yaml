@@ -506,6 +506,7 @@
 - id: lrm.retry
   kind: ha_service_restart_retry
   timeline: true
+  unused_because: The failed start before it is what rules use.
   says: HA is trying again to start a guest.
   program: [pve-ha-lrm]
   match: 'restart policy: retry number (?P<n>\d+) for service ''(?P<sid>[^'']+)'''
@@ -781,6 +782,7 @@
 - id: crm.leftover_lock
   kind: ha_leftover_lock_removed
   timeline: true
+  unused_because: It is a normal step of a recovery.
   says: HA removed a leftover lock from a recovered guest. The lock belonged to an operation that was running when the node went down.
   program: [pve-ha-crm]
   match: 'removed leftover lock ''(?P<lock>[^'']+)'' from recovered service ''(?P<sid>[^'']+)'' to allow its start\.'
@@ -922,6 +924,7 @@
 - id: crm.disarm_deferred
   kind: ha_disarm_deferred
   timeline: true
+  unused_because: It is a normal step of disarming HA.
   says: Disarming of the HA stack is deferred until a guest leaves its current state.
   program: [pve-ha-crm]
   match: 'deferring disarm - service ''(?P<sid>[^'']+)'' is in ''(?P<state>\w+)'' state'
@@ -977,6 +980,7 @@
 - id: crm.maint_ignored
   kind: crm_command_ignored
   timeline: true
+  unused_because: It is the expected response while HA is disarmed.
   says: A maintenance command was ignored because HA is disarmed.
   program: [pve-ha-crm]
   match: 'ignoring maintenance command for node (?P<node>\S+) - HA stack is disarmed'

@@ -30,6 +30,7 @@
 - id: repl-delete-stale-error
   kind: replication.snapshot_cleanup_failed
   timeline: true
+  unused_because: The replication run continues.
   says: A stale replication snapshot could not be deleted. The deletion will be retried later.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): )?delete stale replication snapshot error: (?P<error>.+)'
@@ -122,6 +123,7 @@
 - id: repl-prepare-noresult
   kind: replication.remote_failed
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: The target node returned no result when the replication job tried to prepare it.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?prepare remote node failed - no result'
@@ -243,6 +245,7 @@
 - id: repl-migrate-refused
   kind: replication.migration_refused
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A live migration was refused because the target node is not a replication target for the VM.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'Cannot live-migrate replicated VM to node ''(?P<node>[^'']+)'' - not a replication target'

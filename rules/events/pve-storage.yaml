@@ -180,6 +180,7 @@
 - id: st-deactivate
   kind: storage.deactivate_failed
   timeline: true
+  unused_because: A task can succeed despite it, and a failed task is reported.
   says: A volume could not be deactivated, usually because it is still in use.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: 'volume deactivation failed: (?P<volids>.+)'

@@ -110,6 +110,7 @@
 - id: task-log-interrupted
   kind: task.interrupted
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A task was interrupted or ended without a result.
   program: [pvedaemon]
   match: '^(?P<what>unexpected status|interrupted by signal|received interrupt)\b'
@@ -303,6 +304,7 @@
 - id: migration-net-ip
   kind: migration.network_missing
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: The IP address of a node in the migration network could not be determined.
   program: [pvescheduler]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?failed to get ip for node ''(?P<node>[^'']+)'' in network ''(?P<network>[^'']+)'''
@@ -396,6 +398,7 @@
 - id: migrate-local-devices
   kind: migration.local_resource
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A migration was refused because the VM uses local devices.
   program: [pve-ha-lrm]
   match: 'can''t migrate VM which uses local devices: (?P<devices>.+)'
@@ -411,6 +414,7 @@
 - id: migrate-missing-mapped
   kind: migration.local_resource
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A migration was refused because mapped devices are missing on the target node.
   program: [pve-ha-lrm]
   match: 'can''t migrate to ''(?P<node>[^'']+)'': missing mapped devices (?P<devices>.+)'
@@ -427,6 +431,7 @@
 - id: migrate-local-mp
   kind: migration.local_resource
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A migration was refused because the container has a local mount point.
   program: [pve-ha-lrm]
   match: 'cannot migrate local (?P<kind>bind|device|\w+) mount point ''(?P<mp>[^'']+)'''
@@ -716,6 +721,7 @@
 - id: ha-rule-dropped
   kind: ha.rule_dropped
   timeline: true
+  unused_because: Conflicts are judged from the HA rules themselves.
   says: An HA rule is not applied because it is inconsistent or conflicts with the cluster configuration.
   program: [pve-ha-crm]
   match: 'Drop rule ''(?P<rule>[^'']+)'', because (?P<reason>.+)\.'
@@ -911,6 +917,7 @@
 - id: repl-rollback-removed
   kind: replication.base_removed_by_rollback
   timeline: true
+  unused_because: The replication run that fails because of it is reported.
   says: A rollback removed a snapshot that replication requires as its base.
   match: 'removing replication snapshot ''(?P<volid>[^''@]+)@(?P<snap>[^'']+)'''
   versions: PVE 7-9
@@ -993,6 +1000,7 @@
 - id: zfs-destroy-busy
   kind: storage.dataset_busy
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A ZFS dataset or snapshot could not be destroyed because it is in use, has a hold or has dependent datasets.
   match: 'cannot destroy (?:snapshot )?''?(?P<dataset>[^\s'':]+)''?: (?P<reason>dataset is busy|it''s being held|snapshot has dependent clones|filesystem has children|volume has children)'
   versions: all
@@ -1108,6 +1116,7 @@
 - id: lock-remove-mismatch
   kind: lock.unlock_mismatch
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: The lock on a guest was removed or replaced while the task that set it was still running.
   match: '(?:no lock found trying to remove (?P<wanted>''[a-z-]+''|any)\s+lock|found lock ''(?P<found>[a-z-]+)'' trying to remove ''(?P<wanted2>[a-z-]+)'' lock)'
   versions: all
@@ -1122,6 +1131,7 @@
 - id: lock-snapshot-mismatch
   kind: lock.unlock_mismatch
   timeline: true
+  unused_because: It is reported through the failed task or job that it belongs to.
   says: A snapshot operation did not find the lock that it expected. The snapshot section of the guest configuration may be incomplete.
   match: '(?:encountered invalid lock, expected ''(?P<expected>[a-z-]+)''|missing snapshot lock|got wrong lock)'
   versions: all

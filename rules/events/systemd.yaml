@@ -486,6 +486,7 @@
 - id: sd-restart-scheduled
   kind: service.restarted
   timeline: true
+  unused_because: The failure of the unit before it is what rules use.
   says: An automatic restart of a service was scheduled.
   program: [systemd]
   pid: '1'
@@ -748,6 +749,7 @@
 - id: sd-time-changed
   kind: time.changed
   timeline: true
+  unused_because: It does not state the size of the change.
   says: The system time was changed.
   program: [systemd]
   pid: '1'

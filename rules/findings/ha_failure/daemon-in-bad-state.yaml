@@ -11,6 +11,7 @@ phrases:
   row.fields.role: {lrm: "The HA agent (LRM)", master: "The HA manager (CRM)"}
   row.fields.quorate: {"yes": "The output shows quorum.", "": "The output lacks its quorum line, and a node without quorum shows outdated entries."}
 component: ha
+check: "States of the HA services in status output"
 course: fault
 criticality: medium
 severity_reason: "HA may be unable to manage guests while this state lasts"
@@ -23,6 +24,7 @@ find:
       - {state: ha.flagged, where: {role: lrm}, on: same}
       - {state: ha.flagged, where: {role: master, status: {contains: "time drift"}}, on: same}
   - {as: unexplained, absence: {state: [ha.dead, ha.lost_agent_lock, node.unreachable, node.inquorate, node.stopping, node.fence_claimed], on: same}, coverage: best_effort}
+  - {as: clocks, absence: {state: clock.off, on: any}, coverage: best_effort}
 look:
   - text: "Check the quorum, the clock and the journal of the HA services"
     on: "{node}"

@@ -10,6 +10,7 @@ headline:
   now: "is in the HA state {row.fields.status}"
   now_many: "are in the HA state {row.fields.status}"
 component: ha
+check: "States of HA guests in status output"
 course: fault
 impact: {effect: unknown, text: "Waiting in HA"}
 criticality: medium
@@ -22,7 +23,7 @@ find:
   - as: unexplained
     absence:
       any:
-        - {state: [guest.stuck, ha.dead, node.unreachable, node.stopping, node.fence_claimed], on: same}
+        - {state: [guest.stuck, ha.dead, node.missed, node.unreachable, node.stopping, node.fence_claimed], on: same}
         - {event: [ha_service_recovery_failed, ha_disarmed], on: any}
     coverage: best_effort
 guests: "{row.fields.guest}"

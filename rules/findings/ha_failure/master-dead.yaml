@@ -12,6 +12,7 @@ headline:
 phrases:
   row.fields.quorate: {"yes": "The output shows quorum.", "": "The output lacks its quorum line, and a node without quorum shows outdated entries."}
 component: ha
+check: "Outdated status of the HA manager"
 course: fault
 criticality: high
 severity_reason: "without a master, HA does not start, migrate or recover guests"

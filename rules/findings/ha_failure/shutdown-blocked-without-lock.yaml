@@ -9,6 +9,7 @@ headline:
   consequence: "The watchdog normally resets a node in this state."
   reason: "the shutdown[[ of {elsewhere}]] was blocked"
 component: ha
+check: "Shutdown blocked by a lost HA lock"
 course: event
 criticality: high
 severity_reason: "a watchdog reset stops the remaining guests without a shutdown"

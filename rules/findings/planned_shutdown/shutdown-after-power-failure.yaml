@@ -6,6 +6,7 @@ headline:
   says: "began to shut down"
   consequence: "A power failure or UPS battery operation had been reported before."
   reason: "the node[[ {elsewhere}]] was shut down"
+check: "Shutdown after a power failure"
 course: event
 criticality: low
 severity_reason: "a shutdown stops every guest on the node"

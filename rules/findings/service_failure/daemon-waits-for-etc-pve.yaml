@@ -7,6 +7,7 @@ headline:
   says: "was reported as hung"
   consequence: "It was likely waiting for pmxcfs (/etc/pve)."
   reason: "a process[[ on {elsewhere}]] hung on a FUSE file system"
+check: "Processes that hang on /etc/pve"
 course: event
 criticality: medium
 severity_reason: "a process that is blocked in the kernel makes no progress and usually cannot be killed"
@@ -22,7 +23,7 @@ proof: [stuck, trace, send]
 look:
   - text: "Check the cluster membership and the messages of pmxcfs and corosync"
     on: "{node}"
-    command: "corosync-quorumtool -s; journalctl -u pve-cluster -u corosync --until {stuck.start} -n 100 --no-pager"
+    command: "pvecm status; journalctl -u pve-cluster -u corosync --until {stuck.start} -n 100 --no-pager"
 hold:
   - text: "Do not restart pve-cluster or corosync while HA is active on the node, because its watchdog may reset it"
 press: []

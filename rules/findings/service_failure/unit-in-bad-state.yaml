@@ -7,6 +7,7 @@ headline:
   says: "was listed as {row.fields.status}"
   since: "has been listed as {row.fields.status}"
   now: "is listed as {row.fields.status}"
+check: "Failed or stopped units in status output"
 course: fault
 criticality: low
 severity_reason: "the output shows only the state of the unit, not its effect"

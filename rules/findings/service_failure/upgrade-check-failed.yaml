@@ -8,13 +8,14 @@ headline:
   detail: "[[{run.fields.first}]]"
 phrases:
   run.fields.tool: {"": "A checklist script"}
+check: "Faults in the upgrade checklist"
 course: event
 criticality: medium
-severity_reason: "a failed check can break the upgrade or the node after it"
+severity_reason: "the checklist found a fault of the running node"
 confidence: 0.95
 per: node
 find:
-  - {as: run, snapshot: upgrade_check, rows: {result: fail}, on: same}
+  - {as: run, snapshot: upgrade_check, where: {broken: "yes"}, rows: {result: fail}, on: same}
 look:
   - text: "Review each FAIL and WARN line in the output of the checklist"
 hold:
@@ -33,7 +34,7 @@ examples:
       alpha/check.txt: |
         root@alpha:~# pve7to8
         PASS: no problems found.
-        FAIL: 1 custom role(s) will clash with 'PVE' namespace for built-in roles
+        FAIL: systemd unit 'pveproxy.service' is in state 'inactive'
     expect: {fires: {nodes: [alpha]}}
   - name: the second run passes
     files:

@@ -6,6 +6,8 @@ headline:
   subject: "The command `{run.fields.command}`"
   says: "failed[[ on {node}]]"
   detail: "[[{run.fields.reason}]]"
+error: {text: "{run.fields.reason}"}
+check: "Failed commands in a terminal session"
 course: event
 criticality: low
 severity_reason: "a failed command normally leaves the node and its guests running"
@@ -18,6 +20,7 @@ look:
 hold: []
 press:
   - text: "Fix the error that the command printed, then run it again"
+    explained: false
 why: |
   A command that fails may have been carried out only in part.
 not_to_confuse:

@@ -6,6 +6,7 @@ headline:
   says: "booted after a forced reset"
   detail: "{reason.fields.reason}"
   reason: "the node[[ {elsewhere}]] was reset"
+check: "Reset reason that the CPU reports"
 course: event
 criticality: high
 severity_reason: "a reset stops every running guest without a shutdown"
@@ -24,6 +25,7 @@ find:
       - {event: previous_reset_reason, where: {reason: {contains: "failed boot timer"}}, on: same}
       - {event: previous_reset_reason, where: {reason: {contains: "remote ASF"}}, on: same}
   - {as: unexplained, absence: {state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [reason.start - 5m, reason.start]}, coverage: best_effort}
+  - {as: no_record, absence: {event: [hardware_error, hardware.machine_check], on: same, between: [reason.start - 1m, reason.start + 5m]}, coverage: best_effort}
 look:
   - text: "Review the end of the previous boot"
     on: "{node}"

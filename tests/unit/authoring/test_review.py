@@ -62,3 +62,10 @@ def test_what_nobody_tells_and_what_nothing_can_meet_is_named(tmp_path):
         "snapshot: unknown snapshot kind 'zpool_staus'",
         "window-open: the event 'window_open' is unused. Set `timeline: true` if it is only meant for the timeline",
     ]
+
+
+def test_an_unused_warning_needs_a_reason(tmp_path):
+    (tmp_path / "events").mkdir()
+    explained = message("lid", "warning", shown=True) + "  unused_because: The door is what rules use.\n"
+    (tmp_path / "events" / "doorman.yaml").write_text(message("flap", "warning", shown=True) + explained)
+    assert [problem.message.partition(":")[0] for problem in lint_pack([str(tmp_path)])] == ["flap-open"]

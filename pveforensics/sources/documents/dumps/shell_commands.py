@@ -4,9 +4,9 @@ import itertools
 import re
 from collections.abc import Iterator, Sequence
 
+from pveforensics.reasons import find_reason
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.task_files import is_guest_command
-from pveforensics.sources.documents.dumps.task_text import read_task_text
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
@@ -62,6 +62,14 @@ def _line_of_failure(output: Sequence[tuple[int, str]]) -> tuple[int, str] | Non
     return output[-1] if _ERROR.search(last) and not _NO_ERROR.search(last) else None
 
 
+def _reason(output: Sequence[tuple[int, str]], number: int, line: str) -> str:
+    """Return the most specific error. A verdict that only introduces a list is explained by the line below it."""
+    below = [text for at, text in output if at > number]
+    if below and line.endswith((":", "verification failed.")):
+        line = below[0].removeprefix("* ")
+    return find_reason([text for _, text in output if "Could not kill node" not in text], line).text
+
+
 def read(page: DocumentPage) -> DocumentReading:
     """Return a snapshot with `command` and `reason` for each failure. Of several tries, the last one counts."""
     failures: dict[tuple[str, str], UndatedSnapshot] = {}
@@ -73,7 +81,7 @@ def read(page: DocumentPage) -> DocumentReading:
         failures.pop((node, name), None)
         if failure := _line_of_failure(output):
             number, line = failure
-            reason = read_task_text([text for _, text in output], "", line).reason
+            reason = _reason(output, number, line)
             fields = {"command": name, "reason": reason}
             failures[node, name] = UndatedSnapshot(KIND, number, line[:300], node=node, fields=fields)
     return DocumentReading(snapshots=tuple(failures.values()))

@@ -13,6 +13,10 @@ _TOOL = re.compile(r"\bpve\dto\d{1,2}\b")
 _HEADING = re.compile(r"^\s*= (?:CHECKING [A-Z /-]+|MISCELLANEOUS CHECKS|SUMMARY) =$")
 _PASSED = re.compile(r"^\s*(?:PASS|SKIP): \S")
 _FAILED = re.compile(r"^\s*FAIL: (?P<text>\S.*)")
+_BROKEN = re.compile(
+    r"(?i)is in state|not (?:configured or )?active|quor|offline|unhealthy|health|unable to|cannot|failed to"
+)
+"""These failures describe a fault of the running node. The others only prevent the upgrade."""
 _TOTAL = re.compile(r"^\s*FAILURES: +(?P<count>\d{1,4})$")
 
 
@@ -23,7 +27,7 @@ def score(page: DocumentPage) -> float:
 
 
 def read(page: DocumentPage) -> DocumentReading:
-    """Return the last run with a row for each failed check, their `count`, and the text of the `first`."""
+    """Return the last run with a row for each failed check, their `count`, the `first`, and `broken`."""
     output = CommandOutput(page)
     named = _TOOL.search(page.name)
     output.begin(tool=named[0] if named else "", count="0", first="")
@@ -40,6 +44,7 @@ def read(page: DocumentPage) -> DocumentReading:
             if fields["count"] != "0" and not output.rows:
                 output.add({"result": "fail"})
     fields = output.dumps[-1].fields
+    fields["broken"] = "yes" if any(_BROKEN.search(row["text"]) for row in output.rows) else "no"
     fields["failed"] = count_words(int(fields["count"]), "failed check")
     return output.reading(KIND)
 
