@@ -138,7 +138,7 @@ def qualify_checks(
         if rule.component and rule.component not in components:
             reason = f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
             row = Check(rule.id, Outcome.NOT_APPLICABLE, reason)
-        elif rule.id in _TABLES["fallbacks"] and check.outcome is not Outcome.FOUND:
+        elif _is_fallback(rule) and check.outcome is not Outcome.FOUND:
             row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
         elif check.outcome is Outcome.CLEAR and (opposite := _find_opposite(rule, ranked, by_id)):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {opposite.title}")
@@ -169,6 +169,10 @@ def _missing_second_input(rule: Rule, index: FactIndex) -> str:
         return ""
     nodes = index.snapshots.by_node(needed["kind"]).keys() | index.configured(needed["kind"])
     return "" if len(nodes) >= needed.get("nodes", 1) else str(needed["name"])
+
+
+def _is_fallback(rule: Rule) -> bool:
+    return _is_qualified(rule) and rule.id in _TABLES["fallbacks"]
 
 
 def _is_qualified(rule: Rule) -> bool:

@@ -72,18 +72,20 @@ def _reason(output: Sequence[tuple[int, str]], number: int, line: str) -> str:
 
 def read(page: DocumentPage) -> DocumentReading:
     """Return a snapshot with `command` and `reason` for each failure. Of several tries, the last one counts."""
-    failures: dict[tuple[str, str], UndatedSnapshot] = {}
+    failures: dict[tuple[str, ...], UndatedSnapshot] = {}
     for node, typed, output in _commands(page):
         command = _COMMAND.match(typed)
         if command is None or _QUERY.search(typed):
             continue
         name = command["tool"] + command["words"]
-        failures.pop((node, name), None)
+        # Another try may add options, but it has the same tool, subcommand and object.
+        attempt = (node, *[word for word in typed.split() if not word.startswith("-")][:3])
+        failures.pop(attempt, None)
         if failure := _line_of_failure(output):
             number, line = failure
             reason = _reason(output, number, line)
             fields = {"command": name, "reason": reason}
-            failures[node, name] = UndatedSnapshot(KIND, number, line[:300], node=node, fields=fields)
+            failures[attempt] = UndatedSnapshot(KIND, number, line[:300], node=node, fields=fields)
     return DocumentReading(snapshots=tuple(failures.values()))
 
 
