@@ -33,6 +33,9 @@ harmless:
     match: '^(?:Starting|Started|Finished|Stopping|Stopped|Listening on|Reached target|Mounting|Mounted|Created slice|Condition check resulted in) .*|skipped because .*|was skipped .*'
 # These routine messages resemble errors. A line that matches one of them is not reported.
 everyday:
+  - because: a user without the required permissions tried to read a file
+    program: [cat, less, more, head, tail, grep]
+    match: ': permission denied$'
   - because: cron logs its commands verbatim
     program: [cron, crond, anacron]
     match: '(?i)cmd|job|mail'

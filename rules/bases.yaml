@@ -50,6 +50,8 @@
 - name: ha-guest-on-zfs
   base: guest-on-zfs
   files:
+    alpha/etc/pve/replication.cfg: |
+      # no jobs
     alpha/etc/pve/ha/resources.cfg: |
       vm: 100
         state started

@@ -76,6 +76,24 @@
   because: a driver resets the link of a NIC that hangs
 
 - causes: network_failure
+  effects: network_failure
+  cause_rules: bond-switched
+  effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, token-late]
+  shared: same
+  within: 20s
+  only_related: true
+  because: a bond can lose packets for several seconds after it changes its active interface
+
+- causes: ha_replication_mismatch
+  effects: [ha_failure, task_failure]
+  cause_rules: ha-start-without
+  effect_rules: [service-in-error, start-fails, guest-start, container-start]
+  shared: guest
+  within: 15m
+  undated: true
+  because: a guest cannot start without its disk, and HA sets the error state after repeated failures
+
+- causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
   cause_rules: bond-without
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi]

@@ -145,6 +145,7 @@ states:
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node, seen_by: any}
+    unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:

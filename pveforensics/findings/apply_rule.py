@@ -145,6 +145,9 @@ def _confidence(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleConte
         answer = run.answer_question(clause.question, primary)
         confidence = sum(each.confidence for each in answer if each.hypothesis.name in clause.names)
     remarks = []
+    if isinstance(clause, ThresholdClause) and clause.in_excerpt and primary.count < clause.count:
+        confidence -= 0.2
+        remarks.append("Lowers confidence: the excerpt is too short to show whether the error persisted.")
     for each in rule.confidence_when:
         if isinstance(evaluate(each.clause, context), Holds):
             confidence += each.weight

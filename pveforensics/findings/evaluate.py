@@ -247,12 +247,30 @@ def _evaluate_absence(clause: clauses.AbsenceClause, _: TimeWindow, context: Rul
 def _evaluate_threshold(clause: clauses.ThresholdClause, window: TimeWindow, context: RuleContext) -> Result:
     by_node: dict[str, list[FactMatch]] = defaultdict(list)
     for match in _find_events(clause.inner, window, context):
-        if match.start is not None:
-            by_node[match.node].append(match)
-    runs = [FactMatch.of_run(tuple(run)) for matches in by_node.values() for run in _crowded_runs(matches, clause)]
+        by_node[match.node].append(match)
+    runs = [run for matches in by_node.values() for run in _find_runs(matches, clause, context.facts)]
     if runs:
         return Holds(tuple(sorted(runs, key=start_us)))
     return missing_coverage(clause.inner.on, window, context) or CLEAR
+
+
+def _find_runs(matches: Sequence[FactMatch], clause: clauses.ThresholdClause, index: FactIndex) -> list[FactMatch]:
+    """Return the series in the matches of one node. If there is none, an excerpt may show a shorter one."""
+    dated = [match for match in matches if match.start is not None]
+    runs = list(_crowded_runs(dated, clause))
+    if not runs and clause.in_excerpt:
+        partial = [match for match in dated if not _is_surrounded_by_log(match, clause.within_s, index)]
+        runs = list(_crowded_runs(partial, replace(clause, count=clause.in_excerpt)))
+        if not dated and sum(match.count for match in matches) >= clause.in_excerpt:
+            runs = [matches]
+    return [FactMatch.of_run(tuple(run)) for run in runs]
+
+
+def _is_surrounded_by_log(match: FactMatch, within_s: float, index: FactIndex) -> bool:
+    """Return whether a complete log shows enough time on one side of a line to reveal its repetitions."""
+    at, reach = start_us(match), within_s * SECOND / 2
+    first, last = index.extent.get(match.node, (at, at))
+    return first <= at <= last and max(at - first, last - at) >= reach
 
 
 def _crowded_runs(matches: Sequence[FactMatch], clause: clauses.ThresholdClause) -> Iterator[Sequence[FactMatch]]:

@@ -48,7 +48,8 @@ class CopiesOfEtcPve:
         databases = [dump for dump in dumps if dump.kind == "config_db" and dump.evidence]
         versions = {dump.evidence[0].path: whole_number(dump.fields.get("version")) for dump in databases}
         # some copy holds all files there were: one that is missing in it does not exist
-        self.is_whole = any(dump.fields.get("whole") == "yes" for dump in databases) or any(
+        self.has_whole_database = any(dump.fields.get("whole") == "yes" for dump in databases)
+        self.is_whole = self.has_whole_database or any(
             root.endswith("etc/pve") and present >= _TELLING for root, present in kinds.items()
         )
         self._dumps = sorted(dumps, key=lambda dump: (-files[copy := copy_of_file(dump)], -versions.get(copy, 0), copy))

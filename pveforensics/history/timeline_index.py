@@ -50,9 +50,12 @@ _LOSSES = (
 """Who calls a node lost by its name, how soon after corosync, and in which fields: the HA manager looks every ten seconds."""
 
 
+_FENCED_NODE_FIELDS = {"node_fence_acknowledged": "node", "ha_service_recovered": "from"}
+
+
 def find_node_ids(logs: Mapping[str, NodeEvents], known: Mapping[int, str]) -> dict[int, str]:
     """Ids of nodes with a log: each is in every member list that its node writes, at no end of its own links, and nothing contradicts it."""
-    stated = _ids_beside_names(logs)
+    stated = _add_fenced_id(_ids_beside_names(logs), logs, known)
     named = {number: name for number, name in {**stated, **known}.items() if name != f"node{number}"}
     nameless = [node for node in logs if node not in named.values() and not re.fullmatch(r"node\d+", node)]
     claims = group_by_key((_own_id(logs[node]), node) for node in nameless)
@@ -109,6 +112,29 @@ def _id_lost_with_name(log: NodeEvents, kind: str, soon_us: int, lost: Mapping[s
                 names.add(word.fields.get("node", "").partition(".")[0])
         if len(names) == 1:
             yield departed, names.pop()
+
+
+def _add_fenced_id(stated: dict[int, str], logs: Mapping[str, NodeEvents], known: Mapping[int, str]) -> dict[int, str]:
+    """Return the stated IDs with that of the fenced node, unless stronger evidence gives that node an ID."""
+    taken = {*stated.values(), *known.values(), *(node for node, log in logs.items() if _own_id(log))}
+    return {number: name for number, name in _find_fenced_ids(logs).items() if name not in taken} | stated
+
+
+def _find_fences(logs: Mapping[str, NodeEvents]) -> list[tuple[Instant | None, str]]:
+    events = (event for log in logs.values() for event in log.of_kinds(_FENCED_NODE_FIELDS))
+    return [(event.at, name) for event in events if (name := event.fields.get(_FENCED_NODE_FIELDS[event.kind]))]
+
+
+def _find_fenced_ids(logs: Mapping[str, NodeEvents]) -> dict[int, str]:
+    """Return the ID and name of the fenced node, if only one node left and HA fenced only one at a matching time."""
+    changes = [event for log in logs.values() for event in log.of_kinds((_MEMBERSHIP,)) if event.fields.get("left")]
+    departed = {word for event in changes for word in event.fields["left"].split()}
+    fences = _find_fences(logs)
+    if len(departed) != 1 or len({name for _, name in fences}) != 1:
+        return {}
+    fenced_at, name = fences[0]
+    delays = (fenced_at.seconds_since(event.at) for event in changes if event.at is not None and fenced_at is not None)
+    return {whole_number(departed.pop()): name} if any(50 <= delay <= 200 for delay in delays) else {}
 
 
 def _own_id(log: NodeEvents) -> int:

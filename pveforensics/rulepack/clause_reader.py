@@ -138,7 +138,9 @@ def _absence(values: dict[str, Any], origin: YamlPlace) -> clauses.AbsenceClause
 def _threshold(values: dict[str, Any], origin: YamlPlace) -> clauses.ThresholdClause:
     if not isinstance(values["threshold"], clauses.EventClause):
         raise origin.error("threshold: expected an event clause")
-    return clauses.ThresholdClause(values["threshold"], values["count"], values["within"], values.get("distinct", ""))
+    return clauses.ThresholdClause(
+        values["threshold"], values["count"], values["within"], values.get("distinct", ""), values.get("in_excerpt", 0)
+    )
 
 
 def _setting(values: dict[str, Any], origin: YamlPlace) -> clauses.SettingClause:
@@ -214,6 +216,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "count": Required(fields.parse_count),
             "within": Required(fields.parse_duration),
             "distinct": fields.parse_text,
+            "in_excerpt": fields.parse_count,
         },
         _threshold,
     ),

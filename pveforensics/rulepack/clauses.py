@@ -125,6 +125,8 @@ class ThresholdClause(Struct, frozen=True, tag=True):
     count: int
     within_s: float
     distinct: str = ""
+    in_excerpt: int = 0
+    """The lower count that is enough if the node has only an excerpt of its log."""
 
 
 class VerdictClause(Struct, frozen=True, tag=True):

@@ -6,6 +6,7 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
+from pveforensics.errors import RulePackError
 from pveforensics.model import Course, Criticality, GuestEffect, Headline
 from pveforensics.rulepack import fields, yamlfile
 from pveforensics.rulepack.clause_reader import (
@@ -36,6 +37,7 @@ from pveforensics.rulepack.clauses import (
 )
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
+from pveforensics.rulepack.short_forms import find_short_forms
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature
 from pveforensics.rulepack.vocabulary import COMPONENTS, HASTES, vocabulary
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
@@ -66,6 +68,7 @@ def _parse_signature(data: Any, origin: YamlPlace) -> Signature:
         raise replace(origin, line=data.lines["match"], key="match").error(str(error)) from error
     programs = values.pop("program", ())
     values["programs"] = () if "*" in programs else tuple(name.lower() for name in programs)
+    values["short_forms"] = find_short_forms(values["match"])
     return Signature(not_samples=values.pop("not", ()), anchors=anchors, path=origin.path, line=origin.line, **values)
 
 
@@ -124,7 +127,7 @@ def file_entries(path: Path) -> list[tuple[Any, YamlPlace]]:
     """The mappings in one file: one, or a list of them. Raises RulePackError."""
     data = yamlfile.load_yaml(path)
     if data is None:
-        return []
+        raise RulePackError(f"{path}:1: the file is empty or contains only comments; add a rule or remove the file")
     if isinstance(data, YamlList):
         return [(item, YamlPlace(str(path), line)) for item, line in zip(data, data.lines, strict=True)]
     return [(data, YamlPlace(str(path), data.line if isinstance(data, YamlMapping) else 1))]

@@ -27,6 +27,14 @@ class SampleLine(NamedTuple):
     fields: Mapping[str, str]
 
 
+class ShortForm(NamedTuple):
+    """An expression for a message that lacks its tag or its end. If `tagged`, the line must name its program."""
+
+    match: str
+    anchors: tuple[str, ...]
+    tagged: bool
+
+
 class Signature(Struct, frozen=True):
     """One message of one program: `match` is searched in the text behind `program[pid]: `; named groups are the fields.
 
@@ -57,6 +65,9 @@ class Signature(Struct, frozen=True):
     path: str = ""
     line: int = 0
     unused_because: str = ""
+    short_forms: tuple[ShortForm, ...] = ()
+    is_shortened: bool = False
+    """True for the copy of a signature that matches one of its short forms."""
 
     @property
     def pattern(self) -> re.Pattern[str]:
@@ -113,8 +124,15 @@ class SignatureIndex:
         for number in numbers:
             signature = self.signatures[number]
             if signature.may_be_tried(program, pid) and (match := signature.search(message)):
-                return signature, match
+                is_ambiguous = signature.is_shortened and self._count_short_kinds(numbers, program, pid, message) > 1
+                if not is_ambiguous:
+                    return signature, match
         return None
+
+    def _count_short_kinds(self, numbers: Sequence[int], program: str, pid: str, message: str) -> int:
+        """Return the number of event kinds of which the message could be a short form."""
+        shortened = (self.signatures[number] for number in numbers if self.signatures[number].is_shortened)
+        return len({each.kind for each in shortened if each.may_be_tried(program, pid) and each.search(message)})
 
 
 def match_line(index: SignatureIndex, program: str, pid: str, message: str) -> tuple[Signature, re.Match[str]] | None:

@@ -67,7 +67,8 @@ def parse_yaml(text: str | bytes, name: str = "<text>") -> Any:
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 1
-        raise RulePackError(f"{name}:{line}: {error.problem or error.context or 'invalid YAML'}") from error
+        line, problem = _find_pasting_mistake(text, line) or (line, error.problem or error.context or "invalid YAML")
+        raise RulePackError(f"{name}:{line}: {problem}") from error
     except (yaml.YAMLError, UnicodeError, RecursionError) as error:
         raise RulePackError(
             f"{name}:1: invalid YAML: {' '.join(str(error).split()) or type(error).__name__}"
@@ -77,6 +78,19 @@ def parse_yaml(text: str | bytes, name: str = "<text>") -> Any:
     except (RecursionError, ValueError) as error:
         raise RulePackError(f"{name}:1: the data is nested too deeply, or a value does not match its tag") from error
 
+
+def _find_pasting_mistake(text: str | bytes, failed_line: int) -> tuple[int, str] | None:
+    """Return the line and description of a code fence or tab that explains a syntax error."""
+    lines = (text.decode("utf-8", "replace") if isinstance(text, bytes) else text).removeprefix("\ufeff").split("\n")
+    for number, line in enumerate(lines[:failed_line], 1):
+        if _FENCE.match(line if number < failed_line else line.lstrip()):
+            return number, "this line is a code fence, which is not YAML; remove the fences around the rule"
+    if any(re.match(r"[ -]*\t", line) for line in lines[failed_line - 1 : failed_line]):
+        return failed_line, "this line is indented with a tab; YAML allows only spaces"
+    return None
+
+
+_FENCE = re.compile(r"```|~~~|\[/?code\b", re.IGNORECASE)
 
 _SCALARS: dict[str, Callable[[str], Any]] = {
     "str": str,

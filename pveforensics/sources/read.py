@@ -17,6 +17,7 @@ from pveforensics.bundle.stream import SizeAndHash
 from pveforensics.bundle.unpack import read_deferred_file
 from pveforensics.errors import InputError, UsageError
 from pveforensics.model import REMARK, BundleInfo, NotRead
+from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.documents import read_document, score_document
 from pveforensics.sources.documents.containers import (
@@ -305,7 +306,8 @@ class _MemberReader:
     def _search(self, *, long: bool) -> tuple[SignatureIndex, Matcher]:
         """All signatures for a short file; for a long one those alone that something is concluded from, as ordinary traffic is most of it."""
         if long not in self._searches:
-            index = SignatureIndex([each for each in self._signatures if not long or each.guard or not each.timeline])
+            needed = [each for each in self._signatures if each.guard or not each.timeline]
+            index = SignatureIndex(needed if long else add_short_forms(self._signatures))
             self._searches[long] = (
                 index,
                 make_matcher(index, alarm_words=self._alarm_words, sample=self.sample if long else b""),

@@ -292,7 +292,11 @@
     - name: a line of it
       lines:
         alpha: |
+          Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+          Mar 14 02:00:01 alpha systemd[1]: Started x.service.
+          Mar 14 02:00:02 alpha kernel: vmbr0: port 2(tap100i0) entered forwarding state
           Mar 14 02:13:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-310.conf' - got timeout
+          Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
       expect: {fires: true}
     - name: nothing of it
       lines:

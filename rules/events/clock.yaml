@@ -15,8 +15,6 @@
     - 'Mar 14 01:21:40 alpha chronyd[1102]: System clock wrong by 3601.482913 seconds'
 - id: chrony.wrong
   kind: clock_wrong
-  timeline: true
-  unused_because: The step of the clock that follows is what rules use.
   says: The chrony service detected a large offset between the system clock and its time source.
   program: [chronyd]
   match: 'System clock wrong by (?P<seconds>-?[\d.]+) seconds(?P<adj>, adjustment started)?'

@@ -242,8 +242,6 @@
     - 'Mar  4 02:14:31 alpha kernel: e1000e 0000:00:1f.6 eno1: Reset adapter unexpectedly'
 - id: bond-active
   kind: net.bond_failover
-  timeline: true
-  unused_because: The loss of the link is what rules use.
   says: A bond switched to a different active interface.
   program: [kernel]
   match: '(?P<bond>\S+): (?:\(slave (?P<iface>[^)]+)\): making interface the new active one|making interface (?P<iface2>\S+) the new active one|(?:first )?active interface up!)'

@@ -99,7 +99,7 @@
   kind: etc_pve_read_only
   general: true
   says: A write to /etc/pve was denied. For root, this usually means that the node has no quorum.
-  match: '(?:unable to (?:open|create|write|delete) file ''|close \(rename\) atomic file ''|can''t open ''?|unlink ''?)?(?P<path>/etc/pve/\S*?)''? (?:failed: |- |failed - )?Permission denied'
+  match: '(?:(?P<reader>cat|less|more|head|tail|grep): |unable to (?:open|create|write|delete) file ''|close \(rename\) atomic file ''|can''t open ''?|unlink ''?)?(?P<path>/etc/pve/\S*?)''? (?:failed: |- |failed - )?Permission denied'
   storm: true
   versions: PVE 4-9
   source: 'proxmox/pve-common:src/PVE/Tools.pm (file_set_contents); proxmox/pve-cluster:src/pmxcfs/cfs-plug-memdb.c (mode 0444/0555 when not quorate)'

@@ -781,8 +781,6 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recover service ''vm:100'' from fenced node ''alpha'' to node ''beta'''
 - id: crm.leftover_lock
   kind: ha_leftover_lock_removed
-  timeline: true
-  unused_because: It is a normal step of a recovery.
   says: HA removed a leftover lock from a recovered guest. The lock belonged to an operation that was running when the node went down.
   program: [pve-ha-crm]
   match: 'removed leftover lock ''(?P<lock>[^'']+)'' from recovered service ''(?P<sid>[^'']+)'' to allow its start\.'

@@ -202,9 +202,7 @@ def _jobs(copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[Replication
         rows = ({"_id": row["job"], "disable": "1" if row["enabled"] == "no" else "0", **row} for row in listed.rows)
         lines = [(row, evidence_of_row(listed, row)) for row in rows]
     if lines is None:
-        # `pvesr status` lists only configured jobs, so a row in it shows that the file exists.
-        has_jobs = any(dump.rows for dump in copies.all("pvesr_status"))
-        return () if copies.is_whole and not has_jobs else None
+        return () if _has_no_replication_file(copies) else None
     jobs = []
     for row, line in lines:
         vmid, target, source = row["_id"].partition("-")[0], row.get("target", ""), row.get("source", "")
@@ -213,6 +211,15 @@ def _jobs(copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[Replication
         schedule, removing = row.get("schedule", "*/15"), "remove_job" in row
         jobs.append(ReplicationJob(row["_id"], vmid, target, source, schedule, is_set(row, "disable"), removing, line))
     return tuple(jobs)
+
+
+def _has_no_replication_file(copies: CopiesOfEtcPve) -> bool:
+    """Return whether replication.cfg does not exist. A directory that was copied by hand may lack any file."""
+    statuses = copies.all("pvesr_status")
+    if any(dump.rows for dump in statuses):
+        return False  # `pvesr status` lists only configured jobs, so a row shows that the file exists.
+    is_confirmed = bool(statuses or copies.all("collect_manifest"))
+    return copies.has_whole_database or (copies.is_whole and is_confirmed)
 
 
 def _rows_of_nodes(copies: CopiesOfEtcPve, kind: str) -> Iterable[tuple[str, list[Row]]]:

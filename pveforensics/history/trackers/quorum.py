@@ -38,6 +38,7 @@ _STARTS = (
 )
 _LAG_US = 2 * SECOND
 _STOP_US = 10 * SECOND
+_HA_ROUNDS_US = 20 * SECOND
 _LAST = 1 << 62
 _DOUBT_S = 5.0
 _SILENT_US = 60 * SECOND
@@ -198,13 +199,7 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
         view, node, SortedTimes.build(run.end for run in runs if run.ended == "clean" and run.end is not None)
     )
     if not runs and not any({"pmxcfs", "corosync"} & log.programs for log in view.coverage_of(node)):
-        # a slave waits if it sees no quorum, or has no HA service left (CRM.pm `work`)
-        for at, event in view.dated_events(node, "crm_status_changed"):
-            before, after = event.fields.get("from"), event.fields.get("to")
-            if (before, after) == ("slave", "wait_for_quorum"):
-                yield _QuorumChange(at, "crm_waits", event.evidence, seq=event.seq)
-            elif before == "wait_for_quorum" and after in ("slave", "master"):
-                yield _QuorumChange(at, "crm_goes_on", event.evidence, seq=event.seq)
+        yield from _from_ha_manager(view, node)
     for ring in ring_memberships(view, node):
         if ring.by_corosync:
             yield _QuorumChange(
@@ -214,6 +209,33 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
                 ring.members,
                 _LAST,
             )
+
+
+def _from_ha_manager(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
+    """Yield what the states of the CRM show about quorum (CRM.pm `work`)."""
+    for at, event in view.dated_events(node, "crm_status_changed"):
+        before, after = event.fields.get("from"), event.fields.get("to")
+        if (before, after) == ("slave", "wait_for_quorum"):
+            # A standby CRM waits if it sees no quorum or has no HA service left.
+            yield _QuorumChange(at, "crm_waits", event.evidence, seq=event.seq)
+        elif (before, after) == ("lost_manager_lock", "wait_for_quorum") and _keeps_waiting(view, node, at):
+            losses = view.dated_events(node, "ha_lock_lost")
+            recent = ((lost_at, lost) for lost_at, lost in losses if 0 <= at.us - lost_at.us <= _HA_ROUNDS_US)
+            since, first = next(recent, (at, event))
+            yield _QuorumChange(since, "crm_waits", first_lines((first, event), 2), seq=first.seq)
+        elif before == "wait_for_quorum" and after in ("slave", "master"):
+            yield _QuorumChange(at, "crm_goes_on", event.evidence, seq=event.seq)
+
+
+def _keeps_waiting(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a former master stayed in `wait_for_quorum`. With quorum, it leaves that state in its next round."""
+    until_us = at.us + _HA_ROUNDS_US
+    changes = view.dated_events(node, "crm_status_changed")
+    if any(at.us <= then.us <= until_us and event.fields.get("from") == "wait_for_quorum" for then, event in changes):
+        return False
+    is_read_only = view.times_of(node, "etc_pve_read_only").any_between(at.us - _HA_ROUNDS_US, until_us)
+    last = view.last_sign(node)
+    return is_read_only or (last is not None and last.us > until_us)
 
 
 def _earlier_failures(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:

@@ -13,6 +13,7 @@ from pveforensics.sources.saved_text import (
     damaged_json,
     drawn_tables,
     frames,
+    inline_markup,
     joined_lines,
     journal_entries,
     json_exports,
@@ -49,6 +50,9 @@ _LINE_ENDS = ("\u2028", "\u0085", "\v", "\r", "%0A", r"\n")
 AROUND_TEXT: tuple[FindChange, ...] = (
     office_files.find_change,
     typography.find_change,
+    inline_markup.find_escapes,
+    inline_markup.find_forum_tags,
+    inline_markup.find_emphasis,
     markings.find_change,
     office_files.find_change,
     side_by_side.find_change,

@@ -35,6 +35,8 @@ examples:
   - name: no job keeps the copy
     base: guest-on-zfs
     files:
+      alpha/etc/pve/replication.cfg: |
+        # no jobs
       alpha/etc/pve/ha/resources.cfg: |
         ct: 7
           state ignored

@@ -19,7 +19,7 @@ merge: 1h
 find:
   - as: refused
     any:
-      - {event: [etc_pve_read_only, cluster_not_ready_error, quorum_wait_at_boot, guests_waiting_for_quorum], on: same}
+      - {event: [etc_pve_read_only, cluster_not_ready_error, quorum_wait_at_boot, guests_waiting_for_quorum], where: {reader: ""}, on: same}
       - {event: cfs_lock_error, where: {reason: {contains: [quorum, permission denied, read-only]}}, on: same}  # other reasons are those of what was done under the lock
   - as: known
     absence: {any: [{state: node.inquorate, on: same, between: [refused.start - 2m, refused.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [refused.start - 1m, refused.end + 2m]}, {event: [boot_started, corosync_started, pmxcfs_started], on: same, between: [refused.start - 5m, refused.end + 30s]}, {state: [service.down, service.blocked], where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [refused.start - 2m, refused.end + 2m]}]}

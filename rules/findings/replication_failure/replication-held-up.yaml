@@ -21,6 +21,7 @@ find:
   - as: block
     threshold: {event: replication.scheduler_blocked, on: same}
     count: 30
+    in_excerpt: 3
     within: 2h
 look:
   - text: "Check for a replication run that is stuck"

@@ -1,11 +1,11 @@
 id: lock-file-timeout
 class: stuck_lock
-title: "Actions[[ on {node}]] timed out waiting for a lock file"
-summary: "Several actions[[ on {node}]] timed out waiting for a lock file[[, including {lock.fields.file}]]."
+title: "A lock file[[ on {node}]] could not be acquired in time"
+summary: "At least one action[[ on {node}]] timed out because another process held a lock file[[ ({lock.fields.file})]]."
 course: event
 intermittent: true
 headline:
-  subject: "Several actions[[ on {node}]]"
+  subject: "At least one action[[ on {node}]]"
   says: "timed out waiting for a lock file"
   detail: "[[{lock.fields.file}]]"
 check: "Repeated lock file timeouts"
@@ -18,6 +18,7 @@ find:
   - as: lock
     threshold: {event: [lock.file_lock_timeout, lock.file_lock_open_error], where: {reason: "got timeout"}, on: same}
     count: 3
+    in_excerpt: 1
     within: 30m
   - {as: memory, absence: {state: memory.short, on: same, between: [lock.start - 10m, lock.end + 10m]}, coverage: best_effort}
 look:
@@ -46,10 +47,17 @@ examples:
         Mar 14 02:17:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: once in an excerpt
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout
+    expect: {fires: {nodes: [alpha]}}
   - name: once
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:00:01 alpha systemd[1]: Started x.service.
+        Mar 14 02:00:02 alpha kernel: vmbr0: port 2(tap100i0) entered forwarding state
         Mar 14 02:13:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}

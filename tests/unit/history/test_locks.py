@@ -211,7 +211,10 @@ def waits(line, times):
 def test_a_lock_file_is_held_for_long_only_if_several_actions_wait_in_vain(path):
     line = f"can't lock file '{path}' - got timeout"
     assert "lock-file-timeout" in fired(waits(line, 3))
-    assert "lock-file-timeout" not in fired(waits(line, 1))
+    excerpt = waits(line, 1)
+    assert "lock-file-timeout" in fired(excerpt)
+    quiet = "".join(f"Mar 14 01:30:00 alpha {program}: routine\n" for program in ("CRON[2]", "systemd[1]", "kernel"))
+    assert "lock-file-timeout" not in fired({path: text + quiet for path, text in excerpt.items()})
 
 
 def test_replication_that_waits_for_a_migration_is_no_failure():

@@ -118,6 +118,8 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     ending, node, rows = page.lines[number - 1].strip()[:300], upid.get("node", ""), tuple(finished_backups(page.lines))
     at = task_start_us(upid)
     fields |= _details_of_log(page.lines, fields, text.began)
+    if any(line.startswith("task started by HA resource agent") for line in page.lines[:5]):
+        fields["started_by"] = "ha"
     return DocumentReading(
         snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)
     )

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.command_output import score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -10,6 +12,8 @@ from pveforensics.sources.readings import DocumentReading, Setting, UndatedSnaps
 
 _HEAD = re.compile(r"^(?P<type>[a-z][\w-]*(?=:\s)|vm|ct):\s*(?P<id>\S+)\s*$")  # `ha-manager config` prints `vm:101`
 _INNER = re.compile(r"^\s+(?P<key>[A-Za-z][\w-]*)(?:\s+(?P<value>.*?))?\s*$")
+_UNINDENTED = re.compile(r"[a-z][\w-]*(?:\s|$)")
+_UNINDENTED_MAPPING = re.compile(r"[a-z][\w-]*\s+\S")
 _MAPPING_HEAD = re.compile(r"^(?P<id>[A-Za-z][\w.-]*)\s*$", re.ASCII)
 _MAP = re.compile(r"^\s+map\s.*\bnode=")
 _FLAT = re.compile(r"^(?P<key>[a-z][\w-]*):\s+(?P<value>\S.*?)\s*$")
@@ -32,8 +36,20 @@ def _kind_by_types(types: set[str]) -> str:
     return next((name for name, (_, known) in TYPES.items() if types and types.issubset(known.split())), "")
 
 
+def _restore_indentation(page: DocumentPage) -> DocumentPage:
+    """Return the page with its keys indented again, which copying from a web page undoes."""
+    first = next((line for line in page.lines if line.strip() and not line.startswith("#")), "")
+    head = _HEAD.match(first)
+    is_sections = head is not None and _kind_by_types({head["type"]})
+    if not is_sections and page.name not in MAPPINGS:
+        return page
+    key = _UNINDENTED if is_sections else _UNINDENTED_MAPPING
+    return replace(page, lines=tuple(f"\t{line}" if key.match(line) else line for line in page.lines))
+
+
 def score_sections(page: DocumentPage) -> float:
     """By section types and indented keys; the name decides where a type is too common a word."""
+    page = _restore_indentation(page)
     lines = [line for line in page.lines[:5000] if line.strip() and not line.startswith("#")]
     heads = [found["type"] for line in lines if (found := _HEAD.match(line))]
     inner = sum(1 for line in lines if _INNER.match(line))
@@ -49,6 +65,7 @@ def score_sections(page: DocumentPage) -> float:
 
 def read_sections(page: DocumentPage) -> DocumentReading:
     """Every key as `<file>.<type>:<id>.<key>`; a key without value is `1`. Unknown keys and types are kept."""
+    page = _restore_indentation(page)
     types = {found["type"] for line in page.lines if (found := _HEAD.match(line))}
     base = _kind_by_name(page) or _kind_by_types(types) or page.name.removesuffix(".cfg")
     settings: list[Setting] = []
@@ -70,11 +87,12 @@ def read_sections(page: DocumentPage) -> DocumentReading:
 
 def score_mappings(page: DocumentPage) -> float:
     """By its name and `map ...,node=...` lines below names."""
-    return score_by_lines(_MAPPING_HEAD, _MAP, sure=0.9 if page.name in MAPPINGS else 0.6)(page)
+    return score_by_lines(_MAPPING_HEAD, _MAP, sure=0.9 if page.name in MAPPINGS else 0.6)(_restore_indentation(page))
 
 
 def read_mappings(page: DocumentPage) -> DocumentReading:
     """Which device or folder each node has under a common name (PVE 8 and later): a row a `map` line with `_id`, `_line`, `_text`, `node` and its other properties; other keys give rows without node."""
+    page = _restore_indentation(page)
     rows, name = [], ""
     for number, line in page.filled():
         if found := _MAPPING_HEAD.match(line):

@@ -1,0 +1,82 @@
+"""HA guests that have neither shared storage nor a replica, judged from status output where /etc/pve is missing."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.history.estate import Estate, Storage
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Evidence, Interval, Snapshot
+
+_LOCAL_TYPES = frozenset({"zfspool", "lvmthin", "dir", "btrfs"})
+"""LVM is not among them, because it is commonly set up on a shared LUN."""
+
+_Storages = list[tuple[Storage, Evidence | None]]
+
+
+def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<node>` unreplicated for each started HA guest that the placement table cannot judge."""
+    statuses = sorted(view.dumps("ha_status"), key=lambda dump: dump.at.us if dump.at is not None else 0)
+    if not statuses:
+        return
+    status = statuses[-1]
+    agents = {row["name"] for row in status.rows if row["type"] == "lrm"}
+    for row in status.rows:
+        is_started = row["type"] == "service" and row["status"] == "started"
+        if not is_started or not agents - {row["node"]} or _is_fully_configured(estate, row["name"]):
+            continue
+        if interval := _judge_guest(view, estate, status, row):
+            yield interval
+
+
+def _is_fully_configured(estate: Estate, sid: str) -> bool:
+    return sid in estate.guests and None not in (estate.storages, estate.resources, estate.jobs)
+
+
+def _judge_guest(view: TimelineIndex, estate: Estate, status: Snapshot, row: Mapping[str, str]) -> Interval | None:
+    sid, home = row["name"], row["node"]
+    storages = _find_guest_storages(view, estate, sid)
+    if not storages or any(storage.shared or storage.type not in _LOCAL_TYPES for storage, _ in storages):
+        return None
+    can_replicate = any(storage.type == "zfspool" for storage, _ in storages)
+    job_lines = _prove_no_job(view, estate, sid.partition(":")[2], home) if can_replicate else ()
+    if job_lines is None:
+        return None
+    has_own_directory = any(storage.type == "dir" and storage.id != "local" for storage, _ in storages)
+    fields = {
+        "guest": sid,
+        "basis": "no_job" if can_replicate else "no_zfs",
+        "may_be_shared": "yes" if has_own_directory and estate.storages is None else "no",
+    }
+    lines = distinct_lines(status.line_of_row(row), *job_lines, *(line for _, line in storages))
+    return Interval(f"guest:{sid}@{home}", "unreplicated", None, None, fields, lines[:8])
+
+
+def _list_storages(view: TimelineIndex, estate: Estate) -> _Storages:
+    if estate.storages:
+        return [(storage, storage.evidence) for storage in estate.storages.values()]
+    dumps = (dump for dump in view.dumps("pvesm_status") if "is_cut" not in dump.fields)
+    listed = [(Storage(row["storage"], row["type"]), dump.line_of_row(row)) for dump in dumps for row in dump.rows]
+    # Every node has `local`, so a list without it was filtered.
+    return listed if any(storage.id == "local" for storage, _ in listed) else []
+
+
+def _find_guest_storages(view: TimelineIndex, estate: Estate, sid: str) -> _Storages:
+    """Return the storages that may hold the guest's disks. The list is empty if they are unknown."""
+    known = _list_storages(view, estate)
+    if sid in estate.guests:
+        used = {disk.storage for disk in estate.guests[sid].disks if disk.storage and disk.kind != "cdrom"}
+        found = [(storage, line) for storage, line in known if storage.id in used]
+        return found if used == {storage.id for storage, _ in found} else []
+    return [(storage, line) for storage, line in known if storage.type != "pbs"]
+
+
+def _prove_no_job(view: TimelineIndex, estate: Estate, vmid: str, home: str) -> tuple[Evidence, ...] | None:
+    """Return the lines of job lists that lack the guest, or None if it has a job or may have one."""
+    dumps = list(view.dumps("pvesr_status"))
+    if estate.jobs_of(vmid) or any(row["job"].partition("-")[0] == vmid for dump in dumps for row in dump.rows):
+        return None
+    # `pvesr status` lists only the jobs of the guests on the node where it runs.
+    own = [dump for dump in dumps if dump.node == home and "is_cut" not in dump.fields]
+    if not own and estate.jobs is None:
+        return None
+    return tuple(line for dump in own for line in dump.evidence[:1])

@@ -1,0 +1,99 @@
+"""Short forms of a signature's expression: the message without its tag, and the message without its end."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
+from pveforensics.rulepack.signatures import ShortForm, Signature
+
+_TAG = re.compile(
+    r"(?P<tag>\\\[(?:[A-Za-z]+(?: \*)?|\(\?P<domain>[a-z|]+\))\\\] )"
+    r"(?P<level>(?:notice|crit|\(\?:notice\|crit\)|link|host|rx|\(\?:rx\|link\)|pmtud): )?"
+)
+"""The subsystem and level that corosync and pmxcfs put before a message."""
+
+_ATOM = re.compile(r"\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|.", re.DOTALL)
+_QUANTIFIER = re.compile(r"(?:[?*+]|\{\d*,?\d*\})[?+]?")
+_LITERAL = re.compile(r"\\\W|[^\\.^$|()\[\]]")
+_CLAUSE_END = re.compile(r"(?:[,;:!]|\\\.) | - | \\\(")
+_CUT_END = r" ?(?:[\[(<]?(?:\.{2,}|…|snip)[\])>]?|>)?\s*$"
+_LEAST_KEPT = 20
+"""The number of literal characters that identify a message."""
+_LEAST_SHARE = 0.6
+"""The share of the literal text that must remain if a message is cut within a clause."""
+_LONGEST_REST = 80
+
+
+def find_short_forms(expression: str) -> tuple[ShortForm, ...]:
+    """Return the short forms of an expression. They have all of its required fields, except for the tag."""
+    forms = []
+    for find in (_without_tag, _without_end):
+        try:
+            forms.append(find(expression))
+        except NoLiteralError:
+            continue  # Too little text remains to search for.
+    return tuple(filter(None, forms))
+
+
+def add_short_forms(signatures: Sequence[Signature]) -> list[Signature]:
+    """Return the signatures for an excerpt. Short forms follow the specific signatures and precede the general ones."""
+    specific = [each for each in signatures if not each.general]
+    shortened = [
+        replace(each, match=form.match, anchors=form.anchors, tagged=each.tagged or form.tagged, is_shortened=True)
+        for each in specific
+        for form in each.short_forms
+    ]
+    return [*specific, *shortened, *(each for each in signatures if each.general)]
+
+
+def _without_tag(expression: str) -> ShortForm | None:
+    head = _TAG.match(expression)
+    if head is None:
+        return None
+    rest = expression[head.end() :]
+    anchors = required_literals(rest)
+    match = rf"^\s*(?:{head['tag']})?(?:{head['level'] or ''})?(?:{rest})"
+    return ShortForm(match, anchors, tagged=min(map(len, anchors)) < _LEAST_KEPT)
+
+
+def _without_end(expression: str) -> ShortForm | None:
+    elements = list(_split_elements(expression))
+    cut = None if "|" in elements else _find_earliest_cut(elements)
+    if cut is None:
+        return None
+    rest = ""
+    for element in reversed(elements[cut : cut + _LONGEST_REST]):
+        rest = f"(?:{element}{rest})?"
+    head = "".join(elements[:cut])
+    return ShortForm(head + rest + _CUT_END, required_literals(head), tagged=False)
+
+
+def _find_earliest_cut(elements: Sequence[str]) -> int | None:
+    """Return the first end of a word at which all required fields and enough of the text have been seen."""
+    is_literal = [_LITERAL.fullmatch(element) is not None for element in elements]
+    fields = (position for position, element in enumerate(elements) if "(?P<" in element and element[-1] not in "?*")
+    # A word must follow the last field, which could otherwise be incomplete itself.
+    for position in range(max(fields, default=0) + 4, len(elements)):
+        ends_word = is_literal[position] and elements[position - 1].isalpha() and not elements[position].isalnum()
+        literals = sum(is_literal[:position])
+        if not ends_word or literals < _LEAST_KEPT:
+            continue
+        if literals >= _LEAST_SHARE * sum(is_literal) or _CLAUSE_END.match("".join(elements[position : position + 3])):
+            return position
+    return None
+
+
+def _split_elements(expression: str) -> Iterator[str]:
+    """Yield the characters, classes and outermost groups of an expression, each with its quantifier."""
+    start = end = depth = 0
+    while atom := _ATOM.match(expression, end):
+        end = atom.end()
+        depth += (atom[0] == "(") - (atom[0] == ")")
+        if depth:
+            continue
+        if quantifier := _QUANTIFIER.match(expression, end):
+            end = quantifier.end()
+        yield expression[start:end]
+        start = end

@@ -1,0 +1,65 @@
+id: ha-start-without-disk
+class: ha_replication_mismatch
+title: "HA could not start {guests}[[ on {node}]] because a disk was not found"
+summary: "An HA start of {guests} failed[[ on {node}]][[ at {start.end}]]: “{start.fields.reason}”. The disk may be on another node without a replica, or its storage may have been unavailable."
+headline:
+  subject: "{guests}"
+  says: "could not be started by HA[[ on {node}]]"
+  because: "a disk was not found on the node"
+  reason: "a disk of {guests} was not found"
+  weight: 50
+check: "Disks at HA starts"
+component: ha
+course: event
+impact: {effect: unknown, text: "Start failed; disk not found"}
+criticality: high
+severity_reason: "the guest cannot run on a node that lacks its disk"
+confidence: 0.75
+per: node
+merge: {within: 15m, on: same}
+find:
+  - as: start
+    state: task.failed
+    where: {how: start, told: {contains: "-disk-"}, reason: {contains: [no such logical volume, "' does not exist", "dataset does not exist", no zvol device link, Failed to find logical volume]}}
+    on: same
+  - as: managed
+    any:
+      - {snapshot: task_log, where: {started_by: ha, guests: "{start.fields.guest}"}, on: same}
+      - {event: ha_service_start_failed, where: {sid: "{start.fields.guest}"}, on: same, between: [start.start, start.end + 1m]}
+  - {as: moved, absence: {event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}, coverage: best_effort}
+guests: "{start.fields.guest}"
+look:
+  - text: "Check which node has the disks of {guests}"
+    on: "any node"
+    command: "lvs; zfs list"
+    expect: "the node that last ran the guest lists its disks. Run the command on each node."
+hold:
+  - text: "Do not create a new disk for {guests} or restore a backup until you have checked the other nodes for its data"
+press: []
+later:
+  - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
+why: |
+  HA selects a node by load and priority, not by storage, and a recovery moves only the configuration of a guest.
+not_to_confuse:
+  - "A pool or volume group that was not yet active when the guest was started."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+examples:
+  - name: the task log alone
+    files:
+      alpha/task-qmstart-100.log: |
+        task started by HA resource agent
+        TASK ERROR: no such logical volume pve/vm-100-disk-0
+    expect: {fires: {nodes: [alpha]}}
+  - name: a bridge is missing
+    lines:
+      alpha: |
+        Mar 14 02:13:16 alpha pve-ha-lrm[2301]: <root@pam> end task UPID:alpha:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: bridge 'vmbr1' does not exist
+        Mar 14 02:13:16 alpha pve-ha-lrm[2300]: unable to start service vm:100
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
+  - name: the log of one other daemon
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}
