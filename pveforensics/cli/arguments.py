@@ -74,7 +74,7 @@ Year = Annotated[
         metavar="N",
         min=1990,
         max=2200,
-        help="Year of the newest log line, used if the timestamps have no year and it cannot be detected from the bundle.",
+        help="Year of the newest log line, used if the year is missing from the timestamps and cannot be detected.",
     ),
 ]
 Since = Annotated[

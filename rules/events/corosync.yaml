@@ -987,7 +987,7 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up'
 - id: main.ringid_store
   kind: corosync_storage_failure
-  says: Corosync could not write its ring ID to disk. This error is fatal, and corosync writes the ring ID at every membership change.
+  says: Corosync could not write its ring ID to disk. It writes the ID at every membership change and exits if the write fails.
   program: [corosync]
   match: '\[MAIN *\] Couldn''t (?:store new ring id (?P<seq>[0-9a-f.]+) to stable storage|create ringid file ''[^'']+''|write ringid file ''[^'']+'')'
   versions: all

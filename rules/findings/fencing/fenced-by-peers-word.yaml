@@ -42,7 +42,7 @@ causes:
   - name: unknown
     cause: unknown
     prior: 0.5
-    decided_by: "the node's own journal of that boot and the BMC's event log"
+    decided_by: "the node's own journal for that boot and the BMC's event log"
 look:
   - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
     acts: ["power on {node}"]

@@ -2,7 +2,7 @@ id: link-disconnected
 class: network_failure
 check: "Disconnected corosync links"
 component: cluster
-title: "{node} had disconnected corosync links"
+title: "Corosync links on {node} were disconnected"
 summary: "The output of `corosync-cfgtool`[[ on {node}]] shows at least one link to another node as disconnected. That output does not show when the link was lost, or whether the link or the other node failed."
 headline:
   says: "had disconnected corosync links"
