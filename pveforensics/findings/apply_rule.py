@@ -115,6 +115,8 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
     devices = {each.partition("@")[0] for each in subjects if each.startswith(("disk:", "filesystem:", "device:"))}
     if "config:rules" in subjects:  # One file holds all HA rules.
         devices.add(f"rule:{primary.fields.get('what', '')}")
+    if primary.what == "pressure":  # One listing holds the CPU, memory and I/O pressure.
+        devices.add(f"resource:{primary.fields.get('resource', '')}")
     return tuple(sorted(devices))
 
 

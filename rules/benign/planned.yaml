@@ -215,7 +215,7 @@
   event: [storage.path_failed, storage.paths_remaining]
   unless: {absence: {event: storage.lun_deleted, on: any, between: [line.at - 5m, line.at + 1m]}, coverage: best_effort}
   text: "multipath reported a failed path or a change in the number of paths"
-  why: "A LUN was deleted at about that time, and its paths are expected to fail. `multipath -f` with the name of the map removes the leftover map."
+  why: "A LUN was deleted at about that time, and its paths are expected to fail. Running `multipath -f <map name>` removes the leftover map."
   examples:
     - name: the plugin of the storage deletes a LUN
       lines:

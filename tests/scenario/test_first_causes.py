@@ -248,7 +248,7 @@ def test_metrics_as_pvesh_tells_them_decide_between_load_and_network(tmp_path, p
     sentence, doc = told(
         tmp_path / "calm", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda _: 30, 0.6)}
     )
-    assert "because the node was cut off from the cluster network" in sentence
+    assert "because the node lost the cluster network" in sentence
     assert any("metrics show no overload" in finding.summary for finding in doc.findings)
     sentence, _ = told(
         tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)}

@@ -10,4 +10,5 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     return tuple(
         Interval(f"node:{view.resolve(event.fields['node'])}", "stop_announced", at, at, {}, event.evidence[:1])
         for at, event in view.events_of_all(ANNOUNCED)
+        if "node" in event.fields
     )

@@ -27,11 +27,11 @@ class _Refusal(NamedTuple):
         return self.event.last or self.at
 
 
-def track(view: TimelineIndex) -> Iterator[Interval]:
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """`node:<n>` key_refused and join_aborted, each until the node shares a membership with its peers."""
-    yield from _refused_keys(view)
-    aborted = [each for node in view.nodes for each in _aborted_joins(view, node)]
-    yield from {(each.node, each.fields["ring"]): each for each in aborted}.values()
+    aborted = (each for node in view.nodes for each in _aborted_joins(view, node))
+    once_per_ring = {(each.node, each.fields["ring"]): each for each in aborted}
+    return (*_refused_keys(view), *once_per_ring.values())
 
 
 def _aborted_joins(view: TimelineIndex, reporter: str) -> Iterator[Interval]:

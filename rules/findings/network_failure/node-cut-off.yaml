@@ -7,7 +7,7 @@ summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][
 phrases:
   trouble.fields.one_sided:
     "yes": "the cluster network connection[[ of {elsewhere}]] was lost"
-    "no": "the node[[ {elsewhere}]] was cut off from the cluster network"
+    "no": "the node[[ {elsewhere}]] lost the cluster network"
     "": "the cluster network connection[[ of {elsewhere}]] was lost"
   trouble.fields.closed_by:
     up: "Connectivity was restored by {trouble.end}."
