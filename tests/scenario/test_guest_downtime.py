@@ -111,3 +111,15 @@ def test_a_guest_that_ha_took_from_a_living_node_ran_twice(told):
     own = ["02:00:00 pvestatd[1501]: status update time (6.1 seconds)", *own]
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED], "maple": own})
     assert text.startswith("VM 310 has been running on maple and cedar at once")
+
+
+def test_a_brief_rejoin_before_the_fence_does_not_shorten_the_downtime(told):
+    rejoin = [
+        "02:11:30 corosync[1532]:   [KNET  ] rx: host: 3 link: 0 is up",
+        "02:11:31 corosync[1532]:   [TOTEM ] A new membership (1.3) was formed. Members joined: 3",
+        "02:11:31 corosync[1532]:   [QUORUM] Members[3]: 1 2 3",
+    ]
+    flapping = [*lost(3, (1, 2), 2), *rejoin, *lost(3, (1, 2), 4, link="02:11:45", formed="02:11:50")]
+    assert "2 min 15 s" in told(
+        {"birch": sorted([*flapping, *TAKEN_OVER], key=lambda row: row[:8]), "cedar": [*flapping, *STARTED]}
+    )

@@ -532,8 +532,26 @@ def find_node_deaths(view: TimelineIndex) -> list[NodeDeath]:
         for boot in view.boots
         if boot.manner == "unclean" and boot.end is not None
     ]
-    deaths = filter(None, (_as_peers_tell(view, gone, own) for gone in unreachable_nodes(view)))
+    deaths = list(filter(None, (_as_peers_tell(view, gone, own) for gone in unreachable_nodes(view))))
+    missed = _nodes_missed_by_crm(view)
+    for fenced in [death for death in deaths if death.sure]:
+        deaths = _from_first_loss(deaths, fenced, missed)
     return sorted((*own, *deaths), key=lambda death: (death.at.us, death.node))
+
+
+def _from_first_loss(deaths: list[NodeDeath], fenced: NodeDeath, missed: Sequence[NodeDeath]) -> list[NodeDeath]:
+    """Date a fenced node's end by the loss at which HA began to miss it. A flapping node rejoins briefly in between."""
+    until_us = fenced.at.us + _BEFORE_RING_US
+    missed_at = max((each.at for each in missed if each.node == fenced.node and each.at.us <= until_us), default=None)
+    if missed_at is None or not 0 < fenced.at.us - missed_at.us <= _HOLDS_US:
+        return deaths
+    unproven = (each for each in deaths if each.node == fenced.node and not each.sure)
+    losses = [each for each in unproven if missed_at.us - _BEFORE_RING_US <= each.at.us < fenced.at.us]
+    if not losses:
+        return deaths
+    first = min(losses, key=lambda loss: loss.at.us)
+    joined = replace(fenced, at=first.at, evidence=first.evidence, lag_s=first.lag_s)
+    return [joined, *(each for each in deaths if each is not fenced and each not in losses)]
 
 
 def _nodes_missed_by_crm(view: TimelineIndex) -> list[NodeDeath]:

@@ -1,7 +1,7 @@
 id: recovered-without-majority-unseen
 class: ha_failure
 title: "HA recovered {guests} from {twice.fields.other} to {node} without proof that {twice.fields.other} was down"
-summary: "HA took {twice.fields.other} for fenced and recovered {guests} to {node} at about {twice.start}. That fence is in doubt, because {twice.fields.basis}. The logs do not show whether it ran on both nodes."
+summary: "HA considered {twice.fields.other} fenced and recovered {guests} to {node} at about {twice.start}. That fence is in doubt, because {twice.fields.basis}. The logs do not show whether it ran on both nodes."
 phrases:
   twice.fields.basis:
     logged: "quorum was forced on {twice.fields.forced} (`pvecm expected`)"
@@ -9,7 +9,7 @@ phrases:
 headline:
   subject: "{guests}"
   says: "may have run on two nodes at once"
-  because: "{twice.fields.basis}"
+  consequence: "The fence is in doubt, because {twice.fields.basis}."
   weight: 50
 check: "HA recovery under forced quorum"
 component: ha
