@@ -478,6 +478,8 @@ class Facts(Struct, frozen=True):
     nodes: tuple[str, ...] = ()
     in_bundle: frozenset[str] = frozenset()
     settings: tuple[Interval, ...] = ()
+    without_zone: frozenset[str] = frozenset()
+    """The nodes whose local timestamps were read as UTC because their time zone is unknown."""
 
 
 class Reason(Struct, frozen=True):

@@ -86,6 +86,7 @@ def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:
         snapshots=timeline.snapshots,
         nodes=names.nodes,
         in_bundle=names.in_bundle,
+        without_zone=frozenset(node for node, clock in timeline.clocks.items() if clock.timezone is None),
         settings=timeline.settings,
     )
 

@@ -170,8 +170,8 @@ states:
     damaged: {fields: dev how condition count closed_by guests lying}
 
   disk:
-    failing: {fields: dev count lost remote phase pool together closed_by}
-    unhealthy: {fields: dev how detail serial count closed_by}
+    failing: {fields: dev count lost remote phase pool together closed_by path port}
+    unhealthy: {fields: dev how detail serial count closed_by path port}
     failing_together: {fields: dev devs number count closed_by}
 
   processor:
@@ -188,7 +188,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum episode spells guests lying}
+    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds_down hosts_down mons_down mons episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}

@@ -73,7 +73,9 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     results = [apply_to_match(rule, matches, run) for matches in primaries.matches]
     doubts = [*primaries.doubts, *(result for result in results if isinstance(result, CannotTell))]
     drafts = [result for result in results if isinstance(result, FindingDraft)]
-    findings, occurrences = write_findings(rule, drafts, FINDINGS_PER_RULE, dated=run.index.several_days)
+    findings, occurrences = write_findings(
+        rule, drafts, FINDINGS_PER_RULE, dated=run.index.several_days, without_zone=run.index.without_zone
+    )
     notes = [f"The rule {rule.id} examined only the first {PRIMARIES:,} matches on {node}" for node in primaries.cut]
     if occurrences > FINDINGS_PER_RULE:
         notes.append(f"The rule {rule.id} found {occurrences} occurrences. The newest {FINDINGS_PER_RULE} are reported")

@@ -171,6 +171,7 @@ class FactIndex:
             sorted({*facts.nodes, *facts.in_bundle, *(each.node for each in facts.coverage)} - {""})
         )
         self.in_bundle = facts.in_bundle
+        self.without_zone = facts.without_zone
         spoken_of = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes
         self.subjects: tuple[str, ...] = tuple(sorted(spoken_of.union(self.nodes)))
         self.coverage = _merge_spans_by_name(_covered_by_full_logs(facts))

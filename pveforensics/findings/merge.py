@@ -16,7 +16,7 @@ from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import find_stated_error, tell_stated_error, write_steps
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Ending, Finding, join_names
+from pveforensics.model import Course, Ending, Finding, join_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import sort_names
@@ -31,14 +31,18 @@ _GROUPS_OPEN = (
 )
 
 
-def write_findings(rule: Rule, drafts: Iterable[FindingDraft], most: int, *, dated: bool) -> tuple[list[Finding], int]:
+def write_findings(
+    rule: Rule, drafts: Iterable[FindingDraft], most: int, *, dated: bool, without_zone: frozenset[str] = frozenset()
+) -> tuple[list[Finding], int]:
     """The newest findings of one rule, in order of time, each with an id of its own, and how many there would be."""
     first = rule.find[0].name
     every = sorted(drafts, key=lambda draft: (time_order(draft.finding)[:2], draft.bound[first].node))
     apart: dict[str, FindingDraft] = {}
     for draft in _merge_drafts(every, rule.merge, first):
-        apart.setdefault(draft.finding.id, draft)
-    return [_write_finding(rule, draft, dated=dated) for draft in list(apart.values())[-most:]], len(apart)
+        apart.setdefault(draft.finding.id, _led_by_worst(rule, draft))
+    return [_write_finding(rule, draft, without_zone, dated=dated) for draft in list(apart.values())[-most:]], len(
+        apart
+    )
 
 
 class _FindingGroup(Struct):
@@ -120,6 +124,23 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     )
 
 
+def _led_by_worst(rule: Rule, draft: FindingDraft) -> FindingDraft:
+    """Return merged events of one node with the details and the lines of the most severe one first.
+
+    A lasting problem keeps its first member, because "since" would otherwise date the worst state too early.
+    """
+    is_series = rule.course is Course.EVENT and rule.merge is not None and rule.merge.on == "same"
+    if not is_series or not draft.members:
+        return draft
+    worst = max(draft.members, key=lambda member: member.finding.criticality.rank)
+    if worst is draft.members[0]:
+        return draft
+    evidence = tuple(dict.fromkeys((*worst.finding.evidence, *draft.finding.evidence)))
+    return replace(
+        draft, finding=replace(draft.finding, evidence=evidence, proof=worst.finding.proof), bound=worst.bound
+    )
+
+
 def _with_ending_of(last: FactMatch, joined: FactMatch) -> FactMatch:
     """Return the joined match with the `closed_by` field of the occurrence whose end it has."""
     if "closed_by" not in last.fields:
@@ -143,7 +164,7 @@ def _with_name_alone(reason: str, finding: Finding) -> str:
     return reason.replace("the node[[ {elsewhere}]]", "{elsewhere}") if is_named else reason
 
 
-def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
+def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str], *, dated: bool) -> Finding:
     """Return the finding with its sentences."""
     finding, primary = draft.finding, draft.bound[rule.find[0].name]
     values = _placeholder_values(draft)
@@ -166,7 +187,11 @@ def _write_finding(rule: Rule, draft: FindingDraft, *, dated: bool) -> Finding:
         summary=_summary_by_node(rule, draft, dated=dated) or wording.fill(rule.summary),
         evidence=finding.evidence[:EVIDENCE_LINES],
         remedies=write_steps(
-            rule.remedies, error, SentenceWords(draft.bound, values, dated=True), primary.fields, over=over
+            rule.remedies,
+            error,
+            SentenceWords(draft.bound, values, dated=True, without_zone=without_zone),
+            primary.fields,
+            over=over,
         ),
         why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),
         headline=replace(rule.headline, **headline),

@@ -57,6 +57,8 @@ def fill_command(template: str, wording: SentenceWords) -> str:
         value = wording.value(f"{{{name}.{part}}}" if part else f"{{{name}}}")
         if moment := wording.moment(name, part):
             value = _time_argument(moment, command)
+            # Without a zone, the node reads the time as its own local time, which is how it logged it.
+            value = value.removesuffix(" UTC") if wording.is_zone_guessed(name, moment) else value
         # A value that begins a word could be taken for an option.
         if not value or not value.isprintable() or (value.startswith("-") and (not command or command[-1].isspace())):
             return ""

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import PLACEHOLDER
-from pveforensics.timebase import Instant, duration_words
+from pveforensics.timebase import Instant, TimeBasis, duration_words
 from pveforensics.wording import name_guests
 
 LONGEST_QUOTE = 160  # characters; the finding cites the whole line
@@ -17,7 +17,7 @@ THIS_NODE = "this node"  # as a sentence names a node whose name nothing tells
 OPTIONAL = re.compile(r"\[\[(.*?)\]\]", re.DOTALL)
 # All begin with letters that few texts hold: what must stand before them is asked for behind them, which is ten times as quick.
 _GAP = re.compile(r"  (?<=\S  ) *(?=\S)")  # what a part that was left out leaves between its neighbours
-_ONE = re.compile(r"1 (?<=[( ]1 )(time|report|line|message|refusal|round|move|disk|program)s\b")
+_ONE = re.compile(r"1 (?<=[( ]1 )(time|report|line|message|refusal|round|move|disk|program|host)s\b")
 _ONE_MOMENT = re.compile(r"from ((?:\d{4}-\d\d-\d\d )?[\d:]+ UTC) (?:to|until) \1")
 
 
@@ -52,12 +52,14 @@ class SentenceWords:
         *,
         dated: bool,
         phrases: Mapping[str, Mapping[str, str]] | None = None,
+        without_zone: frozenset[str] = frozenset(),
     ) -> None:
         """`values` are plain replacements such as `node` and `nodes`, `phrases` say how the values of fields read."""
         self._matches = matches
         self._values = values
         self._dated = dated
         self._phrases = phrases or {}
+        self._without_zone = without_zone
 
     def fill(self, template: str) -> str:
         """The sentence. A part in `[[ ]]` is left out if a placeholder in it is unknown."""
@@ -75,6 +77,11 @@ class SentenceWords:
         return (
             None if match is None or part not in ("start", "at", "end") else match.end if part == "end" else match.start
         )
+
+    def is_zone_guessed(self, name: str, moment: Instant) -> bool:
+        """Return whether a moment of a step is a local timestamp that was read as UTC for want of a time zone."""
+        is_local = moment.basis in (TimeBasis.ZONE_INFERRED, TimeBasis.YEAR_INFERRED)
+        return is_local and self._matches[name].node in self._without_zone
 
     def _rendered(self, template: str) -> tuple[str, bool]:
         """The sentence, and whether everything in it was known. What a placeholder stands for is never read as a template itself."""

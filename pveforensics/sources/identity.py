@@ -23,10 +23,11 @@ _NOT_A_NODE = re.compile(
     re.IGNORECASE,
 )
 _PLACEHOLDER = re.compile(
-    r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration)",
+    r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration|"
+    r"emerg|alert|crit(ical)?|fatal|severe|err(or)?|warn(ing)?|notice|info|debug|trace)",
     re.IGNORECASE,
 )
-"""Also what stands in the place of a host where a task tells the status of a migration."""
+"""Also what stands in the place of a host where a task tells the status of a migration, or a tool its log level."""
 _LOOPBACK = re.compile(r"127\.|::1$|0\.0\.0\.0$|::$|ff0|fe00::|localhost|ip6-|255\.")
 _SHARE = 0.1
 """A host with less than this share of a file's lines does not make the file a log of several hosts."""

@@ -25,6 +25,12 @@ _QUOTA = re.compile(
 )
 _LOST_OSD = re.compile(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
 _FLAGS = re.compile(r"([\w,-]+) flag\(s\) set")
+_COUNTS = {
+    "osds_down": re.compile(r"\b(\d+) osds? down"),
+    "hosts_down": re.compile(r"\b(\d+) hosts? \(\d+ osds?\) down"),
+    "mons_down": re.compile(r"\b(\d+)/\d+ mons? down"),
+    "mons": re.compile(r"\b\d+/(\d+) mons? down"),
+}
 _MOST_DAEMONS = 3
 _OF_THE_WORST = ("how", "detail", "who", "lost", "flags", "quota_pool", "quota", "mon_quorum")
 _LOGGED = (
@@ -148,7 +154,7 @@ def _is_passing(view: TimelineIndex, node: str, event: Event, details: dict[str,
 def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
     """Return what Ceph `blocks`, or else its `condition`, and the `cause` that its own messages state."""
     fields = health.fields
-    how, lost = fields["how"], "osds_down" if fields["lost"] else ""
+    how, lost = fields["how"], _loss_of_osds(fields)
     known = {"io": "blocked" if how in BLOCKING else "served"}
     if how == "inactive":
         return {**known, "blocks": "some_io", "cause": lost}
@@ -163,6 +169,15 @@ def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
     if fields["who"] or "full osd" in fields["detail"]:
         return {**known, "blocks": "all_writes", "cause": "osds_filled" if fields["who"] else "osd_filled"}
     return {**known, "blocks": "writes", "cause": "pool_filled"}
+
+
+def _loss_of_osds(fields: Mapping[str, str]) -> str:
+    """Return the `cause` for OSDs that are down, by their names or else by their number. It is empty if there are none."""
+    if fields["lost"]:
+        return "osds_down"
+    if not fields["osds_down"] or fields["how"] not in ("osd", "inactive"):
+        return ""
+    return "one_osd_down" if fields["osds_down"] == "1" else "several_osds_down"
 
 
 def _add_knowledge(view: TimelineIndex, health: Interval) -> Interval:
@@ -230,6 +245,7 @@ def _join_sources(logged: list[Interval], status: Interval | None) -> list[Inter
     last = logged[-1]
     worst = min((last, status), key=lambda each: WORST_FIRST.index(each.fields["how"]))
     fields = {**last.fields, **{key: worst.fields[key] for key in _OF_THE_WORST}}
+    fields |= _highest_counts(last.fields, status.fields)
     return [*logged[:-1], replace(last, fields=fields, evidence=(*last.evidence, *status.evidence))]
 
 
@@ -269,12 +285,23 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
         "quota_pool": pool,
         "quota": quota,
         "mon_quorum": "",
+        **_read_counts("; ".join(kinds)),
         "lost": ", ".join(
             " on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found
         ),
         "flags": next((found[1] for found in map(_FLAGS.search, kinds) if found), ""),
         "ids": " ".join(name for name, keys in configured_storages(view).items() if keys["type"] in ("rbd", "cephfs")),
     }
+
+
+def _read_counts(text: str) -> dict[str, str]:
+    """Return how many OSDs, hosts and monitors Ceph reports as down. A count is empty if it is not stated."""
+    return {name: max(pattern.findall(text), key=int, default="") for name, pattern in _COUNTS.items()}
+
+
+def _highest_counts(*reports: Mapping[str, str]) -> dict[str, str]:
+    """Return the highest of each count, because Ceph logs each of them in a line of its own."""
+    return {name: max((each[name] for each in reports), key=lambda count: int(count or 0)) for name in _COUNTS}
 
 
 def _exceeded_quota(texts: Iterable[str]) -> tuple[str, str]:
@@ -305,9 +332,10 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
                 del episodes.going_on[subject, "unhealthy"]  # since when it hurts is the news
             fields = episodes.add(at, event, subject, "unhealthy", dict(details)).fields
             lost = ", ".join(dict.fromkeys(filter(None, (*fields["lost"].split(", "), *details["lost"].split(", ")))))
+            counts = _highest_counts(fields, details)
             if WORST_FIRST.index(details["how"]) < WORST_FIRST.index(fields["how"]):
                 fields.update(details)
-            fields["lost"] = lost
+            fields.update(counts, lost=lost)
             if code == _ALL:  # a summary tells all flags
                 fields["flags"] = details["flags"]
         elif not what or code == _ALL:

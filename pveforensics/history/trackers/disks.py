@@ -15,7 +15,7 @@ from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.history.trackers.usb_hubs import losses_by_hub
 from pveforensics.model import Event, Interval, Snapshot, join_names
-from pveforensics.timebase import DAY, SECOND
+from pveforensics.timebase import SECOND
 
 KINDS = (
     "disk_io_error",
@@ -47,12 +47,31 @@ _NO_DISK = re.compile(r"^(?:sr|fd|loop|zd|nbd|rbd|drbd|ram|dm-|md|zram)\d*")
 _DISK = re.compile(r"^(?:/dev/)?(?P<disk>nvme\d+|(?:sd|hd|vd|xvd)[a-z]+|ata\d+)")
 _PCI = re.compile(r"\[(?P<dev>sd[a-z]+)\]")
 _KERNEL_NAME = re.compile(r"(?:nvme\d|(?:sd|hd|vd|xvd)[a-z]+$)")
+_UDEV_LINK = re.compile(r"(?P<disk>(?P<bus>ata|nvme|scsi|wwn|usb|virtio|pci)-.+?)(?:-part\d+)?")
 
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """`disk:<device>@<n>` failing and unhealthy, `disk:several@<n>` failing_together, and the `controller:<address>@<n>` suspect."""
-    return (*_failing_disks(view, node), *_join_sources(_from_log(view, node), _from_reports(view, node)))
+    found = (*_failing_disks(view, node), *_join_sources(_from_log(view, node), _from_reports(view, node)))
+    return tuple(_with_location(each) if each.state in ("failing", "unhealthy") else each for each in found)
+
+
+def _with_location(disk: Interval) -> Interval:
+    """Add the disk's `path` under /dev, or its ATA `port`. Both are empty if the name does not show them."""
+    dev = disk.fields["dev"]
+    port = dev if re.fullmatch(r"ata\d+", dev) else ""
+    return replace(disk, fields={**disk.fields, "path": _device_path(dev), "port": port})
+
+
+def _device_path(name: str) -> str:
+    """Return the file of a disk under /dev. ZFS names its disks after the links that udev creates."""
+    if _KERNEL_NAME.match(name):
+        return f"/dev/{name}"
+    link = _UDEV_LINK.fullmatch(name)
+    if link is None:
+        return ""
+    return f"/dev/disk/{'by-path' if link['bus'] == 'pci' else 'by-id'}/{link['disk']}"
 
 
 def _failing_disks(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -169,9 +188,6 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     )
     taken_out = SortedTimes.build((*offline, *(at for at, name in zed if name == "vdev_remove")))
     last_error_us = 0
-    begins, ends = (
-        SortedTimes.build(at for at, name in zed if name.endswith(word)) for word in ("scrub_start", "scrub_finish")
-    )
     for at, event in events_of_kinds(view, node, *KINDS):
         dev = _failed_disk(event)
         dev = names.get(dev, dev)
@@ -183,20 +199,10 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
         )
         if not dev or event.seq in of_no_disk or is_expected:
             continue
-        over = ends.after(at.us) if at is not None and event.fields.get("class", "").endswith("checksum") else None
-        # a scrub that takes longer than two days is told by its disks
-        by_scrub = (
-            at is not None
-            and over is not None
-            and over.us - at.us <= 2 * DAY
-            and not begins.any_between(at.us, over.us)
-        )
-        phase = "starting" if is_starting(view, node, at) else "scrub" if by_scrub else ""
+        phase = "starting" if is_starting(view, node, at) else ""
         by_hub = at is not None and unplugged.any_between(at.us - 10 * SECOND, at.us)
         new = {"dev": dev, "lost": "yes", "remote": "", "pool": "", "together": "yes" if by_hub else "", "phase": phase}
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", new).fields
-        if fields["phase"] == "scrub" and not by_scrub:
-            fields["phase"] = ""
         if at is not None and remote.any_between(at.us - NEAR_US, at.us + NEAR_US):
             fields["remote"] = "yes"
         # a disk that is pulled goes without a word; one that fails is given up after its errors
@@ -215,7 +221,8 @@ def _failed_disk(event: Event) -> str:
     match event.kind:
         case "storage.zed_event" | "zfs_deadman":
             word = fields.get("class", "")
-            failed = word.endswith(("checksum", "data", ".io")) or word == "io"
+            # A wrong checksum is no failed I/O. The memory, the controller or a cable can cause it as well as the disk.
+            failed = word.endswith(("data", ".io")) or word == "io"
             return _disk_of_partition(fields.get("vdev", "")) if failed else ""
         case "storage.disk_error" if fields.get("port"):
             # an empty port says so at every boot

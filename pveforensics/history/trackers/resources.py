@@ -130,17 +130,24 @@ def _shortages(view: TimelineIndex, node: str) -> list[_Shortage]:
 
 def _is_of_shortage(event: Event, shortage: _Shortage) -> bool:
     """True if the event is one more line about the same moment."""
-    first = next(iter(shortage.values())).at
-    # the kernel prints who asked, whose group it was and whom it killed in one go
-    same_time = event.at is first if event.at is None or first is None else abs(event.at.us - first.us) <= 5 * SECOND
     if (
         event.kind in shortage
-        or not same_time
+        or not _is_in_time(event, shortage)
         or (event.kind == "host.oom_invoked" and set(shortage) != {"service.oom_killed"})
     ):
         return False
     killed = shortage.get("oom_kill") if event.kind == "host.oom_detail" else None
     return killed is None or killed.fields.get("pid") == event.fields.get("pid")
+
+
+def _is_in_time(event: Event, shortage: _Shortage) -> bool:
+    """Return whether the event follows the latest line of a shortage closely enough to belong to it."""
+    latest = next(reversed(shortage.values())).at
+    if event.at is None or latest is None:
+        return event.at is latest
+    # The kernel prints its process table before it names the victim, which is slow on a host that swaps.
+    awaits_victim = set(shortage) == {"host.oom_invoked"} and event.kind != "service.oom_killed"
+    return abs(event.at.us - latest.us) <= (120 if awaits_victim else 5) * SECOND
 
 
 def _ran_out(node: str, shortage: _Shortage) -> Interval:

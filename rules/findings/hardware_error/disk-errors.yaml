@@ -23,14 +23,19 @@ find:
 look:
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
-    command: "smartctl -x /dev/{disk.fields.dev}"
-    where: {dev: {contains: [sd, nvme, hd]}}
+    command: "smartctl -x {disk.fields.path}"
+    where: {path: {not: ""}}
     expect: "no reallocated, pending or uncorrectable sectors. These indicate a failing disk, while CRC errors alone indicate the cable or slot."
   - text: "Identify the disk on port {disk.fields.dev}"
     on: "{node}"
     command: "ls -l /sys/block | grep {disk.fields.dev}/"
-    where: {dev: {contains: ata}}
+    where: {port: {not: ""}}
     expect: "a line that ends with the device name. Run `smartctl -x` on that device to check its health."
+  - text: "Identify disk {disk.fields.dev} in its pool"
+    on: "{node}"
+    command: "timeout -k 5 20 zpool status -LP {disk.fields.pool}"
+    where: {path: "", port: "", pool: {not: ""}}
+    expect: "the device path of each disk. Run `smartctl -x` on the one with errors to check its health."
 hold:
   - text: "Do not start a scrub or a full backup on a pool without redundancy until you have copied the most important data"
 press:

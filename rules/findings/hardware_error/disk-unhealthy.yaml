@@ -31,8 +31,8 @@ find:
 look:
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
-    command: "smartctl -x /dev/{disk.fields.dev}"
-    where: {dev: {contains: [sd, nvme, hd]}}
+    command: "smartctl -x {disk.fields.path}"
+    where: {path: {not: ""}}
     expect: "no rising counts of pending, reallocated or uncorrectable sectors, and `Percentage Used` below 100. Otherwise, replace the disk."
 hold:
   - text: "Do not unplug a disk until you have identified it by its serial number"

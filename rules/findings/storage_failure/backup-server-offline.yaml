@@ -28,7 +28,7 @@ look:
   - text: "Check that the backup server is reachable"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --content backup"
-    expect: "the status of {store.fields.storage} is `active`."
+    expect: "the status of the backup storage[[ {store.fields.ids}]] is `active`."
 hold: []
 press:
   - text: "Check the backup server and its certificate fingerprint and API token in storage.cfg, because backups fail until the connection works"

@@ -1,7 +1,7 @@
 id: pool-found-errors
 class: storage_failure
 title: "ZFS pool {error.fields.pool}[[ on {node}]] reported I/O or checksum errors"
-summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[, starting at {error.start}]].[[ A scrub finished at {scrub.start}.]]"
+summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[, starting at {error.start}]].[[ The first checksum error that names a device was on {member.fields.vdev}.]][[ A scrub finished at {scrub.start}.]]"
 course: fault
 headline:
   subject: "ZFS pool {error.fields.pool}[[ on {node}]]"
@@ -20,10 +20,11 @@ merge: {within: 12h, on: same}
 find:
   - {as: error, event: [zfs_deadman, storage.zed_event], where: {class: [checksum, io, data, probe_failure, ereport.fs.zfs.checksum, ereport.fs.zfs.io, ereport.fs.zfs.data, ereport.fs.zfs.probe_failure]}, on: same}
   - {as: scrub, event: storage.zed_event, where: {class: [scrub_finish], pool: "{error.fields.pool}"}, on: same, between: [error.start, error.end + 2d], optional: true}
+  - {as: member, event: [zfs_deadman, storage.zed_event], where: {class: [checksum, ereport.fs.zfs.checksum], pool: "{error.fields.pool}", vdev: {not: ""}}, on: same, between: [error.start, error.end + 12h], pick: first, optional: true}
   - as: known
     absence:
       any:
-        - {state: disk.failing, where: {phase: {not: scrub}}, on: same, between: [error.start - 10m, error.end + 10m]}
+        - {state: disk.failing, on: same, between: [error.start - 10m, error.end + 10m]}
         - {state: [storage.offline, storage.degraded], where: {storage: "{error.fields.pool}"}, on: same}
     coverage: best_effort
 storages: "{error.fields.pool}"
@@ -37,7 +38,9 @@ look:
 hold:
   - text: "Do not clear the error counters until you have used them to identify the disk"
 press:
-  - text: "Restore any damaged files from a backup, and replace the disk that has errors"
+  - text: "Restore any damaged files from a backup"
+  - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
+    follows_check: true
 why: |
   In a mirror or RAIDZ vdev, ZFS repairs an error from the redundant data. Data is lost if errors affect all copies of a
   block.

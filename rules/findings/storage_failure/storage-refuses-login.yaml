@@ -33,7 +33,7 @@ look:
   - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-    expect: "the status of {store.fields.storage} is `active`."
+    expect: "the status of the storage[[ {store.fields.ids}]] is `active`."
 hold: []
 press:
   - text: "Check the credentials of the storage and its permissions on the server"

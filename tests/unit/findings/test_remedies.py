@@ -10,7 +10,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import fill_command, write_remedies
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.rulepack.clauses import RemedyTemplate
-from pveforensics.timebase import Instant
+from pveforensics.timebase import Instant, TimeBasis
 
 
 def words(node="alpha", **fields):
@@ -61,3 +61,17 @@ def test_an_approximate_time_widens_the_range_of_a_command():
     wording = SentenceWords({"x": FactMatch("alpha", moment, moment)}, {}, dated=True)
     command = fill_command("journalctl --since {x.start} --until {x.end}", wording)
     assert command == "journalctl --since '1970-01-01 00:59:00 UTC' --until '1970-01-01 01:01:01 UTC'"
+
+
+@pytest.mark.parametrize(
+    ("node", "basis", "zone"),
+    [
+        ("alpha", TimeBasis.YEAR_INFERRED, ""),
+        ("alpha", TimeBasis.STATED, " UTC"),
+        ("beta", TimeBasis.YEAR_INFERRED, " UTC"),
+    ],
+)
+def test_a_command_names_no_guessed_time_zone(node, basis, zone):
+    moment = Instant(3_600_000_000, basis=basis)
+    wording = SentenceWords({"x": FactMatch(node, moment, moment)}, {}, dated=True, without_zone=frozenset({"alpha"}))
+    assert fill_command("journalctl --since {x.start}", wording) == f"journalctl --since '1970-01-01 01:00:00{zone}'"
