@@ -361,7 +361,11 @@ def _start_at_node_end(guest: _TrackedGuest) -> None:
 def _end_after_fence_state(guest: _TrackedGuest, since: Instant) -> NodeDeath | None:
     """Return the end of a node that was still logging, and so running its guests, when HA marked it for fencing."""
     near = [each for each in guest.deaths if each.node == guest.before and abs(each.at.us - since.us) <= _LOCK_HOLDS_US]
-    return near[0] if near and near[0].at.us > since.us else None
+    if not near or near[0].at.us <= since.us:
+        return None
+    # A node that keeps dropping out after its fence does not take the guest down again.
+    has_ended = any(each.sure and each.node == guest.before and each.holds(since) for each in guest.deaths)
+    return None if has_ended and not near[0].sure else near[0]
 
 
 def _take_word(guest: _TrackedGuest, word: GuestWord) -> None:
