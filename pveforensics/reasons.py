@@ -11,7 +11,12 @@ from pveforensics.rulepack.errors import look_up_error, what_error_means
 _WORDS = {name: "|".join(patterns) for name, patterns in read_table(__file__, "reasons.toml").items()}
 _DATE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 _VAGUE = re.compile(rf"^(?:{_WORDS['vague']})", re.IGNORECASE)
-_TROUBLE = re.compile(rf"\b(?:{_WORDS['trouble']})\b", re.IGNORECASE)
+_OWN_WORD = r"(?<![\w/@-])(?:{})(?![\w/@=-])"
+"""A word that is part of a name, as in `before-failed-update`, says nothing about the operation."""
+_QUOTED_NAME = re.compile(r"""(?<!\w)(['"])[\w.-]+\1""")
+_TROUBLE = re.compile(_OWN_WORD.format(_WORDS["trouble"]), re.IGNORECASE)
+_REFUSAL = re.compile(_OWN_WORD.format(_WORDS["refusal"]), re.IGNORECASE)
+_NOTICE = re.compile(_WORDS["notice"], re.IGNORECASE)
 _HARMLESS = re.compile(_WORDS["harmless"])
 _WRAPPED = re.compile(rf"^(?:{_WORDS['wrapped']})")
 _EXPLAINED = re.compile(rf"[.,]? (?:{_WORDS['explained']})\b.*")
@@ -48,10 +53,10 @@ def find_reason(lines: Sequence[str], closing: str = "", verdicts: Sequence[str]
     state a reason. Next come the words of the program that failed, errors with a known meaning, and any other error.
     """
     troubles = [line for line in lines if is_trouble(line) or line.startswith("kvm: ")]
-    known = list(filter(_is_specific, troubles))
+    known = list(filter(is_specific, troubles))
     candidates = (closing, *verdicts, *_output_of_failed_program(lines, closing), *known, *troubles)
     best = next((line for line in candidates if not is_vague(unwrap_reason(line))), "")
-    if not _is_specific(best) and len(verdicts) < 2:
+    if not is_specific(best) and len(verdicts) < 2:
         best = next((line for line in known if what_error_means(line) in _ROOT_CAUSES), best)
     best = best or closing or (troubles[-1] if troubles else "")
     return FailureReason(unwrap_reason(best), relaying_node(best), best)
@@ -69,7 +74,7 @@ def find_reason_around(cited: Iterable[Evidence]) -> FailureReason:
     cited = tuple(cited)
     own = [_message(line.text) for line in cited if not _is_observer(line.text)]
     near = [_message(text) for line in cited for text in _related_neighbors(line)]
-    closing = next(filter(_is_specific, own), "")
+    closing = next(filter(is_specific, own), "")
     reason = find_reason([*own, *near] if _states_reason(own) else [*near, *own], closing)
     return FailureReason() if is_vague(reason.text) else reason
 
@@ -114,7 +119,8 @@ def _message(line: str) -> str:
     return line[tag.end() :] if tag else line
 
 
-def _is_specific(line: str) -> bool:
+def is_specific(line: str) -> bool:
+    """Return whether the table of errors knows one cause for a line."""
     known = look_up_error(line)
     return known is not None and not known.meaning.general
 
@@ -122,7 +128,14 @@ def _is_specific(line: str) -> bool:
 def is_trouble(line: str) -> bool:
     """Return whether a line of an operation's output reads like an error."""
     text = line if line.startswith("INFO") else _HEAD.sub("", line, count=1)
-    return bool(_TROUBLE.search(line)) and not _HARMLESS.search(text)
+    return bool(_TROUBLE.search(_QUOTED_NAME.sub("''", line))) and not _HARMLESS.search(text)
+
+
+def is_refusal(line: str) -> bool:
+    """Return whether the last line that a Proxmox VE tool printed reads like the message of a Perl `die`."""
+    if _HARMLESS.search(line) or _NOTICE.search(line):
+        return False
+    return is_trouble(line) or bool(_REFUSAL.search(_QUOTED_NAME.sub("''", line)))
 
 
 def relaying_node(line: str) -> str:

@@ -5,7 +5,7 @@
 
 - id: replica-diverged
   means: diverged
-  match: 'No common base|most recent snapshot|incremental source|base snapshot ''[^'']+'' doesn''t exist|destination \S+ has been modified'
+  match: 'No common base|most recent snapshot of \S+ does not|incremental source|base snapshot ''[^'']+'' doesn''t exist|destination \S+ has been modified'
   because: "source and target had no usable common snapshot"
   sample: "No common base snapshot on volume(s) tank:vm-101-disk-0"
   press:
@@ -165,7 +165,7 @@
 
 - id: no-space
   means: full
-  match: '(?i)No space left|out of space|\bENOSPC\b|database or disk is full'
+  match: '(?i)(?<!watch: )(?<!inotify: )No space left|(?<!running )out of space|\bENOSPC\b|database or disk is full'
   because: "a file system or storage[[ on {elsewhere}]] was full"
   sample: "write error: No space left on device"
   press:
@@ -304,7 +304,7 @@
 
 - id: backup-key
   means: missing
-  match: 'missing key|wrong key|wrong signature in manifest'
+  match: 'missing key - |wrong key - |wrong signature in manifest'
   because: "the encryption key of the backup was missing or wrong"
   sample: "missing key - manifest was created with key aa:bb"
   press:
@@ -349,7 +349,7 @@
 
 - id: storage-content
   means: unsupported
-  match: 'storage ''(?P<storage>[^'']+)'' does not support |content type ''[^'']+'' is not available on storage ''(?P<storage_>[^'']+)''|can''t use storage \S+ for backups'
+  match: 'storage ''(?P<storage>[^'']+)'' does not support (?i:content|(?:vm|ct|disk)[ -]?images|container|ct |backups|templates|iso|snippets)|content type ''[^'']+'' is not available on storage ''(?P<storage_>[^'']+)''|can''t use storage \S+ for backups'
   because: "the storage[[ {error.fields.storage}]] did not support that content type"
   sample: "storage 'local' does not support content-type 'images'"
   press:
@@ -441,7 +441,7 @@
 
 - id: volume-exists
   means: exists
-  match: '(?:volume|file|disk image|dataset) ''?(?P<volume>[^''\s]+)''? already exists|cannot create ''(?P<volume_>[^'']+)'': dataset already exists'
+  match: '(?:volume|file(?= \S+\.(?:raw|qcow2|vmdk)\b)|disk image|dataset) ''?(?P<volume>[^''\s]+)''? already exists|cannot create ''(?P<volume_>[^'']+)'': dataset already exists'
   because: "volume {error.fields.volume} already existed"
   sample: "volume 'tank/vm-101-disk-0' already exists"
   press:
@@ -454,6 +454,14 @@
   sample: "cannot destroy 'tank/vm-101-disk-0': dataset is busy"
   press:
     - text: "Check which process, mount, hold or device mapping still uses the volume"
+
+- id: rollback-not-latest
+  means: unsupported
+  match: 'can''t rollback, (?:.* is not (?:the )?most recent snapshot|more recent snapshots exist)'
+  because: "a newer snapshot existed"
+  sample: "can't rollback, 'old' is not most recent snapshot on 'tank:vm-101-disk-0'"
+  press:
+    - text: "Roll back to the latest snapshot, or delete the newer snapshots first if they are no longer needed"
 
 - id: no-snapshot-support
   means: unsupported
@@ -481,7 +489,7 @@
 
 - id: no-direct-io
   means: unsupported
-  match: 'O_DIRECT'
+  match: 'not support O_DIRECT'
   because: "the file system did not support direct I/O"
   sample: "filesystem does not support O_DIRECT"
   press:
@@ -550,7 +558,7 @@
 
 - id: iommu-group
   means: unsupported
-  match: 'is not viable'
+  match: 'group \d+ is not viable'
   because: "the IOMMU group of a passthrough device was shared with the node"
   sample: "vfio 0000:01:00.0: group 1 is not viable"
   press:
@@ -586,7 +594,7 @@
 
 - id: local-devices
   means: unsupported
-  match: 'local (?:devices|resources)'
+  match: '(?:can''t|cannot) (?:live[ -])?migrate .*local (?:devices|resources)'
   because: "the VM used local devices"
   sample: "can't migrate VM which uses local devices: hostpci0"
   press:
@@ -594,7 +602,7 @@
 
 - id: vfio-state
   means: unsupported
-  match: 'VFIO migration'
+  match: 'VFIO migration (?:is )?not supported'
   because: "the state of a passthrough device could not be saved"
   sample: "VFIO migration is not supported in kernel"
   press:
@@ -681,7 +689,7 @@
 
 - id: device-files
   means: unsupported
-  match: 'Cannot mknod'
+  match: 'Cannot mknod: Operation not permitted'
   because: "the device files in the archive could not be created"
   sample: "tar: ./dev/null: Cannot mknod: Operation not permitted"
   press:
@@ -697,7 +705,7 @@
 
 - id: distribution-too-new
   means: version
-  match: '(?i)unsupported (?!format)[\w ]{0,30}(?:release|version) '''
+  match: '(?i)unsupported (?:alma|alpine|arch|centos|debian|devuan|fedora|gentoo|nixos|open|redhat|rocky|suse|ubuntu)[\w ]{0,30}(?:release|version) '''
   because: "pve-container did not support that release of the distribution"
   sample: "unsupported Ubuntu version '30.04'"
   press:
@@ -717,7 +725,7 @@
 
 - id: osd-keyring
   means: missing
-  match: 'bootstrap-osd'
+  match: '(?i)(?:unable to (?:find|open)|no keyring).*bootstrap-osd|bootstrap-osd.*(?:No such file|denied|authentication error)'
   general: true
   sample: "unable to find a keyring on /var/lib/ceph/bootstrap-osd/ceph.keyring"
   press:

@@ -149,7 +149,7 @@ states:
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable error named_by data_errors}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up paused paused_names unusable error named_by lacks data_errors}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief count closed_by guests lying serves server host backing_up}

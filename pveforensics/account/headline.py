@@ -148,6 +148,7 @@ def write_headline(
     full = short if explanation is None else _with_reason(failure, explanation, qualifier)
     impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
     extras = list(_other_options(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
+    extras += _failed_operation(index, view, explanation)
     options = [(*full, second) for second in impacts]
     if any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact):
         options += [(*short, second) for second in impacts]
@@ -214,12 +215,34 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
     return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
 
 
+def _quote_log(detail: str, spare: int) -> Phrase:
+    """Return a sentence that quotes the log. A shorter introduction, or only the first sentence, avoids a cut."""
+    first_sentence = detail.partition(". ")[0]
+    texts = (detail, first_sentence) if len(first_sentence.split()) > 2 * _FEWEST_QUOTED_WORDS else (detail,)
+    for text in texts:
+        for lead in ("The log states:", "Message:"):
+            if len(f"{lead} {text}".split()) <= spare:
+                return Phrase(f" {lead} {quote_within(text, spare)}.")
+    return Phrase(f" The log states: {quote_within(detail, spare - 3)}.")
+
+
+def _failed_operation(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
+    """Yield the one task that failed in the incident, where the first sentence names only a state."""
+    # Without times, a task for the same guest does not become part of the incident.
+    undated = [each for each in index.findings.values() if each.start is None and view.head.start is None]
+    related = [each for each in undated if each.guests and each.guests == view.head.guests]
+    tasks = list({each.id: each for each in (*view.problems, *related) if each.class_ == "task_failure"}.values())
+    is_told = view.head.class_ == "task_failure" or explanation is not None or bool(view.head.headline.because)
+    if len(tasks) == 1 and not is_told and tasks[0].confidence >= CONFIRMED:
+        yield Phrase(f" {as_sentence(describe(tasks, index.count_nodes()))}")
+
+
 def _why_service_failed(cause: Finding, spare: int) -> Iterator[Phrase]:
     """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
     if cause.headline.because:
         yield Phrase(f" The service failed because {name_guests(cause.headline.because)}.")
     elif cause.headline.detail and spare - 3 >= _FEWEST_QUOTED_WORDS:
-        yield Phrase(f" The log states: {quote_within(cause.headline.detail, spare - 3)}.")
+        yield _quote_log(cause.headline.detail, spare)
 
 
 def _other_options(view: IncidentView, explanation: Explanation | None, repeats: int, spare: int) -> Iterator[Phrase]:
@@ -228,7 +251,7 @@ def _other_options(view: IncidentView, explanation: Explanation | None, repeats:
     if known := headline.known or (cause.headline.known if cause else ""):
         yield Phrase(f" {as_sentence(known)}")
     if headline.detail and len(view.group) == 1 and spare - 3 >= _FEWEST_QUOTED_WORDS:
-        yield Phrase(f" The log states: {quote_within(headline.detail, spare - 3)}.")
+        yield _quote_log(headline.detail, spare)
     if cause is not None and cause.class_ == "service_failure" and not headline.detail:
         yield from _why_service_failed(cause, spare)
     if repeats > 1:

@@ -959,7 +959,7 @@
     - 'pvesr: 101-0: cannot receive incremental stream: destination rpool/data/vm-101-disk-0 has been modified'
 - id: zfs-recv-bad-stream
   kind: replication.transfer_broken
-  says: A ZFS send stream was truncated or corrupted in transit.
+  says: A ZFS send stream could not be received.
   match: 'cannot receive(?: incremental stream| new filesystem stream| resume stream)?: (?P<reason>checksum mismatch|invalid (?:backup )?stream|incomplete stream|failed to read from stream|dataset is busy|I/O error)'
   versions: all
   source: 'openzfs/zfs:lib/libzfs/libzfs_sendrecv.c'

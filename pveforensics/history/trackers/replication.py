@@ -12,7 +12,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, boot_end_after, events_of_kinds
 from pveforensics.history.trackers.membership import is_off_on_purpose
 from pveforensics.model import Event, Evidence, Interval
-from pveforensics.reasons import FailureReason, find_reason, is_vague, ssh_target
+from pveforensics.reasons import FailureReason, find_reason, is_specific, is_vague, ssh_target
 from pveforensics.timebase import SECOND, Instant
 
 FAILED = "replication.job_failed"
@@ -42,12 +42,15 @@ QUIET_US = 3600 * SECOND
 TARGET_MAY_BE_DOWN = ("unreachable", "command_failed")
 """The causes that a job reports when its target is down. Only the first proves a connection error."""
 
+_STREAM_ERROR = "replication.transfer_broken"
 _REASONS = (
+    _STREAM_ERROR,
     "replication.remote_output",
     "replication.target_full",
     "replication.target_conflict",
     "replication.divergence",
 )
+_LONGEST_ERROR = 300
 _RUN_ENDS_US = 30 * SECOND
 """A run logs its end within this time after its error."""
 _STARTS_S = 120.0
@@ -70,7 +73,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         # a line that has no field for the reason tells it in its text
         text = event.evidence[0].text if event.evidence else ""
         error = event.fields.get("error") or text.partition("replication job error - ")[2]
-        reason = {"error": error[:300], "cause": replication_cause(error), "target": ""}
+        reason = {"error": _without_middle(error), "cause": replication_cause(error), "target": ""}
         target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
         if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_STARTS_S))):
             reason |= {"cause": "target_stopped", "target": target}
@@ -80,6 +83,11 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_own_reason(each, reasons) for each in episodes.close()]
+
+
+def _without_middle(error: str) -> str:
+    """Return a long error with its beginning, which names the target, and its end, which says how a command failed."""
+    return error if len(error) <= _LONGEST_ERROR else f"{error[:_LONGEST_ERROR]}…{error[_LONGEST_ERROR:][-60:]}"
 
 
 class _RunError(NamedTuple):
@@ -117,7 +125,9 @@ def _error_of_line(at: Instant, event: Event, jobid: str) -> _RunError | None:
         reason = find_reason([line.text])
     else:
         reason = find_reason([], line.text)
-    if is_vague(reason.text):
+    # A stream also breaks off when the sender fails, so only an error with a known meaning is the reason.
+    is_mere_effect = event.kind == _STREAM_ERROR and not is_specific(reason.text)
+    if is_vague(reason.text) or is_mere_effect:
         return None
     cause = "conflict" if event.kind == "replication.target_conflict" else replication_cause(reason.text)
     return None if cause == "command_failed" else _RunError(at, cause, reason, line)

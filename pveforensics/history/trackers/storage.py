@@ -158,6 +158,7 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
     storages, ids = configured_storages(view), _ids_of_storages(view, node, sign)
     known = [storages[name] for name in ids if name in storages]
     content = {word for keys in known for word in keys.get("content", "").split(",")} - {""}
+    missing_part = "vg" if sign.by == "vg" else ""
     return {
         "storage": ids[0] if len(ids) == 1 else sign.name,
         "kind": known[0]["type"]
@@ -165,7 +166,8 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
         else sign.kind,
         "source": sign.source,
         "pool": sign.name,
-        "named_by": "vg" if sign.by == "vg" and len(ids) != 1 else "",
+        "named_by": missing_part if len(ids) != 1 else "",
+        "lacks": missing_part,
         "ids": " ".join(ids),
         "also": ", ".join(ids) if len(ids) > 1 else "",
         "holds": "guests"

@@ -5,7 +5,7 @@ summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
-  says: "went offline"
+  says: "{store.fields.lacks}"
   since: "has been offline"
   now: "is offline"
   recovered: "came online again"
@@ -13,6 +13,7 @@ headline:
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} went offline"
 phrases:
+  store.fields.lacks: {"": "went offline", vg: "was unavailable"}
   store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
 impact: {effect: unknown, text: "Disk on the offline storage"}

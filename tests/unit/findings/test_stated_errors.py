@@ -125,3 +125,48 @@ def test_a_damaged_database_explains_the_failure_of_its_unit():
         "Mar 14 02:13:07 alpha systemd[1]: pve-cluster.service: Failed with result 'exit-code'.\n"
     )
     assert "damaged" in finding_of("daemon-crashed", log).headline.because
+
+
+@pytest.mark.parametrize(
+    ("command", "output", "has_failed"),
+    [
+        ("cat a.tar | pct restore 311 -", "this mode requires a size", True),
+        ("pveceph mon create 2>&1 | tee log", "address '192.0.2.1' is already in use", True),
+        ("qm template 310", "a template must have a disk", True),
+        ("cat a.tar | pct restore 311 -", "cat: a.tar: No such file or directory", False),
+        ("qm start 310", "swtpm_setup: Not overwriting existing state file.", False),
+        ("qm set 310 --name missing", "update VM 310: -name missing", False),
+        ("qm snapshot 310 a", "  WARNING: Protect thin pools against running out of space.", False),
+        ("qm snapshot 310 last-failed-boot", '  Logical volume "snap_last-failed-boot" created.', False),
+    ],
+)
+def test_a_command_failed_only_if_it_ends_with_an_error(command, output, has_failed):
+    findings = case({"alpha/output.txt": f"root@alpha:~# {command}\n{output}\nroot@alpha:~#\n"}).findings
+    assert any(output.strip() in each.summary for each in findings) is has_failed
+    assert any(each.class_ == "task_failure" for each in findings) is has_failed
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "storage 'fast' does not support linked clones",
+        "unsupported metadata version '9'",
+        "file '/etc/ceph/ceph.conf' already exists",
+        "missing key 'size' in request",
+    ],
+)
+def test_a_similar_error_of_another_operation_gets_no_cause(text):
+    known = look_up_error(text)
+    assert known is None or not known.meaning.because
+
+
+def test_the_reason_of_a_replication_may_be_several_lines_above_its_end():
+    lines = [
+        "start replication job",
+        "cannot receive incremental stream: dataset is busy",
+        "command 'zfs recv -F -- tank/vm-310-disk-0' failed: exit code 1",
+        "delete previous replication snapshot 'a' on tank:vm-310-disk-0",
+        f"end replication job with error: command 'pvesm export {'-x ' * 120}' failed: exit code 1",
+    ]
+    finding = finding_of("job-failed", "".join(f"{AT} 310-0: {line}\n" for line in lines))
+    assert "dataset is busy" in finding.summary

@@ -4,7 +4,7 @@ import itertools
 import re
 from collections.abc import Iterator, Sequence
 
-from pveforensics.reasons import find_reason
+from pveforensics.reasons import find_reason, is_refusal
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.task_files import is_guest_command
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
@@ -14,26 +14,30 @@ KIND = "shell_failure"
 
 _COMMAND = re.compile(
     r"(?:sudo )?(?:/\S*/)?(?P<tool>pve(?:cm|sm|sr|sh|um|am|node|ceph|proxy|daemon|statd|-firewall)|qm|pct|vzdump|ha-manager"
+    r"|qmrestore|pve(?:subscription|scheduler|update|-zsync|-ha-[cl]rm|-network-interface-pinning)|spiceproxy"
     r"|proxmox-[a-z-]+|zpool|zfs|[lpv][vg](?:create|remove|extend|resize|change|convert|reduce|rename)|u?mount|systemctl"
     r"|ceph|ceph-volume|rbd|ifreload|ifup|iscsiadm|qemu-img|update-grub|update-initramfs)(?P<words>(?: [a-z][a-z-]*(?!\S)){0,2})(?!\S)"
 )
 """A tool with its subcommands. Other arguments are not reported, because they may hold a password."""
+_PERL_TOOLS = ("pve", "qm", "pct", "vzdump", "ha-manager", "spiceproxy")
+_COPIED_OUTPUT = re.compile(r" 2>&1| *\| *tee [^|;&]*$|^cd \S+ *(?:&&|;) *")
 _QUERY = re.compile(
     r"\s(?:status|list\S*|ls|show\S*|config|get|cat|log|health|-s|-w|events|history|is-\w+|--failed|help|--help|nodes"
-    r"|crash|tree|df|info|dump|enter|exec|monitor|guest|terminal)(?!\S)|[|;&]"
+    r"|crash|tree|df|info|dump|enter|exec|monitor|guest|terminal|pending|available|scan|compile|simulate|localnet|details"
+    r"|permissions|usage|agent|console)(?!\S)|[|;&]"
 )
-"""Errors in the output of a query are its data, and in a pipeline they may be those of another program."""
+"""Errors in the output of a query are its data, and in a list of commands they may be those of another program."""
 _VERDICT = re.compile(
     r"\bcommand '.*' failed: |^Job for \S+ failed|^(?:4\d\d|5\d\d) [A-Za-z]+ [a-z]|^TASK ERROR: |^Failed to \w+ \S+\.service"
     r"|^detected the following error|^mount(?:\.\w+)?: (?!\(hint\)).*(?:wrong fs|denied|failed|not exist)"
 )
 """These lines mean that the command failed, whatever follows them."""
 _ERROR = re.compile(
-    r"(?i)\b(?:failed|error|cannot|can't|could not|unable to|not found|no such|does not exist|already (?:exists|defined)"
-    r"|denied|refused|timed out|got timeout|no quorum|not online|is busy|insufficient|invalid|aborting)\b"
+    r"(?i)(?<![\w/@-])(?:failed|error|cannot|can't|could not|unable to|not found|no such|does not exist|already (?:exists|defined)"
+    r"|denied|refused|timed out|got timeout|no quorum|not online|is busy|insufficient|invalid|aborting)(?![\w/@=-])"
 )
 _NO_ERROR = re.compile(
-    r"(?i)^\W*(?:warn|info|note|hint)|\b(?:no|0) (?:known data )?errors?\b|Could not kill node|ignor"
+    r"(?i)^\W*(?:[\w.-]+: +)?warn|^\W*(?:info|note|hint)|\b(?:no|0) (?:known data )?errors?\b|Could not kill node|ignor"
 )
 _SUCCESS = re.compile(r"(?i)^TASK OK|^done\b|(?<!un)successfully")
 _MOST_LINES = 5_000
@@ -52,14 +56,26 @@ def _commands(page: DocumentPage) -> Iterator[tuple[str, str, list[tuple[int, st
             yield node, command, [(number, text.strip()) for number, text in output if text.strip()]
 
 
-def _line_of_failure(output: Sequence[tuple[int, str]]) -> tuple[int, str] | None:
+def _line_of_failure(tool: str, output: Sequence[tuple[int, str]]) -> tuple[int, str] | None:
     """Return the line that shows the failure: a verdict, or an error as the last line."""
     if not output or _SUCCESS.search(output[-1][1]):
         return None
     if verdicts := [each for each in output if _VERDICT.search(each[1])]:
         return verdicts[-1]
     last = output[-1][1]
-    return output[-1] if _ERROR.search(last) and not _NO_ERROR.search(last) else None
+    # Text below an empty line may be a remark of the person who saved the session.
+    is_one_block = output[-1][0] - output[0][0] < len(output)
+    has_died = tool.startswith(_PERL_TOOLS) and is_one_block and is_refusal(last)
+    return output[-1] if (has_died or _ERROR.search(last)) and not _NO_ERROR.search(last) else None
+
+
+def _last_stage(typed: str, output: Sequence[tuple[int, str]]) -> str:
+    """Return the last command of a pipeline, or an empty string if an earlier one printed the last line."""
+    *earlier, last = _COPIED_OUTPUT.sub("", typed).split("|")
+    if not all(map(str.strip, earlier)):
+        return ""
+    programs = tuple(f"{stage.split()[0]}:" for stage in earlier)
+    return "" if output and output[-1][1].startswith(programs) else last.strip()
 
 
 def _reason(output: Sequence[tuple[int, str]], number: int, line: str) -> str:
@@ -73,7 +89,8 @@ def _reason(output: Sequence[tuple[int, str]], number: int, line: str) -> str:
 def read(page: DocumentPage) -> DocumentReading:
     """Return a snapshot with `command` and `reason` for each failure. Of several tries, the last one counts."""
     failures: dict[tuple[str, ...], UndatedSnapshot] = {}
-    for node, typed, output in _commands(page):
+    for node, pipeline, output in _commands(page):
+        typed = _last_stage(pipeline, output)
         command = _COMMAND.match(typed)
         if command is None or _QUERY.search(typed):
             continue
@@ -81,7 +98,7 @@ def read(page: DocumentPage) -> DocumentReading:
         # Another try may add options, but it has the same tool, subcommand and object.
         attempt = (node, *[word for word in typed.split() if not word.startswith("-")][:3])
         failures.pop(attempt, None)
-        if failure := _line_of_failure(output):
+        if failure := _line_of_failure(command["tool"], output):
             number, line = failure
             reason = _reason(output, number, line)
             fields = {"command": name, "reason": reason}

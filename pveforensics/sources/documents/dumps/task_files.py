@@ -4,7 +4,7 @@ import itertools
 import re
 from collections.abc import Sequence
 
-from pveforensics.reasons import shorten_command
+from pveforensics.reasons import is_refusal, shorten_command
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,
@@ -21,7 +21,7 @@ from pveforensics.sources.documents.dumps.task_text import (
     read_task_text,
     says_what_task_does,
 )
-from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import MINUTE, SECOND, parse_local
 
@@ -50,7 +50,7 @@ _CLUSTER_END = re.compile(r"^end task (?P<upid>UPID:\S+) (?P<status>.+)$")
 _COLONS = ("%3A", "%3a", "\uf03a", "\\357\\200\\272")
 _TYPED = re.compile(
     r"^\s*(?:(?:\[?[\w.-]+@(?P<host>[A-Za-z0-9][\w.-]*)[ :][^#$]{0,200})?[#$]\s*)?(?:sudo )?(?:/usr/s?bin/)?"
-    r"(?:(?P<tool>qm|pct) (?!(?:config|status|list|pending|showcmd|listsnapshot|guest|monitor|agent|terminal|enter|exec|cpusets|df) )(?P<verb>[a-z][a-z_-]*)"
+    r"(?:(?P<tool>qm|pct) (?!(?:config|status|list|pending|showcmd|listsnapshot|guest|monitor|agent|terminal|enter|exec|cpusets|df|console) )(?P<verb>[a-z][a-z_-]*)"
     r"|(?P<alone>vzdump|qmrestore +\S+)) +(?P<vmid>\d{3,9})\b"
 )
 """A command that does something to a guest."""
@@ -241,10 +241,13 @@ def read_typed(page: DocumentPage) -> DocumentReading:
             itertools.takewhile(lambda below: not _PROMPT.match(below), page.lines[index + 1 : index + 1 + _LONGEST])
         )
         kind = _task_type(found["tool"], found["verb"]) if found["tool"] else found["alone"].partition(" ")[0]
-        text = read_task_text(answer, f"task-{kind}-{found['vmid']}", "")
+        name = f"task-{kind}-{found['vmid']}"
+        text = read_task_text(answer, name, "")
+        if refusal := "" if text.failed else _closing_refusal(answer):
+            text = read_task_text(answer, name, refusal)
         if text.went_well:
             failures.pop((kind, found["vmid"]), None)
-        elif text.failed:
+        elif text.failed or refusal:
             guest = f"{'ct' if found['tool'] == 'pct' else 'vm'}:{found['vmid']}"
             fields = {"type": kind, "tid": found["vmid"], "result": "error", "error": text.reason}
             fields |= {"reason": text.reason, "target": text.target, "guests": guest, "said_by": text.said_by}
@@ -254,6 +257,13 @@ def read_typed(page: DocumentPage) -> DocumentReading:
             )
             failures[kind, found["vmid"]] = snapshot
     return DocumentReading(snapshots=tuple(failures.values()))
+
+
+def _closing_refusal(answer: Sequence[str]) -> str:
+    """Return the last line of an answer if it is a refusal. Below an empty line, it may be somebody's remark instead."""
+    lines = "\n".join(answer).rstrip().split("\n")
+    is_output = all(line.strip() and not LOG_LINE.match(line) for line in lines)
+    return lines[-1].strip() if is_output and is_refusal(lines[-1]) else ""
 
 
 def is_guest_command(line: str) -> bool:
