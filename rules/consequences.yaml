@@ -228,11 +228,19 @@
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure
   effect_rules:
-    [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, ring-missed, token-late,
-     corosync-finds, link-disconnected]
+    [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, token-late, corosync-finds,
+     link-disconnected]
   shared: any
   within: 1m
   because: corosync loses contact with a node that stops or leaves the cluster
+
+- causes: [fencing, unclean_boot, kernel_crash]
+  effects: network_failure
+  effect_rules: ring-missed
+  shared: same
+  within: 1m
+  logged_late: 15s
+  because: corosync loses contact with a node that goes down
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: node_lost
@@ -323,7 +331,7 @@
 
 - causes: network_failure
   effects: fencing
-  except_rules: ssh-between
+  except_rules: [ssh-between, ring-missed]
   shared: same
   within: 3m
   because: a node that loses contact with its peers can be unable to renew its HA lock in time

@@ -35,6 +35,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   jobs_cfg: /etc/pve/jobs.cfg
   journald_conf: /etc/systemd/journald.conf
   ceph_conf: /etc/pve/ceph.conf
+  ceph_status: 'output of `ceph -s`'
   ha_defaults: /etc/default/pve-ha-manager
   certificate: certificate of a node (pve-ssl.pem)
   apt_history: /var/log/apt/history.log

@@ -60,9 +60,9 @@ def apply_rules(
 
 
 def _drop_disputed(benign: Sequence[Benign], findings: Sequence[Finding]) -> tuple[Benign, ...]:
-    """Return the benign messages that no finding cites as evidence of a problem."""
+    """Return the benign messages that no finding cites as the proof of a problem."""
     problems = (finding for finding in findings if finding.criticality is not Criticality.INFO)
-    cited = {(line.path, line.line) for finding in problems for line in finding.evidence}
+    cited = {(line.path, line.line) for finding in problems for line in finding.proof}
     return tuple(row for row in benign if cited.isdisjoint((line.path, line.line) for line in row.evidence))
 
 

@@ -107,7 +107,8 @@ class _Stopwatch:
             formed, witnesses = self._when_peers_lost(node, center), theirs
         cut = next(iter(_shortly_before(formed, own, "nic_link_down", "bond_all_slaves_down", within=60.0)), None)
 
-        yield from self._measure_corosync(cut, formed, witnesses)
+        observer = "" if witnesses is own else " on the other nodes"
+        yield from self._measure_corosync(cut, formed, witnesses, observer)
         yield from _measure_watchdog(self._token.new_ring, quorum, own, expired, end.start if end else None)
         yield _measure_fence_delay(claim)
         yield self._measure_whole_fence(node, cut, formed, claim)
@@ -118,7 +119,7 @@ class _Stopwatch:
         return gone.start if gone and gone.fields.get("manner") == "vanished" else None
 
     def _measure_corosync(
-        self, cut: Instant | None, formed: Instant | None, signs: Sequence[Sign]
+        self, cut: Instant | None, formed: Instant | None, signs: Sequence[Sign], observer: str
     ) -> Iterator[Measure]:
         token, takes = self._token, self._token.new_ring
         warned = _last_before(formed, signs, "totem_token_warning", within=60.0)
@@ -126,7 +127,7 @@ class _Stopwatch:
         timeout = f"{token.low:g} s" if token.low == token.high else f"{token.low:g} to {token.high:g} s"
         note = f"The expected time assumes a token timeout of {timeout}, based on {token.source}."
         after_warning = (takes[0] - _WARNED * token.low, takes[1] - _WARNED * token.high)
-        yield _measure("Corosync link down to token warning", (0.0, token.high / 2), link, warned)
+        yield _measure(f"Corosync link down to token warning{observer}", (0.0, token.high / 2), link, warned)
         yield _measure("Token warning to new membership", after_warning, warned, formed, note)
         yield _measure("NIC link down to new membership", takes, cut, formed)
 
@@ -196,8 +197,10 @@ def _measure_watchdog(
     """Yield the steps from the loss of quorum to the reset of the node."""
     expected = (max(0.0, EXPIRY_S - ROUND_S - takes[1]), max(0.0, EXPIRY_S - takes[0]))
     yield _measure("Quorum loss to watchdog expiry", expected, lost, expired)
-    warned = _last_before(expired, own, "watchdog_about_to_expire")
     grace = EXPIRY_S - WARNING_S
+    # The LRM and the CRM are separate clients, and the one that expires first was also warned about first.
+    warnings = _shortly_before(expired, own, "watchdog_about_to_expire", within=grace + 2 * _STAMP_S)
+    warned = next(iter(warnings), None) or _last_before(expired, own, "watchdog_about_to_expire")
     yield _measure("Watchdog warning to expiry", (grace - _STAMP_S, grace + _STAMP_S), warned, expired)
     yield _measure("Watchdog expiry to last log line", (0.0, DEVICE_S), expired, last)
 

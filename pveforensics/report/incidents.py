@@ -44,6 +44,7 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
+        self.chain_title = record.title if record else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 

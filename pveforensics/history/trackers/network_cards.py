@@ -121,7 +121,10 @@ def _hung(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Inte
         fields.pop(LAPSED_AT, None)
         fields["how"] = max(fields["how"], HANGS[event.kind], key=ranks.index)
         fields["driver"] = fields["driver"] or card["driver"]
+        if event.kind == "net.nic_reset":
+            episode.note_lapse()  # The reset may have worked, so only another hang shows that the fault persists.
         if fields["how"] == "removed":
+            fields.pop(LAPSED_AT, None)
             episode.quiet_us = FOREVER_US  # it is silent, and away until its link is up again or the node was restarted
     return episodes.close()
 

@@ -1,7 +1,7 @@
 id: self-fence
 class: fencing
 title: "{node} was reset by its watchdog"
-summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ The other nodes reported it missing at {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
+summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"

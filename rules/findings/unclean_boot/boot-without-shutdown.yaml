@@ -1,7 +1,7 @@
 id: boot-without-shutdown
 class: unclean_boot
 title: "{node} went down {end.fields.cut}"
-summary: "{node} went down {end.fields.cut}.[[ Its last record before that is from {end.start}.]][[ The other nodes reported it missing at {member.end}.]][[ Its last status update is from {word.start}.]][[ The node booted again at about {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded this event at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start} and does not recover guests in that state.]]"
+summary: "{node} went down {end.fields.cut}.[[ Its last record before that is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Its last status update is from {word.start}.]][[ The node booted again at about {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded this event at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start} and does not recover guests in that state.]]"
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
