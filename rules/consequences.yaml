@@ -228,9 +228,16 @@
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure
   effect_rules:
-    [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, token-late, corosync-finds,
-     link-disconnected]
+    [cluster-split, flapping-link, lost-on, node-cut-off, retransmit, token-late, corosync-finds, link-disconnected]
   shared: any
+  within: 1m
+  because: corosync loses contact with a node that stops or leaves the cluster
+
+# The loss of one connection follows only from the stop of one of its two ends.
+- causes: [planned_shutdown, unclean_boot, kernel_crash]
+  effects: network_failure
+  effect_rules: one-end
+  shared: same
   within: 1m
   because: corosync loses contact with a node that stops or leaves the cluster
 

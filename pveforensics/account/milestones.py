@@ -140,7 +140,12 @@ class _NodeSteps:
                 return
 
     def _near_reset(self, at: Instant | None, sentences: _Sentences, lines: Iterable[Evidence]) -> Iterator[Milestone]:
-        if at is not None and abs(at.us - self.ended.us) <= _FENCE_US:
+        if at is None or abs(at.us - self.ended.us) > _FENCE_US:
+            return
+        first, last = sorted((at.us, self.ended.us))
+        starts = (boot.start for boot in self.index.nodes[self.node].boots)
+        # A step of another boot belongs to another fence.
+        if not any(start is not None and first < start.us <= last for start in starts):
             yield from self._at(at, sentences, lines)
 
     def _at(

@@ -182,7 +182,7 @@ def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> st
     if not any(line.node in finding.nodes for line in lines):
         return "The time is approximate. It is taken from another node's message."
     if finding.class_ == "fencing":
-        return "A reset leaves no log line. It happened at this time or shortly afterward."
+        return "A reset leaves no log line."
     return "The time is approximate. The node went down at this time or later."
 
 

@@ -45,7 +45,7 @@ def test_all_nodes_lose_each_other(tmp_path, names, without):
     story = started(names)
     story.lose(tuple((name,) for name in names), CUT)
     (finding,) = network_findings(report_of(story, tmp_path, without))
-    assert finding.title == f"{len(names)} nodes all lost each other at once"
+    assert finding.title == f"All {len(names)} nodes lost contact with each other at the same time"
 
 
 def test_two_nodes_that_lose_each_other_are_one_finding_and_no_switch(tmp_path):

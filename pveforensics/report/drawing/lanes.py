@@ -75,7 +75,9 @@ def _node_bars(
     lost = (each for each in by_state["inquorate"] if each.fields.get("opened_by", "lost") == "lost")
     yield from _bars(lost, "degraded", "No quorum", last_line)
     yield from _bars(by_state["ended"], "unknown", "", end_of_logs)
-    vanished = (each for each in by_state["unreachable"] if each.fields.get("manner") == "vanished")
+    # An isolated node sees all others vanish, which says nothing about them.
+    lost_to_majority = (each for each in by_state["unreachable"] if each.fields.get("side") != "inquorate")
+    vanished = (each for each in lost_to_majority if each.fields.get("manner") == "vanished")
     for bar in _bars(vanished, "degraded", "Unreachable", end_of_logs):
         yield bar._replace(start=max(bar.start, last_line))
     yield from _downtimes(report, node.name, by_state["ended"])

@@ -1,7 +1,7 @@
 id: left-cleanly
 class: planned_shutdown
 title: "{node} left the cluster cleanly"
-summary: "{node} left the cluster cleanly[[ at {gone.start}]][[ (observed on {gone.fields.seen_by})]]. Link messages at that time are expected.[[ Its uptime shows that it has been running since {run.start}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]][[ It was removed from the cluster at {removed.at}.]]"
+summary: "{node} left the cluster cleanly[[ at {gone.start}]][[ (observed on {gone.fields.observers})]]. Link messages at that time are expected.[[ Its uptime shows that it has been running since {run.start}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]][[ It was removed from the cluster at {removed.at}.]]"
 headline:
   says: "{gone.fields.meanwhile}"
   reason: "the node[[ {elsewhere}]] {gone.fields.meanwhile}"

@@ -215,3 +215,12 @@ def test_a_fault_in_undated_log_lines_is_not_ongoing():
 def test_a_storage_failure_may_be_older_than_its_first_line():
     assert "since at least 02:10" in account(finding(end=None, class_="storage_failure")).summary.headline
     assert "since 02:10" in account(finding(end=None)).summary.headline
+
+
+def test_the_timeline_of_a_fence_has_no_step_of_the_fence_before_it():
+    expiries = tuple(
+        Event("watchdog_expired", "alpha", at(second), evidence=(line("alpha", second),)) for second in (400, 599)
+    )
+    boots = (Boot("alpha", at(450), at(600), "unclean", next_start=at(720)), Boot("alpha", at(720), at(3600)))
+    case = account(reset(), nodes=[node("alpha", boots=boots)], events=expiries)
+    assert [row.at for row in case.story if "expired" in row.text] == [at(599)]
