@@ -27,7 +27,7 @@ def markdown_files() -> list[Path]:
     for directory in ROOT.iterdir():
         is_foreign = directory.name in ("build", "dist") or (directory / "pyvenv.cfg").exists()
         if directory.is_dir() and not directory.name.startswith(".") and not is_foreign:
-            pages.extend(directory.rglob("*.md"))
+            pages.extend(page for page in directory.rglob("*.md") if "node_modules" not in page.parts)
     return sorted(pages)
 
 

@@ -5,11 +5,11 @@ summary: "HA considered {twice.fields.other} fenced and recovered {guests} to {n
 phrases:
   twice.fields.basis:
     logged: "quorum was forced on {twice.fields.forced} (`pvecm expected`)"
-    inferred: "{twice.fields.other} rejoined with the same pmxcfs PID, which suggests forced quorum"
+    inferred: "quorum was likely forced on {twice.fields.other}, which rejoined with the same pmxcfs PID"
 headline:
   subject: "{guests}"
   says: "may have run on two nodes at once"
-  consequence: "The fence is in doubt, because {twice.fields.basis}."
+  because: "{twice.fields.basis}"
   weight: 50
 check: "HA recovery under forced quorum"
 component: ha
