@@ -27,7 +27,7 @@ _PLACEHOLDER = re.compile(
     r"emerg|alert|crit(ical)?|fatal|severe|err(or)?|warn(ing)?|notice|info|debug|trace)",
     re.IGNORECASE,
 )
-"""Also what stands in the place of a host where a task tells the status of a migration, or a tool its log level."""
+"""This includes words that can appear in the host column, such as a migration status or a log level."""
 _LOOPBACK = re.compile(r"127\.|::1$|0\.0\.0\.0$|::$|ff0|fe00::|localhost|ip6-|255\.")
 _SHARE = 0.1
 """A host with less than this share of a file's lines does not make the file a log of several hosts."""

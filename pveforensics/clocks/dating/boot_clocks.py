@@ -49,7 +49,7 @@ class WrongBootClock(Struct, frozen=True):
         moment = dt.datetime(1970, 1, 1) + dt.timedelta(microseconds=right)  # noqa: DTZ001 - local time, as written
         second = moment.hour * 3600 + moment.minute * 60 + moment.second
         year = moment.year if self.right.year is not None else None
-        # The wrong date may lie on the other side of a change to or from daylight saving time.
+        # The wrong date may be on the other side of a change to or from daylight saving time.
         stamp = replace(stamp, zone=self.right.zone)
         return replace(
             stamp, year=year, month=moment.month, day=moment.day, second_of_day=second, micro=moment.microsecond

@@ -1,4 +1,4 @@
-"""Which findings led to which, by class, nodes and time, and what is said where clocks do not tell."""
+"""Links findings as cause and effect by class, nodes and time, and notes where the clocks cannot order them."""
 
 import math
 from bisect import bisect_right

@@ -81,7 +81,7 @@ class _Picture(Struct, frozen=True):
 
 
 def find_faults(view: TimelineIndex, signs: Sequence[NetworkSign]) -> Iterator[NetworkFault]:
-    """Yield the faults that the picture names. Each takes its signs; the remaining signs are told by node."""
+    """Yield the faults that the logs of all nodes show together. Signs outside of a fault are reported per node."""
     for period in _periods([sign for sign in signs if not sign.explained]):
         fault = _name_fault(view, period)
         if fault is not None:

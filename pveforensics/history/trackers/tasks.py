@@ -260,7 +260,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
             sorted({vmid for line in task.evidence for vmid in undated_errors.get(line.path, ())})
         ),
         "user": task.user,
-        # A log that lies in the directory of the migration's target does not show where the guest came from.
+        # A log in the directory of the migration's target does not show where the guest came from.
         "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
         "target": task.target,
         "reason": reason,
