@@ -189,7 +189,7 @@ def _is_evidence(target: Path, inputs: Iterable[Path]) -> bool:
         return True  # An unreadable file is not replaced either.
     if not head or is_own_output(head):
         return False
-    from pveforensics.sources.read import may_be_evidence  # noqa: PLC0415 - it loads all readers
+    from pveforensics.sources.member_reader import may_be_evidence  # noqa: PLC0415 - it loads all readers
 
     is_in_input = any(target.is_relative_to(each) for each in inputs)
     return is_in_input or is_archive_name(target.name) or may_be_evidence(head, str(target))

@@ -34,7 +34,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources import read
+from pveforensics.sources import member_reader, read
 from pveforensics.sources.logs.journal import scan_journal
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.members import MadeMember
@@ -246,8 +246,10 @@ def named_file(data: bytes) -> dict[str, bytes]:
 def _read_files(files: dict[str, bytes]) -> Sources | None:
     """Read files as a bundle, and let the error of a reader through. Return None if no file was recognized."""
     with (
-        mock.patch.object(read, "_try_to_read", lambda _path, reader: reader()),
-        mock.patch.object(read._MemberReader, "_search", return_value=(INDEX, MATCHER)),  # It is slow to build.
+        mock.patch.object(read, "try_to_read", lambda _path, reader: reader()),
+        mock.patch.object(member_reader, "try_to_read", lambda _path, reader: reader()),
+        # The matcher is slow to build.
+        mock.patch.object(member_reader.MemberReader, "_search", return_value=(INDEX, MATCHER)),
     ):
         try:
             sources = read_sources(_Files(files), SIGNATURES)

@@ -7,7 +7,7 @@ import pytest
 from pveforensics.errors import InputError
 from pveforensics.model import NotRead
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.sources import read as module
+from pveforensics.sources import member_reader as module
 from pveforensics.sources.read import read_sources
 from pveforensics.sources.readings import Document
 
