@@ -65,6 +65,8 @@ def may_be_evidence(head: bytes, path: str) -> bool:
 
 
 class MemberReading(NamedTuple):
+    """What one file yielded: a log, a document, the documents that it contains, or why it was skipped."""
+
     scan: ScannedLog | None = None
     document: Document | None = None
     skipped: NotRead | None = None
