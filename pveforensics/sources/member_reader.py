@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import functools
 import importlib
 import itertools
@@ -24,15 +25,18 @@ from pveforensics.sources.documents.dumps import DATED, QUOTING
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
 from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
+from pveforensics.sources.documents.known_paths import KnownPath, find_known_path
 from pveforensics.sources.documents.page import LONGEST_DOCUMENT, exceeds_parser_limit
 from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
+from pveforensics.sources.etc_pve_copies import EtcPveCopies, key_of_copy
 from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_binary_journal, recognize
 from pveforensics.sources.logs.formats.stamps import parse_date_and_time
 from pveforensics.sources.logs.scan import make_matcher, scan_log
+from pveforensics.sources.logs.scan.by_line import tell_lines
 from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
 from pveforensics.sources.logs.scan.line_batches import LineSink, OpenSink
-from pveforensics.sources.logs.scan.matcher import Matcher
+from pveforensics.sources.logs.scan.matcher import Matcher, find_anchors
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document, ScannedLog, WrittenStamp
 from pveforensics.sources.saved_text.member import RestoredMember, restore_member
@@ -51,6 +55,15 @@ LOG_SCORE, DOCUMENT_SCORE = 0.1, 0.2
 
 LOG_ONLY = 0.99
 """A long file with at least this share of log lines is not examined as a document."""
+
+_LONGEST_KNOWN = 8 << 20
+"""A file at a well-known path is offered to its reader only up to this size in bytes, because it is held twice."""
+
+_MOST_CACHED_TEXTS = 256
+"""For this many task logs, it is remembered whether they need a scan. Most tasks write the same lines each time."""
+
+_RESAVED = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, b"<")
+"""A task log begins like this only if an editor or a browser saved it."""
 
 # Source code, markup and data files begin like this. A daemon's message in them is not evidence of an event.
 _NO_EXCERPT = (b"#!", b"{", b"[{", b"[\n", b"<", b"%PDF", b"package ", b"#include", b"/*", b"import ", b"from ")
@@ -77,6 +90,10 @@ class MemberReading(NamedTuple):
         return self.parts if self.document is None else (self.document, *self.parts)
 
 
+_DECLINED = MemberReading()
+"""The reading of a file at a well-known path that has to be identified by its content after all."""
+
+
 def try_to_read(path: str, read: Callable[[], MemberReading]) -> MemberReading:
     """Call `read` and turn a failure into a skipped file, because an incomplete report is better than none."""
     try:
@@ -97,6 +114,8 @@ class MemberReader:
         self._sinks = sinks
         self._alarm_words = () if sinks else alarm_words
         self._searches: dict[bool, tuple[SignatureIndex, Matcher]] = {}
+        self._copies = EtcPveCopies()
+        self._is_uneventful = functools.lru_cache(maxsize=_MOST_CACHED_TEXTS)(self._has_nothing_to_scan)
 
     def signatures_of_long_logs(self) -> SignatureIndex | None:
         """Return the signatures that long logs were searched for, or None if there were no long logs."""
@@ -131,7 +150,51 @@ class MemberReader:
     def read(self, member: TextMember, *, long: bool | None = None) -> MemberReading:
         """Return the file as a log, a document or both, or the reason why it is neither."""
         long = len(member.head(HEAD)) >= HEAD if long is None else long
-        return try_to_read(member.path, functools.partial(self._read, member, long=long))
+        return self._read_once(member, functools.partial(self._read, member, long=long))
+
+    def read_by_path(self, member: TextMember) -> MemberReading | None:
+        """Read a file at a well-known path with its own reader alone.
+
+        Return None, without consuming the file, if it has to be identified by its content.
+        """
+        known = None if member.link_target else find_known_path(member.path)
+        if known is None:
+            return None
+        reading = self._read_once(member, functools.partial(self._read_known, member, known))
+        return None if reading is _DECLINED else reading
+
+    def _read_once(self, member: TextMember, read: Callable[[], MemberReading]) -> MemberReading:
+        """Call `read`, unless the file is in /etc/pve and an identical copy of it has already been read."""
+        key = key_of_copy(member)
+        if key is None:
+            return try_to_read(member.path, read)
+        if document := self._copies.find(key, member.path):
+            return _reading_of(member, None, document)
+        reading = try_to_read(member.path, read)
+        if reading.document is not None and reading.scan is None and _is_same_for_all_copies(reading.document):
+            self._copies.remember(key, reading.document)
+        return reading
+
+    def _read_known(self, member: TextMember, known: KnownPath) -> MemberReading:
+        """Read a file with the reader for its path. Return `_DECLINED` if it is altered, too long, or needs a scan."""
+        may_quote_messages = known.reader.kind in QUOTING
+        limit = HEAD if may_quote_messages else _LONGEST_KNOWN
+        data = member.head(limit)
+        if len(data) >= limit or (may_quote_messages and not self._is_uneventful(data)):
+            return _DECLINED
+        document = known.read(member.path, data)
+        if document is None:
+            return _DECLINED
+        if may_quote_messages and self._sinks is not None:
+            tell_lines(self._sinks(member.path), 1, data.removesuffix(b"\n"))
+        return _reading_of(member, None, document)
+
+    def _has_nothing_to_scan(self, text: bytes) -> bool:
+        """Return whether a short text is prose that has neither a log line nor the anchor of a signature."""
+        index, matcher = self._search(long=False)
+        if find_anchors(matcher, text, len(index.texts)).anchors:
+            return False
+        return not text.lstrip().startswith(_NO_EXCERPT) and not recognize(text).formats
 
     def _search(self, *, long: bool) -> tuple[SignatureIndex, Matcher]:
         """Return the signatures and the matcher for a short or a long file.
@@ -153,7 +216,8 @@ class MemberReader:
         if is_own_output(stored_head):
             reason = "generated by pveforensics, so it is not used as evidence"
             return MemberReading(skipped=NotRead(stored.path, reason, damage=False))
-        member = restore_member(stored) if stored_head and not is_stored_task_log(stored.path) else stored
+        is_as_written = is_stored_task_log(stored.path) and not stored_head.startswith(_RESAVED)
+        member = restore_member(stored) if stored_head and not is_as_written else stored
         head = member.head(HEAD) if stored_head else b""
         if not head:
             return _read_link_or_empty_file(stored)
@@ -165,6 +229,14 @@ class MemberReader:
         if is_binary_journal(head) or (stored.path.endswith((".journal", ".journal~")) and is_binary(head)):
             return _read_journal(stored, member.chunks(), options)
         return _read_text(_OpenFile(stored, stored_head, member, head), options)
+
+
+def _is_same_for_all_copies(document: Document) -> bool:
+    """Return whether a document can stand in for another copy of its file.
+
+    A cluster cites the path of its own copy, and a text that may quote messages must reach the sink each time.
+    """
+    return not document.clusters and document.kind not in QUOTING
 
 
 class _ScanOptions(NamedTuple):

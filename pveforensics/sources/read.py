@@ -96,6 +96,9 @@ def read_sources(
     oversized: list[NotRead] = []
     for member in bundle.members():
         progress(member.path)
+        if reading := reader.read_by_path(member):
+            readings.append(reading)
+            continue
         kind = _kind_of_part(member)
         if not kind and sinks is None and isinstance(member, BundleMember) and member.deferrable_size >= LONG:
             reader.sample = reader.sample or member.head(HEAD)

@@ -73,8 +73,17 @@ def _read_page(path: str, data: bytes, mtime: float | None, link_target: str) ->
     kind = readers[0].kind if readers else next(iter(shown), "")
     # The two JSON readers handle many kinds of files, so the first snapshot names the kind more precisely.
     kind = reading.snapshots[0].kind if kind in ("", "json_state", "api_list") and reading.snapshots else kind
-    digest = hashlib.sha256(data).hexdigest()
-    return Document(path, kind, len(data), digest, mtime, len(page.lines), **asdict(reading))
+    return _make_document(page, kind, reading, mtime)
+
+
+def read_page_with(reader: DocumentReader, page: DocumentPage) -> Document:
+    """Return the document that one reader finds in a page whose kind is already known."""
+    return _make_document(page, reader.kind, _read(reader, page), None)
+
+
+def _make_document(page: DocumentPage, kind: str, reading: DocumentReading, mtime: float | None) -> Document:
+    digest = hashlib.sha256(page.data).hexdigest()
+    return Document(page.path, kind, len(page.data), digest, mtime, len(page.lines), **asdict(reading))
 
 
 def _choose_readers(recognizing: Sequence[tuple[float, DocumentReader]], *, shows_files: bool) -> list[DocumentReader]:

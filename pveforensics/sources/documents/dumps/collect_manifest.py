@@ -18,6 +18,9 @@ FAILED_COMMAND, OTHER_COMMAND = "failed_command", "command_output"
 The first is for a command that failed or was stopped. The second is for output that is meant only for people.
 """
 
+STORED = re.compile(r"collect/manifest\.tsv$")
+"""The path at which the script stores its manifest."""
+
 _TITLE = re.compile(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = re.compile(r"# (began|ended) ")
 _COLUMNS = "outcome\twhat\twhy"
@@ -56,11 +59,13 @@ def read(page: DocumentPage) -> DocumentReading:
     return DocumentReading(snapshots=(snapshot,), hints=hints)
 
 
-READERS = (
-    DocumentReader(
-        KIND, lambda page: 0.95 if any(map(_TITLE.match, page.lines[:1])) and _COLUMNS in page.lines[1:4] else 0.0, read
-    ),
-)
+def is_original(page: DocumentPage) -> bool:
+    """Return whether a page begins with the title and the column names that the script writes."""
+    return any(map(_TITLE.match, page.lines[:1])) and _COLUMNS in page.lines[1:4]
+
+
+READER = DocumentReader(KIND, lambda page: 0.95 if is_original(page) else 0.0, read)
+READERS = (READER,)
 
 
 _COMMAND_LINE = re.compile(r"### \[(?P<node>[A-Za-z0-9-]{1,63})\] (?P<command>\S.{0,400}) ###", re.ASCII)

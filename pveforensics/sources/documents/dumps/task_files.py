@@ -1,5 +1,6 @@
 """Readers of task logs, of the lists `index`, `index.1` and `active` in /var/log/pve/tasks, and of typed commands."""
 
+import functools
 import itertools
 import re
 from collections.abc import Sequence
@@ -44,7 +45,9 @@ _ENTRY = re.compile(
     _UPID.pattern
     + r" (?:[01](?: (?P<end>[0-9A-Fa-f]{8})(?: (?P<status>.+))?)?|(?P<ended>[0-9A-Fa-f]{8}) (?P<result>.+))$"
 )
-_STORED = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
+STORED_LOG = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
+STORED_LIST = re.compile(r"/pve/tasks/(?:active|index|index\.1)$")
+"""The paths of task logs and task lists in their original location."""
 _GREPPED = re.compile(r"^\s*(?:\S*/)?(?P<name>UPID:\S+:)[:-](?:\d+[:-])?(?P<line>TASK ERROR: (?P<error>.+))")
 _LIKE_AN_END = re.compile(r"(?i)success|finished|complete|\b(?:done|ok|end)\b|abort|fail|error")
 """Words that suggest the end of a task. A command that is run in a terminal ends without a `TASK` line."""
@@ -86,6 +89,9 @@ _TYPES = {
 """The task types of the commands whose task is not named after them."""
 _MAX_OUTPUT_LINES = 200
 """The number of output lines that are examined for each command."""
+_SHORT_LOG = 1024
+_read_short_text = functools.lru_cache(maxsize=1024)(read_task_text)
+"""Most tasks write only a line or two, and the same ones each time, so logs of up to `_SHORT_LOG` bytes are cached."""
 
 
 def upid_of_file(path: str) -> dict[str, str]:
@@ -96,8 +102,10 @@ def upid_of_file(path: str) -> dict[str, str]:
     name = path.rpartition("/")[2]
     for mark in _COLONS:
         name = name.replace(mark, ":")
-    found = next((found for pattern in _IN_NAME if (found := pattern.search(name))), None)
-    return {key: value or "" for key, value in found.groupdict().items()} if found else {}
+    for pattern in _IN_NAME:
+        if found := pattern.search(name):
+            return found.groupdict(default="")
+    return {}
 
 
 def is_stored_task_log(path: str) -> bool:
@@ -105,7 +113,17 @@ def is_stored_task_log(path: str) -> bool:
 
     Such a log needs no scoring: its text is unedited, and a cluster has tens of thousands of them.
     """
-    return _STORED.search(path) is not None
+    return STORED_LOG.search(path) is not None
+
+
+def is_original_log(page: DocumentPage) -> bool:
+    """Return whether a page ends with the line in which a task states its result."""
+    return any(map(_RESULT.match, page.lines[-1:]))
+
+
+def is_original_list(page: DocumentPage) -> bool:
+    """Return whether every line of a page is an entry of a task list."""
+    return all(map(_ENTRY.match, page.lines))
 
 
 def task_start_us(fields: dict[str, str]) -> int | None:
@@ -145,7 +163,8 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
             parts = (found["error"], *page.lines[index : index + 3]) if found["error"] else ()
             error = " ".join(part.strip() for part in parts if part.strip())
             break
-    text = read_task_text(page.lines, "" if upid else page.name, error)
+    read_text = _read_short_text if len(page.data) <= _SHORT_LOG else read_task_text
+    text = read_text(page.lines, "" if upid else page.name, error)
     if not result and text.failed:
         number, result, error = text.line, "error", text.reason
         unfinished = "yes" if text.goes_on else ""
@@ -421,8 +440,9 @@ def _task_type(tool: str, verb: str) -> str:
 
 
 TASK_LOGS = DocumentReader(LOG, score_task_log, read_task_log)
+TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list)
 READERS = (
-    DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list),
+    TASK_LISTS,
     DocumentReader(LIST, lambda page: 0.96 if _listed_tasks(page) else 0.0, read_listed_tasks),
     DocumentReader("clusterlog", lambda page: 0.97 if _cluster_log(page).rows else 0.0, read_cluster_log),
     TASK_LOGS,

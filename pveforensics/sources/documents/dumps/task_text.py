@@ -193,7 +193,8 @@ def _find_vmids(lines: Sequence[str], error: str, announced: str, named: re.Matc
         return (announced,)
     if named and named["tid"]:
         return (named["tid"],)
-    return _guest_of_errors((error, *filter(is_trouble, lines))) or _guest_of_errors(lines)
+    naming = [line for line in lines if _GUEST_FILES.search(line)]
+    return _guest_of_errors((error, *filter(is_trouble, naming))) or _guest_of_errors(naming)
 
 
 def _guest_ids(kind: str, vmids: Iterable[str], lines: Sequence[str]) -> tuple[str, ...]:

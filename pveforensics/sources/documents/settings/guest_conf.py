@@ -7,6 +7,9 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "guest_config"
 
+STORED = re.compile(r"/nodes/[^/]+/(?:qemu-server|lxc)/[1-9]\d{2,8}\.conf$", re.ASCII)
+"""The path of a guest configuration in its original location."""
+
 _PATH = re.compile(
     r"(?:^|/)(?:nodes/(?P<node>[A-Za-z0-9.-]+)/)?(?P<type>qemu-server|lxc)/(?P<vmid>[1-9]\d{2,8})\.conf$", re.ASCII
 )
@@ -40,6 +43,13 @@ def score(page: DocumentPage) -> float:
     if _FOLDER.search(page.path):
         return 0.9 if known else 0.0
     return _score_loose_file(page.name, lines, known, len(keys))
+
+
+def is_original(page: DocumentPage) -> bool:
+    """Return whether a page has guest keys, and nothing besides settings, section headings and notes."""
+    lines = [line for line in page.lines if line and line[0] != "#" and not _SECTION.match(line)]
+    keys = [found["key"] for line in lines if (found := _PAIR.match(line))]
+    return len(keys) == len(lines) and _count_guest_keys(keys) > 0
 
 
 def _count_guest_keys(keys: list[str]) -> int:
@@ -113,4 +123,5 @@ def _is_container(path: str, settings: dict[str, str]) -> bool:
     return "rootfs" in settings or "arch" in settings
 
 
-READERS = (DocumentReader(KIND, score, read),)
+READER = DocumentReader(KIND, score, read)
+READERS = (READER,)

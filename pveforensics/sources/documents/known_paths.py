@@ -1,0 +1,57 @@
+"""Lists the paths at which Proxmox VE and `collect` store files of a known kind.
+
+A cluster has tens of thousands of such files, so they are offered to one reader instead of all. A file that is not
+exactly as its program writes it is declined, and must be identified by its content.
+"""
+
+import re
+from collections.abc import Callable
+
+from msgspec import Struct
+
+from pveforensics.sources.documents import read_page_with
+from pveforensics.sources.documents.dumps import collect_manifest, task_files
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
+from pveforensics.sources.documents.settings import guest_conf
+from pveforensics.sources.readings import Document
+
+
+class KnownPath(Struct, frozen=True):
+    """A pattern for paths, the reader of the files there, and the test for a file that nobody has altered."""
+
+    pattern: re.Pattern[str]
+    reader: DocumentReader
+    is_original: Callable[[DocumentPage], bool]
+
+    def read(self, path: str, data: bytes) -> Document | None:
+        """Return the document in a file, or None if the reader declines it."""
+        if not _is_plain_text(data) or within_page_limits(data) != data:
+            return None
+        page = make_page(path, data)
+        return read_page_with(self.reader, page) if self.is_original(page) else None
+
+
+KNOWN_PATHS = (
+    KnownPath(task_files.STORED_LOG, task_files.TASK_LOGS, task_files.is_original_log),
+    KnownPath(guest_conf.STORED, guest_conf.READER, guest_conf.is_original),
+    KnownPath(task_files.STORED_LIST, task_files.TASK_LISTS, task_files.is_original_list),
+    KnownPath(collect_manifest.STORED, collect_manifest.READER, collect_manifest.is_original),
+)
+"""The most frequent kind of file comes first."""
+
+
+def find_known_path(path: str) -> KnownPath | None:
+    """Return the entry that matches a path, or None if the path does not reveal the kind of the file."""
+    for known in KNOWN_PATHS:
+        if known.pattern.search(path):
+            return known
+    return None
+
+
+def _is_plain_text(data: bytes) -> bool:
+    """Return whether a file consists of complete lines of UTF-8, without the NUL bytes of a crash or of UTF-16."""
+    try:
+        data.decode()
+    except UnicodeDecodeError:
+        return False
+    return data.endswith(b"\n") and b"\0" not in data

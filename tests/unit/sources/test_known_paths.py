@@ -1,0 +1,131 @@
+"""Files at well-known paths, and identical copies of /etc/pve, are read as they are by their content."""
+
+import pytest
+
+from pveforensics.sources import etc_pve_copies, member_reader
+from pveforensics.sources.documents import known_paths
+from pveforensics.sources.member_reader import MemberReader
+from pveforensics.sources.members import MadeMember
+from tests.unit.sources.test_read import LINE, SIGNATURES
+
+UPID = "UPID:pve1:00001234:00ABCDEF:69B4C5A0:qmstart:101:root@pam:"
+TASK_LOG = f"pve1/var/log/pve/tasks/0/{UPID}"
+TASK_LIST = "pve1/var/log/pve/tasks/index"
+GUEST = "pve1/etc/pve/nodes/pve2/qemu-server/101.conf"
+MANIFEST = "pve1/collect/manifest.tsv"
+ORIGINALS = {
+    TASK_LOG: "generating cloud-init ISO\nTASK ERROR: start failed: QEMU exited with code 1\n",
+    TASK_LIST: f"{UPID} 69B4C5A4 OK\n",
+    GUEST: "#a note\ncores: 2\nname: web\nscsi0: local-zfs:vm-101-disk-0,size=32G\n\n[before]\ncores: 1\n",
+    MANIFEST: "# pveforensics collect 1.0 on pve1\noutcome\twhat\twhy\nok\t/etc/hosts\t\n",
+}
+COROSYNC = "totem {\n  cluster_name: a\n}\nnodelist {\n  node {\n    name: pve1\n    nodeid: 1\n  }\n}\n"
+
+
+def member(path, text, mtime=1.0):
+    data = text if isinstance(text, bytes) else text.encode()
+    return MadeMember(path, data, mtime, path.partition("/")[0])
+
+
+def new_reader(sinks=None):
+    return MemberReader(SIGNATURES, sinks, ())
+
+
+def read_after_declining(path, text):
+    reader, file = new_reader(), member(path, text)
+    assert reader.read_by_path(file) is None
+    return reader.read(file)
+
+
+@pytest.mark.parametrize("path", ORIGINALS)
+def test_the_path_gives_the_same_reading_as_the_content(path):
+    by_path = new_reader().read_by_path(member(path, ORIGINALS[path]))
+    assert by_path.document.snapshots
+    assert by_path == new_reader().read(member(path, ORIGINALS[path]))
+
+
+@pytest.mark.parametrize("path", ORIGINALS)
+def test_a_file_saved_as_utf_16_is_restored(path):
+    original = new_reader().read(member(path, ORIGINALS[path]))
+    restored = read_after_declining(path, ORIGINALS[path].encode("utf-16"))
+    assert restored.document.snapshots == original.document.snapshots
+
+
+@pytest.mark.parametrize("path", [TASK_LOG, TASK_LIST, GUEST])
+def test_a_file_saved_as_a_web_page_is_restored(path):
+    original = new_reader().read(member(path, ORIGINALS[path]))
+    restored = read_after_declining(path, f"<html><body><pre>{ORIGINALS[path]}</pre></body></html>\n")
+    assert restored.document.snapshots[0].fields == original.document.snapshots[0].fields
+
+
+@pytest.mark.parametrize("path", ORIGINALS)
+def test_a_log_at_a_known_path_is_scanned(path):
+    assert [record.kind for record in read_after_declining(path, LINE).scan.records] == ["expired"]
+
+
+def test_a_task_log_that_quotes_a_known_message_is_scanned():
+    reading = read_after_declining(TASK_LOG, "client watchdog expired - disable watchdog updates\nTASK OK\n")
+    assert [record.kind for record in reading.scan.records] == ["expired"]
+    assert reading.document.kind == "task_log"
+
+
+def test_the_lines_of_every_task_log_reach_the_sink():
+    lines = []
+
+    class Sink:
+        def text(self, first, data):
+            lines.append((first, data))
+
+    reader = new_reader(lambda _path: Sink())
+    for _ in range(2):
+        assert reader.read_by_path(member(TASK_LOG, "waiting\nTASK OK\n"))
+    assert lines == [(1, b"waiting\nTASK OK")] * 2
+
+
+@pytest.fixture
+def parsed(monkeypatch):
+    """Return the list to which the path of each parsed file is added."""
+    paths = []
+    read_page_with, read_document = known_paths.read_page_with, member_reader.read_document
+    monkeypatch.setattr(
+        known_paths, "read_page_with", lambda reader, page: paths.append(page.path) or read_page_with(reader, page)
+    )
+    monkeypatch.setattr(
+        member_reader, "read_document", lambda path, *rest: paths.append(path) or read_document(path, *rest)
+    )
+    return paths
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "times_parsed"),
+    [
+        ("nodes/pve2/qemu-server/101.conf", ORIGINALS[GUEST], 1),
+        ("storage.cfg", "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n", 1),
+        ("corosync.conf", COROSYNC, 2),
+    ],
+)
+def test_a_copy_is_read_as_if_it_were_the_only_one(parsed, path, text, times_parsed):
+    reader = new_reader()
+    for node, mtime in (("pve1", 1.0), ("pve2", 2.0)):
+        file = member(f"{node}/etc/pve/{path}", text, mtime)
+        copy = reader.read_by_path(file) or reader.read(file)
+    assert len(parsed) == times_parsed
+    assert (copy.document.path, copy.document.node_hint, copy.document.mtime) == (file.path, "pve2", 2.0)
+    assert copy == new_reader().read(member(file.path, text, 2.0))
+
+
+def test_another_path_or_content_is_no_copy():
+    reader = new_reader()
+    text = ORIGINALS[GUEST]
+    files = [(GUEST, text), (GUEST.replace("pve2", "pve3"), text), (GUEST, text.replace("web", "db"))]
+    fields = [reader.read_by_path(member(*file)).document.snapshots[0].fields for file in files]
+    assert [(each["node"], each["name"]) for each in fields] == [("pve2", "web"), ("pve3", "web"), ("pve2", "db")]
+
+
+def test_copies_beyond_the_memory_limit_are_parsed_again(parsed, monkeypatch):
+    monkeypatch.setattr(etc_pve_copies, "MOST_BYTES", len(ORIGINALS[GUEST]))
+    reader = new_reader()
+    other = GUEST.replace("101", "102")
+    for path in (GUEST, other, GUEST, other):
+        reader.read_by_path(member(path, ORIGINALS[GUEST]))
+    assert parsed == [GUEST, other, other]
