@@ -13,7 +13,7 @@ import sys
 
 import pytest
 
-from pveforensics.cli import default_output
+from pveforensics.cli.reports import default_output
 
 NOW = "2026-03-15T12:00:00Z"
 

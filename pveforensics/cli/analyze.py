@@ -1,0 +1,177 @@
+"""The `analyze` and `demo` commands."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli.redaction import Redact, Redaction, RedactMap
+from pveforensics.errors import UsageError
+from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+
+if TYPE_CHECKING:
+    from pveforensics.model import Case, Event
+    from pveforensics.rulepack import RulePack
+
+EXIT_FOUND = 1
+LEVELS = ("info", "low", "medium", "high", "catastrophic")
+
+
+def analyze(
+    bundles: arguments.Bundles,
+    output: arguments.Report = None,
+    json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="Write the JSON report to FILE.")] = None,
+    markdown: arguments.Ticket = None,
+    timeline: Annotated[
+        str | None,
+        typer.Option(
+            metavar="FILE",
+            help="Write the events to FILE. The extension (.parquet, .csv or .jsonl) selects the format.",
+        ),
+    ] = None,
+    since: arguments.Since = None,
+    until: arguments.Until = None,
+    timezone: arguments.Timezone = None,
+    year: arguments.Year = None,
+    rules: arguments.RuleFolders = None,
+    fail_on: Annotated[
+        str | None,
+        typer.Option(
+            metavar="LEVEL", help=f"Exit with status 1 if a finding has this severity or higher ({', '.join(LEVELS)})."
+        ),
+    ] = None,
+    redact: Redact = False,
+    redact_map: RedactMap = None,
+    jobs: arguments.Jobs = None,
+    show: arguments.Open = False,
+    now: arguments.Now = None,
+    quiet: arguments.Quiet = False,
+    verbose: Annotated[
+        bool,
+        typer.Option(
+            "-v",
+            "--verbose",
+            help="Print the checksum of the report, statistics, skipped files and notes to standard error.",
+        ),
+    ] = False,
+) -> None:
+    """Analyze log bundles and write an HTML report.
+
+    All bundles must belong to the same cluster. To write an output to standard output, use '-' as its file name.
+    """
+    from pveforensics.case.document import document_pieces, drop_events
+    from pveforensics.model import Options
+    from pveforensics.pipeline import analyze as run
+    from pveforensics.pipeline import finish_case
+    from pveforensics.report.content import ReportContent
+    from pveforensics.rulepack import load_pack
+    from pveforensics.sources.workers import cores
+
+    output, markdown = reports.sort_by_name(output, markdown)
+    output, json, markdown, timeline = map(outputs.home_of, (output, json, markdown, timeline))
+    _check_options(output, fail_on, timeline)
+    redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
+    report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
+    check_outputs([output, json, markdown, timeline, redaction.map_path], bundles, default=None if output else report)
+    options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores())
+    pack = load_pack(options.rules, examples=False)
+    notices.warn_about_unknown_names(pack)
+    with redaction.reading(quiet=quiet) as progress:
+        case = run(bundles, pack, options, progress=progress, redactor=redaction.redactor)
+    case, document = finish_case(case, redaction.redactor)
+    case = case if timeline or verbose else drop_events(case)
+    with redaction.writing(table=timeline) as files:
+        if json:
+            files.write(json, document_pieces(document))
+        content = ReportContent(document)
+        html = reports.write_reports(files, content, report, markdown, follow=output is not None)
+        if timeline:
+            _write_events(files, timeline, case.events, redaction)
+    if not quiet and STDOUT not in (output, json, markdown, timeline):
+        reports.print_summary(content, report, redaction)
+    if not quiet:
+        notices.warn_about_missing_year(case.nodes)
+        notices.warn_about_pdf_name(report)
+    if show and report != STDOUT:
+        reports.open_in_browser(report)
+    if verbose:
+        _print_details(case, pack, html, report)
+    raise typer.Exit(_exit_code(case, fail_on))
+
+
+def demo(
+    output: Annotated[
+        str | None,
+        typer.Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Write the HTML report to FILE (default: demo-cluster-postmortem.html).",
+        ),
+    ] = None,
+    show: arguments.Open = False,
+    now: arguments.Now = None,
+    quiet: arguments.Quiet = False,
+) -> None:
+    """Analyze the included demo bundle and write a sample report.
+
+    The bundle contains synthetic logs of a cluster outage. By default, the report is written to the current directory.
+    """
+    from pveforensics.resources import demo_bundle
+
+    analyze([str(demo_bundle())], output=output, show=show, now=now, quiet=quiet)
+
+
+def _write_events(files: OutputSet, path: str, events: Sequence["Event"], redaction: Redaction) -> None:
+    from pveforensics.timeline.files import writer_for
+    from pveforensics.timeline.redacted import checked
+    from pveforensics.timeline.tables import EVENTS, event_batches
+
+    redactor = redaction.redactor
+    batches = (checked(batch, redactor) if redactor else batch for batch in event_batches(events))
+    with files.open(path) as file:
+        writer_for(path)(file, EVENTS, batches)
+
+
+def _check_options(output: str | None, fail_on: str | None, timeline: str | None) -> None:
+    """Raise UsageError for invalid options before the analysis starts."""
+    if output is not None and output.lower().endswith(".json"):
+        raise UsageError(
+            f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
+        )
+    if fail_on is not None and fail_on not in LEVELS:
+        raise UsageError(f"--fail-on {fail_on}: The severity is not valid. Use one of {', '.join(LEVELS)}.")
+    if timeline:
+        from pveforensics.timeline.files import writer_for
+
+        writer_for(timeline)
+
+
+def _exit_code(case: "Case", fail_on: str | None) -> int:
+    if fail_on is not None and any(
+        LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.findings
+    ):
+        return EXIT_FOUND
+    return 0 if case.complete else outputs.EXIT_PARTIAL
+
+
+def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> None:
+    import hashlib
+
+    from pveforensics.report.inventory import describe_skipped
+    from pveforensics.sources.logs.scan import matcher_name
+
+    counts = (
+        f"{len(case.sources)} sources, {sum(source.lines for source in case.sources)} lines, {len(case.events)} events"
+    )
+    outputs.print_notices(
+        [
+            # The format is that of sha256sum, so that a recipient can verify the report, which cannot contain its own
+            # hash.
+            f"{hashlib.sha256(html).hexdigest()}  {report}",
+            f"{counts}, {len(pack.signatures)} signatures, {len(pack.rules)} rules (search engine: {matcher_name()})",
+            *describe_skipped(case.not_read, case.sources),
+            *(f"note: {note}" for note in case.notes),
+        ]
+    )

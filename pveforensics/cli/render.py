@@ -1,0 +1,61 @@
+"""The `render` command."""
+
+import shlex
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from pveforensics.bundle.names import is_archive_name
+from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli.redaction import Redact, Redaction, RedactMap
+from pveforensics.errors import InputError, UsageError
+from pveforensics.outputs import STDOUT, check_outputs
+
+
+def render(
+    case: Annotated[
+        str,
+        typer.Argument(
+            metavar="CASE.json",
+            help="A JSON report written by 'analyze --json'. It can be compressed with gzip.",
+            show_default=False,
+        ),
+    ],
+    output: arguments.Report = None,
+    markdown: arguments.Ticket = None,
+    redact: Redact = False,
+    redact_map: RedactMap = None,
+    quiet: arguments.Quiet = False,
+) -> None:
+    """Create the HTML report from a saved JSON report.
+
+    The original bundle is not required.
+    """
+    from pveforensics.case.document import load_document
+    from pveforensics.report.content import ReportContent
+
+    output, markdown = map(outputs.home_of, reports.sort_by_name(output, markdown))
+    redaction = Redaction([case], redact_map, output, redact=redact)
+    try:
+        data = Path(case).read_bytes()
+    except OSError as error:
+        raise InputError(f"Cannot read {case}: {error.strerror or error}") from error
+    if is_archive_name(case) and not case.lower().endswith(".json.gz"):
+        raise UsageError(
+            f"{case} is a bundle, not a JSON report. To analyze it, run: pveforensics analyze {shlex.quote(case)}"
+        )
+    with redaction.learning_secrets():
+        document = load_document(data, case)
+    is_redacted = document.redaction is not None or redaction.redactor is not None
+    report = output or reports.default_report(case.removesuffix(".gz").removesuffix(".json"), is_redacted=is_redacted)
+    if document.redaction is not None:  # Its pseudonyms are no originals, and it adds nothing to a map.
+        redaction = Redaction([case], None, output, redact=False)
+    check_outputs([output, markdown, redaction.map_path], [case], default=None if output else report)
+    content = ReportContent(redaction.redactor.redact_document(document) if redaction.redactor else document)
+    with redaction.writing() as files:
+        reports.write_reports(files, content, report, markdown, follow=output is not None)
+    if not quiet and STDOUT not in (output, markdown):
+        reports.print_summary(content, report, redaction)
+    if not quiet:
+        notices.warn_about_pdf_name(report)

@@ -1,0 +1,70 @@
+"""Names, writes and shows the reports of `analyze` and `render`."""
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from pveforensics.bundle.names import stem
+from pveforensics.cli import notices, outputs
+from pveforensics.cli.redaction import DEFAULT_REPORT, Redaction
+from pveforensics.outputs import OutputSet
+
+if TYPE_CHECKING:
+    from pveforensics.report.content import ReportContent
+
+
+def print_summary(content: "ReportContent", report: str, redaction: Redaction) -> None:
+    """Print the terminal summary and the names of the report and the redaction map."""
+    import shutil
+
+    from pveforensics.report.safe_text import show_whole_name
+    from pveforensics.report.terminal import terminal_summary
+
+    summary = terminal_summary(content, shutil.get_terminal_size().columns, colour=outputs.wants_colour())
+    outputs.print_text(f"{redaction.checked(summary)}\nreport: {show_whole_name(report)}")
+    if redaction.map_path:
+        outputs.print_text(f"map (do not share): {show_whole_name(redaction.map_path)}")
+
+
+def open_in_browser(report: str) -> None:
+    """Open the report in a web browser. If there is none, only warn, because the report has been written."""
+    import webbrowser
+
+    if not webbrowser.open(Path(report).resolve().as_uri()):
+        notices.warn(f"No web browser could be started. Open {report} manually.")
+
+
+def write_reports(
+    files: OutputSet, content: "ReportContent", report: str, markdown: str | None, *, follow: bool
+) -> bytes:
+    """Write the HTML report and the optional ticket summary, and return the HTML. See `OutputSet.open` for `follow`."""
+    from pveforensics.report.html import report_html
+    from pveforensics.report.markdown import markdown_summary
+
+    html = report_html(content).encode("utf-8", "backslashreplace")
+    files.write(report, html, follow=follow)
+    if markdown:
+        files.write(markdown, markdown_summary(content).encode("utf-8", "backslashreplace"))
+    return html
+
+
+def default_report(given: str, *, is_redacted: bool) -> str:
+    """Return the file name of the report if none is specified."""
+    return DEFAULT_REPORT if is_redacted else default_output(given)
+
+
+def default_output(bundle: str) -> str:
+    """Return the default file name of a report, such as `b-postmortem.html` for `b.tar.gz`.
+
+    Control characters are removed, because a terminal would interpret them when the directory is listed.
+    """
+    from unicodedata import category
+
+    given = "stdin" if bundle == "-" else Path(bundle).resolve().name
+    name = "".join(char for char in given if category(char) not in ("Cc", "Cf", "Cs", "Zl", "Zp")) or "bundle"
+    short_stem = stem(name).encode()[:200].decode(errors="ignore")  # A file name has at most 255 bytes.
+    return f"{short_stem}-postmortem.html"
+
+
+def sort_by_name(output: str | None, markdown: str | None) -> tuple[str | None, str | None]:
+    """Return the paths of the HTML report and the ticket summary. `-o ticket.md` names the summary, not the report."""
+    return (None, output) if output and not markdown and output.lower().endswith(".md") else (output, markdown)
