@@ -16,7 +16,9 @@ LONGEST_ENTRY = 4 << 20
 """Text beyond this many characters is not considered part of the same entry."""
 
 _HEAD = r"\w{2,4} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\S* \S+ \[s="
-_BEGINS = tuple(map(re.compile, (r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{", _HEAD, "__CURSOR=", "__REALTIME_TIMESTAMP=")))
+_JSON = re.compile(r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{")
+_EXPORT = re.compile("__CURSOR=")
+_BEGINS = (_JSON, re.compile(_HEAD), _EXPORT, re.compile("__REALTIME_TIMESTAMP="))
 """These match the beginning of an entry in each format. The last one applies if the cursors were removed."""
 _OF_JOURNAL = re.compile(rf'"?__(?:REALTIME_TIMESTAMP"? ?[:=] ?"?\d{{5}}|CURSOR"? ?[:=])|{_HEAD}')
 _FIELD = re.compile(
@@ -26,8 +28,30 @@ _FIELD = re.compile(
 _TIME_OF_CURSOR = re.compile(r"\bt=([0-9a-f]{1,14});")
 _BETWEEN = re.compile(r'(?<=[^\\]"\}),\s*+(?=\{")')
 """This matches the comma between two entries of a list. Quotation marks within a message are escaped."""
-_TIMES = ("__REALTIME_TIMESTAMP", "__MONOTONIC_TIMESTAMP", "_SOURCE_MONOTONIC_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP")
-_TEXTS = (*_TIMES, "MESSAGE", "_HOSTNAME", "SYSLOG_IDENTIFIER", "_COMM", "_PID", "SYSLOG_PID", "_BOOT_ID", "__CURSOR")
+_LONGEST_NUMBER = 17
+
+
+class _EntryFields(msgspec.Struct, frozen=True, gc=False):
+    """The fields of an entry that make up its log line. A missing field is empty."""
+
+    message: str = msgspec.field(default="", name="MESSAGE")
+    host: str = msgspec.field(default="", name="_HOSTNAME")
+    identifier: str = msgspec.field(default="", name="SYSLOG_IDENTIFIER")
+    command: str = msgspec.field(default="", name="_COMM")
+    pid: str = msgspec.field(default="", name="_PID")
+    syslog_pid: str = msgspec.field(default="", name="SYSLOG_PID")
+    boot: str = msgspec.field(default="", name="_BOOT_ID")
+    cursor: str = msgspec.field(default="", name="__CURSOR")
+    received: str = msgspec.field(default="", name="__REALTIME_TIMESTAMP")
+    since_boot: str = msgspec.field(default="", name="__MONOTONIC_TIMESTAMP")
+    printed: str = msgspec.field(default="", name="_SOURCE_MONOTONIC_TIMESTAMP")
+    sent: str = msgspec.field(default="", name="_SOURCE_REALTIME_TIMESTAMP")
+
+
+_NAMES = tuple(field.encode_name for field in msgspec.structs.fields(_EntryFields))
+_PLAIN_FIELD = re.compile(rf"\n(?:({'|'.join(_NAMES)})=(.*)|(?![A-Z0-9_]++=))")
+"""This matches a used field of `export`. It also matches, without a name, before any line that is not `NAME=value`."""
+_decode_entry = msgspec.json.Decoder(_EntryFields).decode
 
 
 class JournalEntries(RecordChange):
@@ -35,7 +59,7 @@ class JournalEntries(RecordChange):
 
     def __init__(self) -> None:
         self._writer = JournalLineWriter()
-        self._begin = _BEGINS[0]
+        self._begin = _JSON
 
     def find_change(self, lines: list[str]) -> Self | None:
         """Return this change if the lines are journal entries."""
@@ -46,61 +70,108 @@ class JournalEntries(RecordChange):
         return self if begin else None
 
     def __call__(self, lines: Iterable[str]) -> Iterator[str]:
-        """Yield the converted lines. Text before the first entry becomes empty lines."""
+        """Return the converted lines. Text before the first entry becomes empty lines."""
         self.damaged, self._writer = 0, JournalLineWriter()
+        entries = self._group_entries(_split_list(lines) if self._begin is _JSON else lines)
+        return chain.from_iterable(map(self._lines_of_entry, entries))
+
+    def _group_entries(self, lines: Iterable[str]) -> Iterator[list[str]]:
+        """Yield the lines of each entry. Text that belongs to no entry forms groups of its own."""
+        begins_entry = self._begin.match
         entry: list[str] = []
         length = 0
-        for line in chain(_split_list(lines) if self._begin is _BEGINS[0] else lines, [None]):
-            if line is None or self._begin.match(line) or length > LONGEST_ENTRY:
-                yield from self._lines_of_entry(entry)
+        for line in lines:
+            if entry and (begins_entry(line) or length > LONGEST_ENTRY):
+                yield entry
                 entry, length = [], 0
-            if line is not None:
-                entry.append(line.rstrip("\r"))
-                length += len(line) + 1
+            entry.append(line)
+            length += len(line) + 1
+        if entry:
+            yield entry
 
-    def _lines_of_entry(self, entry: list[str]) -> Iterator[str]:
-        """Yield the log line of an entry where its message was, padded with empty lines to keep line numbers."""
-        found = self._read_entry("\n".join(entry).rstrip("\n")) if entry and self._begin.match(entry[0]) else []
-        message_index = (
-            next((index for index, line in enumerate(entry) if "MESSAGE" in line), 0) if len(entry) > 1 else 0
-        )
-        yield from [""] * message_index
-        yield from map(self._line, found)
-        yield from [""] * (len(entry) - message_index - bool(found))
+    def _lines_of_entry(self, entry: list[str]) -> list[str]:
+        """Return the log line of an entry where its message was, padded with empty lines to keep line numbers."""
+        text = "\n".join(entry)
+        if "\r" in text:
+            text = "\n".join(line.rstrip("\r") for line in entry)
+        lines = [""] * len(entry)
+        if self._begin.match(entry[0]) and (found := self._read_entry(text.rstrip("\n"))):
+            message_index = text.count("\n", 0, max(text.find("MESSAGE"), 0))
+            lines[message_index : message_index + 1] = map(self._line, found)
+        return lines
 
-    def _read_entry(self, text: str) -> list[Mapping[str, Any]]:
-        """Return the fields of each entry in the text. If a field is repeated, its first value counts."""
-        if self._begin is _BEGINS[0]:
+    def _read_entry(self, text: str) -> list[_EntryFields]:
+        """Return the fields of each entry in the text. If a field is repeated, its first value counts.
+
+        Nearly all entries hold only plain text, and are read several times faster by skipping their unused fields.
+        """
+        if self._begin is _JSON:
             text = text[text.index("{") : text.rfind("}") + 1]
-            found = decode_objects(text) or decode_objects(mend_json(text))
+            plain = _read_plain_json(text)
+            found = [plain] if plain is not None else _read_any_json(text)
             self.damaged += not found
             return found
-        # `verbose` has no field for the time of receipt, but the cursor in its first line states it in hexadecimal.
-        stated = _TIME_OF_CURSOR.search(text.partition("\n")[0])
-        fields = {name: value or more for name, value, more in reversed(_FIELD.findall(text))}
-        return [{"__REALTIME_TIMESTAMP": str(int(stated[1], 16)), **fields} if stated else fields]
+        plain = _read_plain_export(text) if self._begin is _EXPORT else None
+        return [plain if plain is not None else _read_any_fields(text)]
 
-    def _line(self, fields: Mapping[str, Any]) -> str:
+    def _line(self, fields: _EntryFields) -> str:
         """Return the log line for the fields of an entry, or "" if it has no time, which counts as damage.
 
         If the entry lacks `__REALTIME_TIMESTAMP`, the time is taken from the `t=` part of its cursor.
         """
-        texts = {name: _field_text(fields.get(name)) for name in _TEXTS}
-        received, since_boot, printed, sent = (
-            int(text) if text.isdecimal() and len(text) <= 17 else None for text in map(texts.__getitem__, _TIMES)
-        )
-        message = texts["MESSAGE"].replace("\n", " ").replace("\t", " ")  # An editor may have inserted tabs.
-        if received is None and (stated := _TIME_OF_CURSOR.search(texts["__CURSOR"])):
+        received = _microseconds(fields.received)
+        if received is None and (stated := _TIME_OF_CURSOR.search(fields.cursor)):
             received = int(stated[1], 16)
         if received is None:
             self.damaged += 1
             return ""  # A journal entry without a time proves nothing.
-        author = author_of_entry(
-            texts["_HOSTNAME"], texts["SYSLOG_IDENTIFIER"] or texts["_COMM"], texts["_PID"] or texts["SYSLOG_PID"]
-        )
         return self._writer.line(
-            received, message, author, texts["_BOOT_ID"], since_boot=since_boot, printed=printed, sent=sent
+            received,
+            fields.message.replace("\n", " ").replace("\t", " "),  # An editor may have inserted tabs.
+            author_of_entry(fields.host, fields.identifier or fields.command, fields.pid or fields.syslog_pid),
+            fields.boot,
+            since_boot=_microseconds(fields.since_boot),
+            printed=_microseconds(fields.printed),
+            sent=_microseconds(fields.sent),
         )
+
+
+def _read_plain_json(text: str) -> _EntryFields | None:
+    """Return the fields of a single intact JSON object, or None unless all used fields are strings."""
+    try:
+        return _decode_entry(text)
+    except (msgspec.DecodeError, RecursionError, UnicodeError):
+        return None
+
+
+def _read_any_json(text: str) -> list[_EntryFields]:
+    """Return the fields of each JSON object in the text, which is repaired if necessary."""
+    return [_used_fields(found) for found in decode_objects(text) or decode_objects(mend_json(text))]
+
+
+def _read_plain_export(text: str) -> _EntryFields | None:
+    """Return the fields of an entry of `export`, or None unless each of its lines is `NAME=value`."""
+    fields = dict(reversed(_PLAIN_FIELD.findall(f"\n{text}")))
+    return None if "" in fields else msgspec.convert(fields, _EntryFields)
+
+
+def _read_any_fields(text: str) -> _EntryFields:
+    """Return the fields of an entry of `verbose` or `export`, which may be indented, binary or incomplete."""
+    fields = {name: value or more for name, value, more in reversed(_FIELD.findall(text))}
+    # `verbose` has no field for the time of receipt, but the cursor in its first line states it in hexadecimal.
+    if stated := _TIME_OF_CURSOR.search(text.partition("\n")[0]):
+        fields.setdefault("__REALTIME_TIMESTAMP", str(int(stated[1], 16)))
+    return _used_fields(fields)
+
+
+def _used_fields(fields: Mapping[str, Any]) -> _EntryFields:
+    """Return the fields that make up a log line, each as text."""
+    return _EntryFields(*(_field_text(fields.get(name)) for name in _NAMES))
+
+
+def _microseconds(text: str) -> int | None:
+    """Return the value of a time field, or None if it is missing or damaged."""
+    return int(text) if text.isdecimal() and len(text) <= _LONGEST_NUMBER else None
 
 
 def _split_list(lines: Iterable[str]) -> Iterator[str]:

@@ -17,6 +17,7 @@ class EntryAuthor(NamedTuple):
     shown: str
 
 
+@functools.lru_cache(maxsize=256)  # A few daemons write most entries.
 def author_of_entry(host: str, program: str, pid: str) -> EntryAuthor:
     """Return the author of an entry. Any of the arguments may be empty."""
     return EntryAuthor(

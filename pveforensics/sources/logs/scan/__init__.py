@@ -72,9 +72,9 @@ def scan_log(
     listed in `problems` and never raises an exception.
 
     `keeps_everyday` stores routine lines unparsed, for `select_everyday_lines` to choose from. `sink` receives every
-    line. `is_padded` omits empty lines from the context of records, so a log that is read by page may have less
-    context. `fast=False` reads line by line, with the same result. `recognition` is computed from the first 64 KiB if
-    it is not given.
+    line. `is_padded` omits empty lines from the context of records and from pages that consist mostly of them.
+    `fast=False` reads line by line, with the same result. `recognition` is computed from the first 64 KiB if it is not
+    given.
     """
     source = iter(chunks)
     head: list[bytes] = []

@@ -80,17 +80,15 @@ class EverydayChoice:
         self._signatures = everyday_signatures(scan.index)
         self._habits = HabitualLines(scan)
 
-    def keep(
-        self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]
-    ) -> dict[int, set[int]]:
+    def keep(self, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> dict[int, set[int]]:
         """Set aside the frequent lines of a page without parsing them, and return the lines that must still be parsed.
 
         Three kinds are set aside: routine messages, messages that a daemon repeats in large numbers (storms), and other
         texts that recur throughout the file (habits). The result maps the index of each remaining line to the search
         strings (literals) that were found in it.
 
-        `first` is the line number at which the page begins, and `stretch` is the range of line indexes to handle.
-        `shifts` holds the microseconds that the month and year add to each timestamp, or -1 if they are unknown.
+        `stretch` is the range of line indexes to handle. `shifts` holds the microseconds that the month and year add to
+        each timestamp, or -1 if they are unknown.
         """
         part = slice(*np.searchsorted(hits.lines, stretch).tolist())
         due = self._select_hits_to_examine(page, hits.lines[part], hits.literals[part])
@@ -113,7 +111,7 @@ class EverydayChoice:
                 chosen = lines[is_stored]
                 moments, leveled = page.microseconds(chosen) + shifts[chosen], np.isin(chosen, hits.leveled)
                 columns = {
-                    "line": first + chosen,
+                    "line": page.numbers[chosen],
                     "moment": moments,
                     "signature": signatures[is_stored],
                     "writer": writers[is_stored],
@@ -126,7 +124,7 @@ class EverydayChoice:
                     self._confirm_matches,
                 )
                 tasks = self._signatures.tasks[signatures[is_stored]]
-                self._collect_time_hints(first, page, chosen[tasks], moments[tasks])
+                self._collect_time_hints(page, chosen[tasks], moments[tasks])
             must_be_read = (signatures[is_first_hit] == TO_BE_READ)[np.cumsum(is_first_hit) - 1]
             lines, literals = lines[must_be_read], literals[must_be_read]
         found: dict[int, set[int]] = {line: set() for line in hits.repeated.tolist() if stretch[0] <= line < stretch[1]}
@@ -180,12 +178,12 @@ class EverydayChoice:
             writers[np.searchsorted(lines, alike)] = collector.writer(name)
         return writers
 
-    def _collect_time_hints(self, first: int, page: LogPage, tasks: Indexes, moments: Indexes) -> None:
+    def _collect_time_hints(self, page: LogPage, tasks: Indexes, moments: Indexes) -> None:
         """Read one task start per hour, as a hint for the year and the time zone."""
         for position in tasks[np.unique(moments // THIN_US, return_index=True)[1]].tolist():
             line = page.line(position)
             if (read := self._scan.reader.read(line)) is not None:
-                self._scan.hints.look_if_due(first + position, line, read[1].stamp, range(TASK_HINTS))
+                self._scan.hints.look_if_due(page.numbers.item(position), line, read[1].stamp, range(TASK_HINTS))
 
     def _confirm_matches(self, texts: list[bytes], signatures: Indexes) -> Mask:
         """Return a mask of the raw lines that really match the signature that a search string suggested for them.

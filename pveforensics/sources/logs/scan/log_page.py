@@ -1,5 +1,6 @@
 """Gives numpy access to a page (a few megabytes) of a log: where each line begins, and which minute it states."""
 
+import itertools
 import re
 from collections import Counter
 from collections.abc import Iterator
@@ -45,11 +46,15 @@ class LogPage:
     """Complete lines of a log, without the last newline.
 
     `minutes` holds eight bytes of each line, which are valid where `stamped` is true. A line is `alone` if it has a
-    timestamp and the next line does not continue it.
+    timestamp and the next line does not continue it. `numbers` holds the line numbers in the file, which skip the
+    empty lines that were removed from the page.
     """
 
-    def __init__(self, data: bytes, column: int) -> None:
-        """Index the lines. `column` is the byte offset of the day, hour and minute in each line."""
+    def __init__(self, data: bytes, column: int, numbers: Indexes | int = 1) -> None:
+        """Index the lines. `column` is the byte offset of the day, hour and minute in each line.
+
+        `numbers` is the number of each line, or only that of the first line if they are consecutive.
+        """
         self.data = data
         self.column = column
         edges = np.concatenate(([-1], _find_newlines(data), [len(data)]))
@@ -57,6 +62,7 @@ class LogPage:
         self.ends: Indexes = edges[1:]
         if b"\r" in data:
             self.ends -= np.frombuffer(data, np.uint8)[np.maximum(self.ends - 1, 0)] == ord("\r")
+        self.numbers: Indexes = np.arange(numbers, numbers + len(self)) if isinstance(numbers, int) else numbers
         self._eights = words_of(data)
         self.minutes = self.eight_bytes(self.starts + column)
         self.stamped: Mask = (self.minutes & _MASK) == _FORM
@@ -160,6 +166,21 @@ def minute_column(data: bytes) -> int | None:
     found = Counter(map(len, _BEFORE_MINUTE.findall(sample)))
     column, count = found.most_common(1)[0] if found else (0, 0)
     return column if 2 * count > sample.count(b"\n") else None
+
+
+def page_without_padding(data: bytes, first: int) -> LogPage | None:
+    """Return a page of the lines that are not empty, or None if there is no timestamp column.
+
+    `first` is the number of the first line. The last line stays even if it is empty, so that the page ends with `data`.
+    """
+    lines = data.split(b"\n")
+    last_line = lines.pop()
+    filled = b"\n".join([*filter(None, lines), last_line])
+    column = minute_column(filled)
+    if column is None:
+        return None
+    numbers = [*itertools.compress(itertools.count(first), lines), first + len(lines)]
+    return LogPage(filled, column, np.array(numbers, np.int64))
 
 
 def _find_newlines(data: bytes) -> Indexes:

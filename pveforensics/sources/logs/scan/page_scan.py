@@ -13,7 +13,15 @@ from pveforensics.sources.logs.formats.line import LineFormat, ParsedLine
 from pveforensics.sources.logs.scan.by_line import read_lines, tell_lines
 from pveforensics.sources.logs.scan.everyday_choice import FAR_BEFORE, EverydayChoice, PageHits
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE, LineSink, whole_line_pieces
-from pveforensics.sources.logs.scan.log_page import MINUTE, MOST_ALIKE, Indexes, LogPage, Mask, minute_column
+from pveforensics.sources.logs.scan.log_page import (
+    MINUTE,
+    MOST_ALIKE,
+    Indexes,
+    LogPage,
+    Mask,
+    minute_column,
+    page_without_padding,
+)
 from pveforensics.sources.logs.scan.matcher import Matcher, find_anchors
 from pveforensics.sources.logs.scan.text_scan import TextScan
 from pveforensics.sources.readings import WrittenStamp
@@ -40,9 +48,28 @@ def scan_by_page(chunks: Iterable[bytes], scan: TextScan, matcher: Matcher, sink
         tell_lines(sink, scan.lines + 1, piece)
         for data, column in _parts_of_one_format(piece):
             first = scan.lines + 1
-            if len(data) < LEAST or column is None or not reader.take(first, LogPage(data, column)):
+            page = _page_to_scan(data, column, first, is_padded=scan.collector.is_padded)
+            if page is None:
                 read_lines(scan, first, data, find_anchors(matcher, data, scan.anchors))
+            else:
+                reader.take(page)
     scan.finish()
+
+
+def _page_to_scan(data: bytes, column: int | None, first: int, *, is_padded: bool) -> LogPage | None:
+    """Return the lines from number `first` on as a page, or None if they must be read one by one.
+
+    A converted log `is_padded` with empty lines that only keep the line numbers. A journal export has one per field.
+    """
+    if len(data) < LEAST:
+        return None
+    page = None
+    if column is not None:
+        page = LogPage(data, column, first)
+    elif is_padded:
+        page = page_without_padding(data, first)
+    # Dating in bulk requires that at least half of the lines have their timestamp in the expected column.
+    return page if page is not None and 2 * np.count_nonzero(page.stamped) >= len(page) else None
 
 
 def _parts_of_one_format(data: bytes) -> Iterator[tuple[bytes, int | None]]:
@@ -68,17 +95,14 @@ class _PageScan:
         self._everyday = EverydayChoice(scan)
         self._heads: dict[bytes, tuple[LineFormat, ParsedLine] | None] = {}
 
-    def take(self, first: int, page: LogPage) -> bool:
-        """Read a page whose first line has the number `first`. Return False if it must be read line by line instead."""
-        # Dating in bulk requires that at least half of the lines have their timestamp in the expected column.
-        if 2 * np.count_nonzero(page.stamped) < len(page):
-            return False
-        self._estimate_line_counts(first, page)
+    def take(self, page: LogPage) -> None:
+        """Read a page that follows the lines read so far."""
+        self._estimate_line_counts(page)
         self._scan.counts_lines = False
         hits = PageHits(page, self._matcher.hits(page.data), self._scan.index, self._scan.anchors)
         before = np.array(hits.separators, np.int64) - 1
         page.alone[before] = page.stamped[before]  # A separator never continues the line above it.
-        self._scan.alarming.take(zip((first + hits.alarming).tolist(), page.raw_lines(hits.alarming), strict=True))
+        self._scan.alarming.take(zip(page.numbers[hits.alarming].tolist(), page.raw_lines(hits.alarming), strict=True))
         begin = 0
         hosts = self._find_hosts(page)
         # The page is read in stretches, which are cut around lines with NUL bytes and after boot separators. With
@@ -94,36 +118,41 @@ class _PageScan:
             if begin < end:
                 filled = (text for line in range(begin, end) if (text := page.line(line).strip("\0")).strip())
                 self._scan.begin_stretch(next(filled, ""), is_boot=begin in boots)
-                shifts = self._date_lines(first, page, hosts, (begin, end))
-                self._take_stretch(first, page, hits, shifts, (begin, end))
+                shifts = self._date_lines(page, hosts, (begin, end))
+                self._take_stretch(page, hits, shifts, (begin, end))
             begin = end
-        self._scan.lines = first + len(page) - 1
+        self._scan.lines = page.numbers.item(-1)
         self._scan.counts_lines = True
-        return True
 
-    def _take_stretch(
-        self, first: int, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]
-    ) -> None:
-        """Process a range of lines of one boot. `first` is the line number at which the page begins.
+    def _take_stretch(self, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> None:
+        """Process a range of lines of one boot.
 
         Frequent routine lines are stored unparsed. Of the rest, only lines with a search hit, overlong lines and lines
         without a timestamp or with a continuation are parsed. The lines around the hits serve as context.
         """
         begin, end = stretch
-        found = self._everyday.keep(first, page, hits, shifts, stretch)
+        found = self._everyday.keep(page, hits, shifts, stretch)
         overlong = np.flatnonzero(page.ends[begin:end] - page.starts[begin:end] > LONGEST_LINE) + begin
         # Overlong lines are read too, so that their truncation is reported.
         found |= {line: found.get(line, set()) for line in overlong.tolist()}
         for start, stop in _ranges_to_read(found, page, begin, end):
-            if first + start > self._scan.lines + 1:
+            if start and page.numbers.item(start - 1) > self._scan.lines:
                 self._scan.leave_out_lines()
+                self._scan.lines = page.numbers.item(start - 1)
             for line, text in enumerate(page.lines(start, stop), start):
+                number = page.numbers.item(line)
+                self._pass_padding(number - 1)
                 if line in found or not page.alone.item(line):
-                    self._scan.read_line(first + line, text, found.get(line))
+                    self._scan.read_line(number, text, found.get(line))
                 else:
-                    self._scan.pass_line(first + line, text)
+                    self._scan.pass_line(number, text)
 
-    def _date_lines(self, first: int, page: LogPage, hosts: dict[str, Indexes], stretch: tuple[int, int]) -> Indexes:
+    def _pass_padding(self, last: int) -> None:
+        """Account for any empty lines up to the number `last` that were removed. They end the current record."""
+        if self._scan.lines < last:
+            self._scan.read_line(last, "", None)
+
+    def _date_lines(self, page: LogPage, hosts: dict[str, Indexes], stretch: tuple[int, int]) -> Indexes:
         """Record which periods a range of lines covers, for each host and for the log as a whole.
 
         The lines are divided into runs without a gap or a clock step, and only the first and last timestamp of each run
@@ -137,14 +166,18 @@ class _PageScan:
             lines = lines_of_host[slice(*np.searchsorted(lines_of_host, stretch))]
             steps[lines] = False
             for line, host, stamp, goes_on in self._ends_of_runs(page, lines):
-                steps[line] = self._scan.host_runs.add(host, stamp, first + line, page.line(line), goes_on=goes_on)
+                steps[line] = self._scan.host_runs.add(
+                    host, stamp, page.numbers.item(line), page.line(line), goes_on=goes_on
+                )
                 if not goes_on:
                     shifts[lines[np.searchsorted(lines, line) :]] = page.shift(line, stamp)
         # The second pass covers the log as a whole, and dates the lines that have no known host.
         lines = np.flatnonzero(page.stamped[slice(*stretch)]) + stretch[0]
         lines_without_host = lines[(shifts < 0).take(lines)]
         for line, _, stamp, goes_on in self._ends_of_runs(page, lines, steps):
-            self._scan.note_stamp(first + line, page.line(line), stamp, steps=not goes_on and steps.item(line))
+            self._scan.note_stamp(
+                page.numbers.item(line), page.line(line), stamp, steps=not goes_on and steps.item(line)
+            )
             if len(lines_without_host) and not goes_on:
                 shifts[lines_without_host[np.searchsorted(lines_without_host, line) :]] = page.shift(line, stamp)
         return shifts
@@ -202,9 +235,9 @@ class _PageScan:
                     yield line, read[1].host, read[1].stamp, continues_run
                     continues_run = True
 
-    def _estimate_line_counts(self, first: int, page: LogPage) -> None:
+    def _estimate_line_counts(self, page: LogPage) -> None:
         """Estimate the number of lines of each format, host and program from a sample at the beginning of the page."""
-        size = _FIRST_SAMPLE if first == 1 else _SAMPLE
+        size = _FIRST_SAMPLE if self._scan.lines == 0 else _SAMPLE
         sample = page.data if len(page.data) <= size else page.data[: page.data.rfind(b"\n", 0, size)]
         written = re.findall(rb"(.{%d}\S* +(\S+ +[^\s:\[]+).*)" % (page.column + MINUTE + 3), sample)
         counts = Counter(map(itemgetter(1), written))

@@ -151,19 +151,21 @@ def text_of(seed, *, length=400, loose=0.02, kinds=("bsd", "iso", "short", "zulu
     return between.join(rows).replace("\r\r", "\r").encode() + draw.choice([b"", b"\n", b"\xff\xe2\x82"])
 
 
-def by_page(data, *, size=0, page=1 << 20, index=INDEX, matcher=None, store=False):
+def by_page(data, *, size=0, page=1 << 20, index=INDEX, matcher=None, store=False, is_padded=False):
     """The scan of a text that counts as long, cut into pages of so many bytes."""
     chunks = [data[at : at + size] for at in range(0, len(data), size)] if size else [data]
     with (
         mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1),
         mock.patch.multiple(page_scan, LEAST=200, SIZE=page),
     ):
-        return recalled(scan_log("syslog", chunks, index, matcher=matcher, keeps_everyday=store), index)
+        scan = scan_log("syslog", chunks, index, matcher=matcher, keeps_everyday=store, is_padded=is_padded)
+    return recalled(scan, index)
 
 
-def by_line(data, *, index=INDEX, store=False):
+def by_line(data, *, index=INDEX, store=False, is_padded=False):
     matcher = make_matcher(index, (PlainMatcher,))
-    return recalled(scan_log("syslog", [data], index, matcher=matcher, fast=False, keeps_everyday=store), index)
+    scan = scan_log("syslog", [data], index, matcher=matcher, fast=False, keeps_everyday=store, is_padded=is_padded)
+    return recalled(scan, index)
 
 
 def recalled(scan, index):
@@ -177,6 +179,26 @@ def test_results_do_not_depend_on_pages_and_chunks(seed, size, page):
     long, short = by_page(data, size=size, page=page), by_line(data)
     assert long.records == short.records
     assert long.lines == short.lines
+
+
+@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("page", [1 << 20, 3_000])
+def test_padding_does_not_change_the_results_of_pages(seed, page):
+    draw = random.Random(seed)
+    lines = text_of(seed, changes=False).replace(b"\r", b"").split(b"\n")
+    data = b"".join(line + b"\n" * draw.choice([1, 2, 25]) for line in lines if line)
+    long, short = by_page(data, size=1_000, page=page, is_padded=True), by_line(data, is_padded=True)
+    assert long.records == short.records
+    assert long.lines == short.lines
+
+
+def test_a_padded_log_is_not_read_line_by_line():
+    rows = [f"{stamp('bsd', 30_000_000 + at)} alpha CRON[{at}]: session opened" for at in range(500)]
+    rows[300] = f"{stamp('bsd', 30_000_300)} alpha corosync[15]:   [TOTEM ] Retransmit List: 4a"
+    with mock.patch.object(TextScan, "read_line", autospec=True, side_effect=TextScan.read_line) as read:
+        (record,) = by_page(("\n" * 20).join(rows).encode(), is_padded=True).records
+    assert read.call_count < 20
+    assert (record.line, record.before, record.after) == (6_001, tuple(rows[298:300]), tuple(rows[301:303]))
 
 
 @given(st.integers(0, 1 << 32), st.sampled_from([1 << 20, 3_000]))
