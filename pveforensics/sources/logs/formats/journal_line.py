@@ -4,7 +4,7 @@ import functools
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
-from pveforensics.timebase import DAY, SECOND
+from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _START = datetime(1970, 1, 1, tzinfo=UTC)
 
@@ -58,14 +58,16 @@ class JournalLineWriter:
         if boot and self._boots.get(author.host) != boot:
             separator = f"-- Boot {boot} -- "
             self._boots[author.host] = boot
-        seconds, micros = divmod(max(at, 0), SECOND)
-        return f"{separator}{_minute_of(seconds // 60)}:{seconds % 60:02}.{micros:06}+0000 {author.shown}{message}"
+        minutes, micros = divmod(max(at, 0), MINUTE)
+        digits = str(micros).zfill(8)  # This is faster than formatting the seconds and their fraction separately.
+        return f"{separator}{_minute_of(minutes)}:{digits[:2]}.{digits[2:]}+0000 {author.shown}{message}"
 
 
 @functools.lru_cache(maxsize=64)  # Entries arrive in order.
 def _minute_of(minutes: int) -> str:
     """Format minutes since 1970 as `2026-03-14T02:13`. A time that is out of range gives the start of 1970."""
     try:
-        return (_START + timedelta(minutes=minutes)).strftime("%Y-%m-%dT%H:%M")
+        moment = _START + timedelta(minutes=minutes)
     except OverflowError:  # The time is damaged.
-        return _minute_of(0)
+        moment = _START
+    return moment.isoformat(timespec="minutes").removesuffix("+00:00")

@@ -75,11 +75,16 @@ def _write_lines(entries: EntryColumns, fields: JournalFields) -> Iterator[bytes
         for at, monotonic, boot, (message, name, command, host, pid, syslog_pid, printed, sent) in zip(
             *chunk, strict=True
         ):
-            who, times = (
+            line = writer.line(
+                at,
+                fields.text(message),
                 author(host, name or command, pid or syslog_pid),
-                {"printed": fields.number(printed), "sent": fields.number(sent)},
+                entries.boots[boot],
+                since_boot=monotonic,
+                printed=fields.number(printed),
+                sent=fields.number(sent),
             )
-            lines.append(writer.line(at, fields.text(message), who, entries.boots[boot], since_boot=monotonic, **times))
+            lines.append(line)
         yield "\n".join([*lines, ""]).encode("utf-8", "replace")
 
 

@@ -83,7 +83,9 @@ class JournalFields:
 
     def number(self, offset: int) -> int | None:
         """Return the value of the field at a position as an integer, or None if it is not one."""
-        value = self._payload(offset).partition(b"=")[2] if offset else b""
+        if not offset:
+            return None
+        value = self._payload(offset).partition(b"=")[2]
         return int(value) if value.isdigit() and len(value) <= _LONGEST_NUMBER else None
 
     def places(self) -> tuple[Mask, Indexes]:
