@@ -14,6 +14,7 @@ from pveforensics.account.at_end import add_state_at_end
 from pveforensics.account.summary import add_account
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
+from pveforensics.bundle.progress import ShowBytes
 from pveforensics.case.compile import compile_case
 from pveforensics.case.document import make_document
 from pveforensics.case.schema import Document
@@ -50,12 +51,17 @@ def analyze(
     limits: Limits = Limits(),
     progress: Progress = lambda _: None,
     redactor: Redactor | None = None,
+    show_bytes: ShowBytes | None = None,
 ) -> Case:
     """Read and analyze the bundles. Raises InputError if nothing in them could be read.
 
-    A `redactor` learns the names in the bundles. They are replaced by `finish_case`.
+    A `redactor` learns the names in the bundles. They are replaced by `finish_case`. `progress` receives each path
+    that is read, and `show_bytes` the amount of input read so far.
     """
-    with using_errors(pack.added_errors), open_bundles(paths, limits, by_thread=options.jobs > 1) as bundle:
+    with (
+        using_errors(pack.added_errors),
+        open_bundles(paths, limits, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle,
+    ):
         sources = read_sources(
             bundle, pack.signatures, progress, workers=options.jobs, alarm_words=pack.alarms.all_words
         )
@@ -121,11 +127,12 @@ def make_inventory_of(
     limits: Limits = Limits(),
     progress: Progress = lambda _: None,
     redactor: Redactor | None = None,
+    show_bytes: ShowBytes | None = None,
 ) -> Inventory:
     """Return the nodes, time ranges and boots in the bundles. Raises InputError if nothing in them could be read."""
     from pveforensics.inventory.stock import make_inventory  # noqa: PLC0415 - An analysis does not need it.
 
-    with open_bundles(paths, limits) as bundle:
+    with open_bundles(paths, limits, show_bytes=show_bytes) as bundle:
         sources = read_sources(bundle, tuple(_signatures_for_inventory(pack.signatures)), progress)
     names = name_nodes(sources.logs, sources.documents)
     timeline, _ = date_stamps(sources.logs, sources.documents, names, options)

@@ -12,16 +12,23 @@ from typing import BinaryIO
 from pveforensics.bundle.entry import DIRECTORY, FILE, SPECIAL, SYMLINK, ArchiveEntry, NoteProblem, sane_mtime
 from pveforensics.bundle.limits import Budget, ExpansionMeter
 from pveforensics.bundle.names import name_of_file
+from pveforensics.bundle.progress import FilePosition
 from pveforensics.bundle.stream import PIECE, SizeAndHash, StreamFault, StreamReader
 
 
 def stream_of_file(
-    file: BinaryIO, budget: Budget, tally: SizeAndHash, *, at_random: bool = True, length: int = sys.maxsize
+    file: BinaryIO,
+    budget: Budget,
+    tally: SizeAndHash,
+    *,
+    at_random: bool = True,
+    length: int = sys.maxsize,
+    path: Path | None = None,
 ) -> StreamReader:
     """Return the next `length` bytes of an open file as a counted stream. A read error ends it with a fault.
 
     `at_random` must be False for a pipe, which is not seekable. A file whose size is stated is read only to that size,
-    because a log can be written faster than it is read.
+    because a log can be written faster than it is read. If the file's `path` is given, its bytes count as progress.
     """
     faults: list[StreamFault] = []
     length = tally.stated or length
@@ -30,6 +37,8 @@ def stream_of_file(
         try:
             while piece := file.read(min(PIECE, length - tally.size)):
                 tally.add(piece)
+                if path is not None:
+                    budget.progress.advance(FilePosition(str(path), tally.size))
                 yield piece
             if tally.stated and (change := _describe_change(os.fstat(file.fileno()).st_size, tally)):
                 tally.has_changed = True
@@ -65,7 +74,7 @@ def open_file_stream(path: Path, budget: Budget, tally: SizeAndHash) -> Iterator
     with os.fdopen(os.open(path, os.O_RDONLY | safe_flags), "rb", buffering=0) as file:
         if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
             raise OSError(errno.EINVAL, "not a regular file")
-        reader = stream_of_file(file, budget, tally)
+        reader = stream_of_file(file, budget, tally, path=path)
         yield reader
         if not tally.is_left and not budget.exhausted:
             reader.skip(max(budget.limits.member - reader.position, 0))

@@ -16,6 +16,7 @@ from pveforensics.bundle import folder
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.member import BundleMember, StreamPlace
 from pveforensics.bundle.names import name_of_file, printable, stem
+from pveforensics.bundle.progress import InputProgress, ShowBytes, size_on_disk
 from pveforensics.bundle.stream import SizeAndHash
 from pveforensics.bundle.unpack import ReadingRecord, unpack, walk
 from pveforensics.errors import InputError
@@ -30,7 +31,7 @@ class Bundle:
     def __init__(self, paths: Sequence[str], ledger: ReadingRecord) -> None:
         self._paths = paths
         self._places = _places_of_inputs(paths)
-        self._ledger = ledger
+        self.ledger = ledger
         self._counted: list[SizeAndHash | dict[str, SizeAndHash]] = []
         self._walk = self._members()
 
@@ -44,7 +45,7 @@ class Bundle:
     @property
     def not_read(self) -> tuple[NotRead, ...]:
         """The members that were not read, or not completely, with the reasons."""
-        return tuple(self._ledger.not_read)
+        return tuple(self.ledger.not_read)
 
     def members(self) -> Iterator[BundleMember]:
         """Return an iterator over the files of all inputs. Each must be read before the next one is requested."""
@@ -62,12 +63,12 @@ class Bundle:
                 if path != STDIN and Path(path).is_dir():
                     hashes: dict[str, SizeAndHash] = {}
                     self._counted[-1] = hashes
-                    note = functools.partial(self._ledger.note, origin.path)
-                    yield from walk(self._ledger, origin, folder.walk_folder(path, self._ledger.budget, hashes, note))
+                    note = functools.partial(self.ledger.note, origin.path)
+                    yield from walk(self.ledger, origin, folder.walk_folder(path, self.ledger.budget, hashes, note))
                 else:
                     yield from self._members_of_file(path, origin)
             except OSError as error:
-                self._ledger.note(origin.path, f"cannot be read: {error.strerror or error}")
+                self.ledger.note(origin.path, f"cannot be read: {error.strerror or error}")
 
     def _members_of_file(self, path: str, origin: StreamPlace) -> Iterator[BundleMember]:
         """Yield the members of an input that is a file, a pipe or standard input, and hash it to its end."""
@@ -78,11 +79,11 @@ class Bundle:
             can_be_left = regular and not Path(path).is_symlink()
             tally = SizeAndHash(path if can_be_left else "", info.st_size if info and regular else 0)
             self._counted[-1] = tally
-            reader = folder.stream_of_file(file, self._ledger.budget, tally, at_random=regular)
-            yield from unpack(self._ledger, replace(origin, mtime=info.st_mtime if info and regular else None), reader)
+            reader = folder.stream_of_file(file, self.ledger.budget, tally, at_random=regular, path=Path(path))
+            yield from unpack(self.ledger, replace(origin, mtime=info.st_mtime if info and regular else None), reader)
             if not tally.is_left:
                 # A pipe might never end, so it is read only up to the limit.
-                reader.skip(sys.maxsize if regular else max(self._ledger.limits.total - reader.position, 0))
+                reader.skip(sys.maxsize if regular else max(self.ledger.limits.total - reader.position, 0))
 
 
 def _info(name: str, counted: SizeAndHash | dict[str, SizeAndHash]) -> BundleInfo:
@@ -98,11 +99,13 @@ def _info(name: str, counted: SizeAndHash | dict[str, SizeAndHash]) -> BundleInf
 
 
 @contextmanager
-def open_bundles(paths: Sequence[str], limits: Limits = Limits(), *, by_thread: bool = False) -> Iterator[Bundle]:
+def open_bundles(
+    paths: Sequence[str], limits: Limits = Limits(), *, by_thread: bool = False, show_bytes: ShowBytes | None = None
+) -> Iterator[Bundle]:
     """Open archives, directories and files (`-` is standard input) as one bundle.
 
     An input that cannot be opened is listed as not read. Raises InputError if none can be opened. With `by_thread`, a
-    thread decompresses archives ahead of the reader.
+    thread decompresses archives ahead of the reader. `show_bytes` is told how much of the inputs has been read.
     """
     ledger = ReadingRecord(limits, by_thread=by_thread)
     usable: list[str] = []
@@ -123,8 +126,16 @@ def open_bundles(paths: Sequence[str], limits: Limits = Limits(), *, by_thread: 
         raise InputError(
             problems[0] if problems else "No bundle was specified. Specify an archive, a directory or a log file."
         )
+    if show_bytes is not None:
+        ledger.budget.progress = InputProgress(show_bytes, _total_size(usable))
     with contextlib.closing(Bundle(usable, ledger)) as bundle:
         yield bundle
+
+
+def _total_size(paths: Sequence[str]) -> int | None:
+    """Return the size of all inputs, or None if one of them is a pipe or standard input."""
+    sizes = [None if path == STDIN else size_on_disk(path) for path in paths]
+    return None if None in sizes else sum(filter(None, sizes))
 
 
 def _problem(path: str) -> str:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from msgspec import Struct
+from msgspec import Struct, field
+
+from pveforensics.bundle.progress import InputProgress
 
 KIB, MIB, GIB = 1 << 10, 1 << 20, 1 << 30
 
@@ -42,13 +44,14 @@ def size_words(size: int) -> str:
 
 
 class Budget(Struct):
-    """How much of its limits a run has used. `exhausted` names the limit that stopped the reading, if any."""
+    """How much of its limits and its input a run has used. `exhausted` names the limit that stopped it, if any."""
 
     limits: Limits
     expanded: int = 0
     members: int = 0
     late_members: int = 0
     exhausted: str = ""
+    progress: InputProgress = field(default_factory=InputProgress)
 
     def spend(self, size: int) -> str:
         """Count decompressed bytes, and return the reason to stop or an empty string."""

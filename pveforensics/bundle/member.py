@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from pveforensics.bundle.layouts import guess_node_from_path
-from pveforensics.bundle.limits import Limits, size_words
+from pveforensics.bundle.limits import Budget, Limits, size_words
+from pveforensics.bundle.progress import InputProgress
 from pveforensics.bundle.stream import SizeAndHash, StreamFault, StreamReader
 
 HEAD = 1 << 16
@@ -27,12 +28,19 @@ class StreamPlace(Struct, frozen=True):
 
 
 class ReadJob(Struct, frozen=True):
-    """A file on disk to be read later: its real path, its place in the bundle, the limits, and its current size."""
+    """A file on disk to be read later, with its real path, its place in the bundle and its current size."""
 
     file: str
     origin: StreamPlace
     limits: Limits
-    size: int = 0
+    size: int
+    progress: InputProgress
+
+
+def defer_file(origin: StreamPlace, tally: SizeAndHash, budget: Budget) -> ReadJob:
+    """Leave a file on disk to a later reader, which must report its size and hash to `tally`."""
+    tally.is_left = True
+    return ReadJob(tally.file, origin, budget.limits, tally.stated, budget.progress)
 
 
 class BundleMember:
@@ -107,10 +115,8 @@ class BundleMember:
         """
         if not self.deferrable_size:
             raise ValueError(f"{self.path}: reading cannot be deferred")
-        self._tally.is_left = True
         self._open = False
-        limits = self._reader.meter.budget.limits
-        return ReadJob(self._tally.file, self._origin, limits, self._tally.stated), self._tally
+        return defer_file(self._origin, self._tally, self._reader.meter.budget), self._tally
 
     def close(self) -> None:
         """End the access to this member, so that the stream can move on to the next one."""

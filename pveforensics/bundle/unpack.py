@@ -6,10 +6,11 @@ import contextlib
 import functools
 import tempfile
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
-from typing import BinaryIO, TypeVar
+from typing import BinaryIO, TypeAlias, TypeVar
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.bundle import tar
@@ -17,15 +18,22 @@ from pveforensics.bundle import zip as zip_
 from pveforensics.bundle.compression import PIECE, codec_of, decompressed
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry
 from pveforensics.bundle.folder import open_file_stream
-from pveforensics.bundle.limits import Budget, ExpansionMeter, Limits
+from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits
 from pveforensics.bundle.mail import begins_mail, walk_mails
-from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace
+from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
 from pveforensics.bundle.names import UnsafeNameError, normalised, shorten_for_message
 from pveforensics.bundle.priority import goes_first
+from pveforensics.bundle.progress import InputProgress
 from pveforensics.bundle.stream import SizeAndHash, StreamFault, StreamReader, count_and_hash
 from pveforensics.model import NotRead
 
 Result = TypeVar("Result")
+
+DeferArchive: TypeAlias = Callable[[ReadJob, SizeAndHash], None]
+"""Takes over an archive on disk, and later reports its size and hash to the counter."""
+
+LARGE_ARCHIVE = 256 * KIB
+"""Archives of at least this many bytes are worth reading in a worker process."""
 
 ZIP = (b"PK\3\4", b"PK\5\6")
 UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
@@ -42,6 +50,7 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
     """Yield the stream as one member, or its members if it is an archive. The ledger records what is not read."""
     first, stored = count_and_hash(reader)
     layers = [first]
+    expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
     with contextlib.ExitStack() as opened:
         while (codec := codec_of(head)) and len(layers) <= ledger.limits.depth:
@@ -53,6 +62,9 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
             head = layers[-1].peek(HEAD)
         path = origin.path
         kind = "" if codec else _archive_kind(head)
+        if kind and _defer_archive(ledger, origin, stored):
+            ledger.budget.expanded = expanded_before  # Its first bytes are unpacked and counted again later.
+            return
         if codec or kind:
             stored.counts = first is reader  # The hash of a nested archive is never reported.
         if codec:
@@ -65,6 +77,27 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
             path = ledger.unique(path)
             yield from _yield_then_close(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
         ledger.faults(path, [fault for layer in layers for fault in layer.faults])
+
+
+def _defer_archive(ledger: ReadingRecord, origin: StreamPlace, stored: SizeAndHash) -> bool:
+    """Hand over a large archive that can be opened again, if the ledger has a receiver. Return whether it did."""
+    if ledger.defer_archive is None or not stored.file or stored.stated < LARGE_ARCHIVE:
+        return False
+    ledger.defer_archive(defer_file(origin, stored, ledger.budget), stored)
+    return True
+
+
+def unpack_deferred_archive(
+    ledger: ReadingRecord, job: ReadJob, tally: SizeAndHash
+) -> Generator[BundleMember, None, None]:
+    """Yield the members of a deferred archive, and count its bytes in `tally`. The ledger records what is not read."""
+    try:
+        with open_file_stream(Path(job.file), ledger.budget, tally) as reader:
+            yield from unpack(ledger, job.origin, reader)
+            if job.origin.depth == 0:
+                reader.skip()  # The hash of an input covers all of it, even after a limit was reached.
+    except OSError as error:
+        ledger.note(job.origin.path, f"cannot be read: {error.strerror or error}")
 
 
 def _archive_kind(head: bytes) -> str:
@@ -195,7 +228,7 @@ def _read_file(
     job: ReadJob, read: Callable[[BundleMember | None], Result]
 ) -> tuple[Result, SizeAndHash, tuple[NotRead, ...]]:
     """Read a deferred file once with the job's limits, and return the same values as `read_deferred_file`."""
-    ledger = ReadingRecord(job.limits)
+    ledger = ReadingRecord(job.limits, progress=job.progress)
     tally = SizeAndHash(stated=job.size)
     with open_file_stream(Path(job.file), ledger.budget, tally) as reader:
         members = unpack(ledger, job.origin, reader)
@@ -206,17 +239,58 @@ def _read_file(
     return result, tally, tuple(ledger.not_read)
 
 
-class ReadingRecord:
-    """The state that all readers of one run share. `by_thread` allows a thread to decompress ahead of the reader."""
+class RecordedUse(Struct, frozen=True):
+    """What reading an archive on its own used of the limits, which paths it took, and what was not read.
 
-    def __init__(self, limits: Limits, *, by_thread: bool = False) -> None:
+    `listed` counts the notes by whether they report damage.
+    """
+
+    expanded: int
+    members: int
+    paths: dict[str, int]
+    listed: Counter[bool]
+    not_read: list[NotRead]
+
+
+class ReadingRecord:
+    """The state that all readers of one run share.
+
+    `by_thread` allows a thread to decompress ahead of the reader. If `defer_archive` is set, it receives the large
+    archives on disk, whose members are then not yielded.
+    """
+
+    def __init__(self, limits: Limits, *, by_thread: bool = False, progress: InputProgress | None = None) -> None:
         """Start with an empty record and an unused budget."""
         self.limits = limits
         self.by_thread = by_thread
         self.not_read: list[NotRead] = []
         self._listed: Counter[bool] = Counter()
         self.paths: dict[str, int] = {}
-        self.budget = Budget(limits)
+        self.budget = Budget(limits, progress=progress or InputProgress())
+        self.defer_archive: DeferArchive | None = None
+
+    def use(self) -> RecordedUse:
+        """Return what has been recorded, in a form that another process can add to its own record."""
+        return RecordedUse(self.budget.expanded, self.budget.members, self.paths, self._listed, self.not_read)
+
+    def can_add(self, use: RecordedUse) -> bool:
+        """Return whether an archive that was read on its own would have been read the same way with this record."""
+        limits, budget = self.limits, self.budget
+        return (
+            not budget.exhausted
+            and budget.expanded + use.expanded <= limits.total
+            and budget.members + use.members <= min(limits.members, limits.entries)
+            and all(self._listed[damage] + count <= limits.notes for damage, count in use.listed.items())
+            and self.paths.keys().isdisjoint(use.paths)
+        )
+
+    def add(self, use: RecordedUse) -> None:
+        """Record an archive that was read on its own. Check `can_add` first."""
+        self.budget.expanded += use.expanded
+        self.budget.members += use.members
+        self.paths |= use.paths
+        self._listed += use.listed
+        self.not_read += use.not_read
 
     def note(self, path: str, reason: str, *, damage: bool = True) -> None:
         """Record that a member was not read, or not completely. The list has a limit, and reports reaching it.

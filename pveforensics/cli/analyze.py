@@ -78,7 +78,14 @@ def analyze(
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)
     with redaction.reading(quiet=quiet) as progress:
-        case = run(bundles, pack, options, progress=progress, redactor=redaction.redactor)
+        case = run(
+            bundles,
+            pack,
+            options,
+            progress=progress.show_path,
+            redactor=redaction.redactor,
+            show_bytes=progress.show_bytes,
+        )
     case, document = finish_case(case, redaction.redactor)
     case = case if timeline or verbose else drop_events(case)
     with redaction.writing(table=timeline) as files:

@@ -67,7 +67,7 @@ Jobs = Annotated[
         metavar="N",
         min=1,
         max=256,
-        help="Number of worker processes for large files (default: the number of CPU cores).",
+        help="Number of worker processes for archives and large files (default: the number of CPU cores).",
     ),
 ]
 Year = Annotated[

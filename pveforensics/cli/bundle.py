@@ -50,7 +50,14 @@ def inventory(
     options = Options(timezone=timezone, year=year, rules=tuple(rules or ()), now=now)
     pack = load_pack(options.rules, examples=False)
     with redaction.reading(quiet=quiet) as progress:
-        found = run(bundles, pack, options, progress=progress, redactor=redaction.redactor)
+        found = run(
+            bundles,
+            pack,
+            options,
+            progress=progress.show_path,
+            redactor=redaction.redactor,
+            show_bytes=progress.show_bytes,
+        )
     text = redaction.checked(inventory_text(found, colour=outputs.wants_colour()))
     with redaction.writing() as files:
         if json:
@@ -163,7 +170,14 @@ def timeline(
         with redaction.reading(quiet=quiet) as progress:
             stream = stack.enter_context(
                 open_timeline(
-                    bundles, pack, request, options, folder=folder, progress=progress, redactor=redaction.redactor
+                    bundles,
+                    pack,
+                    request,
+                    options,
+                    folder=folder,
+                    progress=progress.show_path,
+                    redactor=redaction.redactor,
+                    show_bytes=progress.show_bytes,
                 )
             )
         with redaction.writing(table=output) as files:

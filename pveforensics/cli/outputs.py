@@ -1,10 +1,9 @@
-"""Prints text, notices and progress. Files are written by `pveforensics.outputs`."""
+"""Prints text and notices. Files are written by `pveforensics.outputs`."""
 
 import codecs
 import os
 import sys
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 
 import typer
 
@@ -62,20 +61,3 @@ def print_notices(lines: Iterable[str]) -> None:
 def drop_stdout() -> None:
     """Discard all further output to standard output, after a full disk or a closed pipe."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-
-
-@contextmanager
-def show_progress(*, quiet: bool) -> Iterator[Callable[[str], None]]:
-    """Provide a function that shows the progress on one line. It does nothing unless standard error is a terminal."""
-    is_shown = not quiet and sys.stderr.isatty()
-
-    def show(text: str) -> None:
-        if is_shown:
-            printable = "".join(char if char.isprintable() else "?" for char in text)
-            sys.stderr.write(f"\r\x1b[K{printable[:78]}")
-            sys.stderr.flush()
-
-    try:
-        yield show
-    finally:
-        show("")  # This also clears the line before an error message.

@@ -1,7 +1,7 @@
 """Implements the options --redact and --redact-map for all commands that have them."""
 
 import os
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import outputs
+from pveforensics.cli.progress import ProgressCallbacks, show_progress
 from pveforensics.errors import InputError, LeakError, UsageError
 from pveforensics.outputs import STDOUT, OutputSet, StagedOutput, write_outputs
 
@@ -85,10 +86,10 @@ class Redaction:
         return self.redactor.redact_message(message, self._inputs) if self.redactor else message
 
     @contextmanager
-    def reading(self, *, quiet: bool) -> Iterator[Callable[[str], None]]:
-        """Provide the function that shows the progress. With --redact, it shows no file names."""
-        with outputs.show_progress(quiet=quiet) as progress, self.learning_secrets():
-            yield (lambda _: progress("Reading the bundle")) if self.redactor else progress
+    def reading(self, *, quiet: bool) -> Iterator[ProgressCallbacks]:
+        """Provide the functions that show the progress. With --redact, they show no file names."""
+        with show_progress(quiet=quiet, shows_paths=not self.redactor) as progress, self.learning_secrets():
+            yield progress
 
     @contextmanager
     def writing(self, table: str | None = None) -> Iterator[OutputSet]:

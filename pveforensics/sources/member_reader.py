@@ -121,11 +121,13 @@ class MemberReader:
         """Return the signatures that long logs were searched for, or None if there were no long logs."""
         return self._searches[True][0] if True in self._searches else None
 
-    def prepare_workers(self, workers: int, *, journals: bool) -> None:
-        """Build the matcher and import the scanners before forking, so that all workers share them."""
+    def prepare_workers(self, workers: int, *, journals: bool, short_files: bool = False) -> None:
+        """Build the matchers and import the scanners before forking, so that all workers share them."""
         self._search(long=True)
         if workers <= 1:
             return
+        if short_files:
+            self._search(long=False)
         require_x86_64_v2()
         importlib.import_module("pveforensics.sources.logs.scan.page_scan")
         if journals:

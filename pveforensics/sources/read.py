@@ -5,16 +5,19 @@ from __future__ import annotations
 import functools
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypeGuard
 
 from msgspec.structs import replace
 
+from pveforensics.bundle.inputs import Bundle
 from pveforensics.bundle.limits import size_words
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob
 from pveforensics.bundle.stream import SizeAndHash
+from pveforensics.bundle.unpack import ReadingRecord
 from pveforensics.errors import InputError
 from pveforensics.model import REMARK, BundleInfo, NotRead
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
+from pveforensics.sources.archives import read_archives, sample_of_long_file
 from pveforensics.sources.documents.containers import (
     DATABASE,
     REPORT,
@@ -24,6 +27,7 @@ from pveforensics.sources.documents.containers import (
     kind_of_container,
 )
 from pveforensics.sources.documents.cut_lists import mark_cut, mark_partial_etc_pve
+from pveforensics.sources.documents.known_paths import find_known_path
 from pveforensics.sources.documents.page import LONGEST_DOCUMENT
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
 from pveforensics.sources.logs.scan.line_batches import OpenSink
@@ -67,12 +71,20 @@ class Sources(NamedTuple):
     signatures: SignatureIndex | None = None
 
 
-class _DeferredMember(NamedTuple):
-    """A long file that is read after all others, with the position of its result in the list of readings."""
+class _DeferredFile(NamedTuple):
+    """An archive or a long file that is read after the others. `slot` keeps its position among the readings."""
 
-    position: int
+    slot: list[MemberReading]
     job: ReadJob
     counted: SizeAndHash
+
+
+class _ArchiveContent(NamedTuple):
+    """The readings of the members of an archive. `companions` has those of databases and workbooks."""
+
+    readings: list[MemberReading]
+    companions: list[MemberReading]
+    oversized: list[NotRead]
 
 
 def read_sources(
@@ -86,36 +98,71 @@ def read_sources(
     """Read all files of a bundle in one pass. Raise InputError if none of them is recognized.
 
     A file whose reader fails is listed as not read and does not affect the rest. `sinks` opens a receiver for all
-    lines of each log. Large files that can be opened again are read last, by up to `workers` processes. Lines that
-    match no signature but contain one of `alarm_words` are kept as `alarming`.
+    lines of each log. Large archives and files that can be opened again are read last, by up to `workers` processes.
+    Lines that match no signature but contain one of `alarm_words` are kept as `alarming`.
     """
     reader = MemberReader(signatures, sinks, alarm_words)
-    readings: list[MemberReading] = []
-    companions = _KeptParts(reader)
-    deferred: list[_DeferredMember] = []
-    oversized: list[NotRead] = []
+    collector = _ReadingCollector(reader)
+    slots: list[list[MemberReading]] = []
+    long_files: list[_DeferredFile] = []
+    archives: list[_DeferredFile] = []
+
+    def defer(waiting: list[_DeferredFile], job: ReadJob, counted: SizeAndHash) -> None:
+        slots.append([])
+        waiting.append(_DeferredFile(slots[-1], job, counted))
+
+    if sinks is None and isinstance(bundle, Bundle):
+        bundle.ledger.defer_archive = functools.partial(defer, archives)
     for member in bundle.members():
         progress(member.path)
-        if reading := reader.read_by_path(member):
-            readings.append(reading)
-            continue
-        kind = _kind_of_part(member)
-        if not kind and sinks is None and isinstance(member, BundleMember) and member.deferrable_size >= LONG:
+        if sinks is None and _is_long_file_on_disk(member):
             reader.sample = reader.sample or member.head(HEAD)
-            deferred.append(_DeferredMember(len(readings), *member.defer()))
-            readings.append(MemberReading())
-        elif kind in _LARGEST_PART:
-            companions.add(member, kind, oversized)
-        elif kind == SEVERAL:
-            readings += [reader.read(part) for part in _parts_of_nodes(member)]
-        elif kind == REPORT:
-            readings.append(_read_system_report(member, oversized))
-        elif kind != SIDE_PART:
-            readings.append(reader.read(member))
-    failures = _read_deferred_files(deferred, readings, reader, workers)
-    readings += companions.finish()
-    incomplete = (*bundle.not_read, *oversized, *failures)
-    return _collect_sources(readings, incomplete, bundle.infos, reader.signatures_of_long_logs())
+            defer(long_files, *member.defer())
+        else:
+            slots.append(collector.read(member))
+    slots.append(collector.finish())
+    incomplete = collector.oversized
+    if isinstance(bundle, Bundle):
+        for content in _read_deferred_archives(archives, bundle.ledger, reader, workers, progress):
+            slots.append(content.companions)
+            incomplete += content.oversized
+    incomplete += _read_deferred_files(long_files, reader, workers)
+    readings = [reading for slot in slots for reading in slot]
+    return _collect_sources(readings, (*bundle.not_read, *incomplete), bundle.infos, reader.signatures_of_long_logs())
+
+
+def _is_long_file_on_disk(member: TextMember) -> TypeGuard[BundleMember]:
+    """Return whether a member is long enough for a worker, and is an ordinary file that is identified by content."""
+    if not isinstance(member, BundleMember) or member.deferrable_size < LONG:
+        return False
+    return find_known_path(member.path) is None and not _kind_of_part(member)
+
+
+class _ReadingCollector:
+    """Reads a sequence of members, some of which contain others or can only be read with their companions."""
+
+    def __init__(self, reader: MemberReader) -> None:
+        self.oversized: list[NotRead] = []
+        self._reader = reader
+        self._companions = _KeptParts(reader)
+
+    def read(self, member: TextMember) -> list[MemberReading]:
+        """Return the readings of a member. There are none yet for one that waits for its companions."""
+        if reading := self._reader.read_by_path(member):
+            return [reading]
+        kind = _kind_of_part(member)
+        if kind in _LARGEST_PART:
+            self._companions.add(member, kind, self.oversized)
+            return []
+        if kind == SEVERAL:
+            return [self._reader.read(part) for part in _parts_of_nodes(member)]
+        if kind == REPORT:
+            return [_read_system_report(member, self.oversized)]
+        return [] if kind == SIDE_PART else [self._reader.read(member)]
+
+    def finish(self) -> list[MemberReading]:
+        """Return the readings of the members that waited for their companions."""
+        return self._companions.finish()
 
 
 def _read_system_report(member: TextMember, oversized: list[NotRead]) -> MemberReading:
@@ -222,19 +269,44 @@ def _describe_problem(path: str, problem: str) -> NotRead:
     return NotRead(path, problem, damage=not problem.startswith(REMARK))
 
 
-def _read_deferred_files(
-    deferred: Sequence[_DeferredMember], readings: list[MemberReading], reader: MemberReader, workers: int
-) -> list[NotRead]:
-    """Read the deferred files, store each result at its position in `readings`, and return what could not be read."""
+def _read_deferred_archives(
+    archives: Sequence[_DeferredFile],
+    ledger: ReadingRecord,
+    reader: MemberReader,
+    workers: int,
+    progress: Callable[[str], None],
+) -> list[_ArchiveContent]:
+    """Read the deferred archives, fill their slots, and return their contents."""
+    jobs = [each.job for each in archives]
+    if len(jobs) > 1:
+        # This is also done without workers, so that all logs are searched in the same way for any number of them.
+        reader.sample = reader.sample or sample_of_long_file(jobs[0])
+        reader.prepare_workers(workers, journals=True, short_files=True)
+    results = read_archives(jobs, functools.partial(_read_archive_members, reader), ledger, workers, progress)
+    for archive, result in zip(archives, results, strict=True):
+        archive.slot.extend(result.content.readings)
+        archive.counted.tell(result.size, result.sha256)
+    return [result.content for result in results]
+
+
+def _read_archive_members(reader: MemberReader, members: Iterable[BundleMember]) -> _ArchiveContent:
+    """Read all members of one archive."""
+    collector = _ReadingCollector(reader)
+    readings = [reading for member in members for reading in collector.read(member)]
+    return _ArchiveContent(readings, collector.finish(), collector.oversized)
+
+
+def _read_deferred_files(files: Sequence[_DeferredFile], reader: MemberReader, workers: int) -> list[NotRead]:
+    """Read the deferred long files, fill their slots, and return what could not be read."""
+    if not files:
+        return []
+    jobs = [each.job for each in files]
+    reader.prepare_workers(workers, journals=any(".journal" in job.origin.path for job in jobs))
     failures: list[NotRead] = []
-    if deferred:
-        reader.prepare_workers(workers, journals=any(".journal" in each.job.origin.path for each in deferred))
-    for each, result in zip(
-        deferred, map_in_processes([each.job for each in deferred], reader.read_deferred, workers), strict=True
-    ):
-        reading, size, sha256, not_read = result
-        readings[each.position] = reading
-        each.counted.tell(size, sha256)
+    results = map_in_processes(jobs, reader.read_deferred, workers, jobs[0].progress)
+    for file, (reading, size, sha256, not_read) in zip(files, results, strict=True):
+        file.slot.append(reading)
+        file.counted.tell(size, sha256)
         failures += not_read
     return failures
 

@@ -13,6 +13,7 @@ from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
 from typing import Generic, NoReturn, TypeVar, cast
 
+from pveforensics.bundle.progress import FilePosition, InputProgress
 from pveforensics.interrupts import holding_stops, ignore_stops
 
 Result = TypeVar("Result")
@@ -21,8 +22,9 @@ Result = TypeVar("Result")
 class WorkerPool(Generic[Result]):
     """Runs `run(0)` to `run(count - 1)` in workers. `lost` counts the workers that died unexpectedly."""
 
-    def __init__(self, run: Callable[[int], Result], count: int) -> None:
+    def __init__(self, run: Callable[[int], Result], count: int, progress: InputProgress) -> None:
         self.lost = 0
+        self._progress = progress
         self._run = run
         self._waiting = iter(range(count))
         self._processes: list[int] = []
@@ -38,6 +40,7 @@ class WorkerPool(Generic[Result]):
                 with theirs, holding_stops():
                     process = os.fork()
                     if process == 0:
+                        self._progress.redirect(theirs.send)
                         _work(theirs, self._run, parent)
                     self._processes.append(process)
                 self._assign(ours)
@@ -70,14 +73,19 @@ class WorkerPool(Generic[Result]):
             pipe.send(number)
 
     def _receive(self, pipe: Connection) -> None:
-        """Store a worker's result and give it the next job, or count the worker as lost if its pipe is broken."""
-        del self._running[pipe]
+        """Handle a worker's progress or result, or count the worker as lost if its pipe is broken."""
         try:
-            self._results |= pipe.recv()
+            message = pipe.recv()
         except (EOFError, OSError):
             self.lost += 1
+            del self._running[pipe]
             pipe.close()
             return
+        if isinstance(message, FilePosition):
+            self._progress.advance(message)
+            return
+        self._results |= message
+        del self._running[pipe]
         self._assign(pipe)
 
 

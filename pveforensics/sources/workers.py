@@ -3,9 +3,10 @@
 import os
 import sys
 import warnings
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Generator, Sequence
 from typing import TypeVar
 
+from pveforensics.bundle.progress import InputProgress
 from pveforensics.errors import PveForensicsWarning
 from pveforensics.interrupts import cleaning_up
 
@@ -18,19 +19,26 @@ def cores() -> int:
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
-def map_in_processes(jobs: Sequence[Job], run: Callable[[Job], Result], workers: int) -> Iterator[Result]:
+def runs_in_parallel(jobs: int, workers: int) -> bool:
+    """Return whether `map_in_processes` starts workers for this many jobs."""
+    return min(workers, jobs) > 1 and sys.platform == "linux"
+
+
+def map_in_processes(
+    jobs: Sequence[Job], run: Callable[[Job], Result], workers: int, progress: InputProgress | None = None
+) -> Generator[Result, None, None]:
     """Yield the result of `run` for each job, in order.
 
     Workers are forked, so that they share the data that `run` holds. With a single job or worker, or on a system other
     than Linux, where forking is not safe, everything runs in this process. So does a job whose worker died, for example
-    because of the OOM killer.
+    because of the OOM killer. What a worker reports to its copy of `progress` is passed on to this process.
     """
-    if min(workers, len(jobs)) < 2 or sys.platform != "linux":
+    if not runs_in_parallel(len(jobs), workers):
         yield from map(run, jobs)
         return
     from pveforensics.sources.worker_pool import WorkerPool  # noqa: PLC0415 - most runs need no workers
 
-    pool = WorkerPool(lambda number: run(jobs[number]), len(jobs))
+    pool = WorkerPool(lambda number: run(jobs[number]), len(jobs), progress or InputProgress())
     with cleaning_up(pool.stop):
         pool.start(min(workers, len(jobs)))
         yield from map(pool.result, range(len(jobs)))

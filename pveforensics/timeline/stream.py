@@ -8,6 +8,7 @@ import pyarrow as pa
 
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
+from pveforensics.bundle.progress import ShowBytes
 from pveforensics.clocks import date_events
 from pveforensics.clocks.dating.window import zone_of_cluster
 from pveforensics.model import NodeClock, Options, SourceInfo
@@ -51,6 +52,7 @@ def open_timeline(
     limits: Limits = Limits(),
     progress: Callable[[str], None] = lambda _: None,
     redactor: Redactor | None = None,
+    show_bytes: ShowBytes | None = None,
 ) -> Iterator[TimelineStream]:
     """Read bundles and provide their timeline, dated as by `analyze`. The window applies to the common clock.
 
@@ -60,7 +62,7 @@ def open_timeline(
     make_selection(request, None, request.nodes)  # This rejects an invalid request before the slow part.
     with closing(BatchSpool(WRITTEN_LINES, folder)) as spool, closing(BatchSpool(SORTED_KEYS, folder)) as keys:
         collector = LineCollector(spool)
-        with open_bundles(paths, limits) as bundle:
+        with open_bundles(paths, limits, show_bytes=show_bytes) as bundle:
             intake = read_sources(bundle, pack.signatures, progress, collector.open if request.every_line else None)
         collector.finish()
         if redactor:  # An error about the selection lists the nodes.

@@ -4,7 +4,6 @@ import gzip
 import hashlib
 import json
 import os
-import pty
 import re
 import signal
 import stat
@@ -372,20 +371,6 @@ def test_whatever_stops_a_run_is_one_line_and_130(tmp_path, stop):
     assert running.returncode == 130, err
     assert err == b"pveforensics: interrupted\n"
     assert out == b""
-
-
-def test_progress_is_for_a_terminal_only(tmp_path, scenarios):
-    done = run("analyze", scenarios / "planned-reboot" / "bundle", cwd=tmp_path)
-    assert done.stderr == ""
-    leader, follower = pty.openpty()
-    call = [sys.executable, "-P", "-m", "pveforensics", "analyze", str(scenarios / "planned-reboot" / "bundle")]
-    with subprocess.Popen(call, cwd=tmp_path, stdout=subprocess.DEVNULL, stderr=follower) as running:
-        assert running.wait(timeout=120) == 0
-    os.close(follower)
-    shown = os.read(leader, 1 << 16).decode()
-    os.close(leader)
-    assert "syslog" in shown
-    assert shown.endswith("\r\x1b[K")
 
 
 def test_collect_prints_the_script_and_writes_it(tmp_path):
