@@ -75,6 +75,7 @@ ZSTD = Codec("zstd", ZSTD_HEADS, lambda _: zstd.ZstdDecompressor())
 BZIP2 = Codec("bzip2", tuple(b"BZh%d" % level for level in range(1, 10)), lambda _: bz2.BZ2Decompressor())
 LZ4 = Codec("lz4", (b"\x04\x22\x4d\x18",), lambda _: lz4.frame.LZ4FrameDecompressor())
 CODECS = (GZIP, XZ, ZSTD, BZIP2, LZ4)
+_ALL_HEADS = tuple(head for codec in CODECS for head in codec.heads)
 
 DEFLATE = Codec("deflate", (), lambda _: igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_DEFLATE))
 LZMA = Codec("lzma", (), lambda limits: lzma.LZMADecompressor(lzma.FORMAT_ALONE, memlimit=limits.xz_memory))
@@ -82,6 +83,8 @@ LZMA = Codec("lzma", (), lambda limits: lzma.LZMADecompressor(lzma.FORMAT_ALONE,
 
 def codec_of(head: bytes) -> Codec | None:
     """Return the compression format of data that starts with these bytes, or None."""
+    if not head.startswith(_ALL_HEADS):  # One test settles it for the many files that are not compressed.
+        return None
     return next((codec for codec in CODECS if codec.begins(head)), None)
 
 

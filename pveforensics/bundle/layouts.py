@@ -1,5 +1,6 @@
 """Guesses from its path which node a file belongs to. Host columns and `etc/hostname` override this guess."""
 
+import functools
 import re
 from collections.abc import Sequence
 
@@ -85,18 +86,25 @@ def guess_node_from_path(path: str, bundle_name: str) -> str:
     `pve1-syslog.log` yields `pve1`, because `syslog` only describes the file. If the bundle has a typical node name
     (`pve1`), that name wins over a file name that is not a typical one.
     """
-    parts = _IN_OFFICE_FILE.sub("", _IN_MAIL.sub("", path)).split("/")
+    parts = _without_inner_parts(path).split("/")
     for part in (*parts[:-1], bundle_name):
         if collected := _COLLECTED.match(part):
             return collected["host"].partition(".")[0]
     root = _index_of_system_root(parts)
-    if from_directory := _node_in_directories(parts[:-1] if root is None else parts[:root]):
+    directories = parts[:-1] if root is None else parts[:root]
+    if from_directory := _node_in_directories(tuple(directories)):
         return from_directory
     from_file = _strip_dates_and_kinds(stem(parts[-1]), file=True) if root is None else ""
     from_bundle = _node_in_bundle_name(bundle_name)
     if _NODELIKE.fullmatch(from_bundle) and not _NODELIKE.fullmatch(from_file):
         return from_bundle
     return from_file or from_bundle
+
+
+def _without_inner_parts(path: str) -> str:
+    """Return a path without the components that only describe the inside of an email or an office file."""
+    may_be_in_file = "." in path.rpartition("/")[0]
+    return _IN_OFFICE_FILE.sub("", _IN_MAIL.sub("", path)) if may_be_in_file else path
 
 
 def _index_of_system_root(parts: Sequence[str]) -> int | None:
@@ -110,7 +118,8 @@ def _index_of_system_root(parts: Sequence[str]) -> int | None:
     return None
 
 
-def _node_in_directories(directories: Sequence[str]) -> str:
+@functools.lru_cache(maxsize=1024)  # Thousands of files share their directories and their bundle.
+def _node_in_directories(directories: tuple[str, ...]) -> str:
     """Return the node name in the innermost directory that has one, or an empty string.
 
     As a last resort, the innermost directory counts even if it has a generic name such as `pve` or `pve-storage`.
@@ -125,6 +134,7 @@ def _node_in_directories(directories: Sequence[str]) -> str:
     return ""
 
 
+@functools.lru_cache(maxsize=1024)
 def _node_in_bundle_name(bundle_name: str) -> str:
     """Return the node name in the name of an input, such as `pve1` in `pve1-logs.tgz`, or an empty string."""
     name = stem(bundle_name) if bundle_name not in ("", "-") else ""
