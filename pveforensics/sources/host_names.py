@@ -23,6 +23,7 @@ _UNNAMED_HOSTS = frozenset({"", "-", "(none)", "localhost"})
 """These appear in the host column before the host name is set."""
 
 
+@functools.lru_cache(maxsize=4096)
 def short_host_name(name: str) -> str:
     """Return a host name without its domain and with single spaces. An address is not shortened."""
     name = " ".join(name.split()).rstrip(".")

@@ -1,5 +1,6 @@
 """Determines the node of every file, and the names, addresses and ids by which logs refer to the nodes."""
 
+import functools
 import re
 from collections import ChainMap, Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -659,6 +660,8 @@ def _local_name(document: Document) -> str:
 def _local_member(document: Document, aliases: Mapping[str, str], members: Mapping[str, Member]) -> str:
     """Return the member that a membership table marks as local, by address or id, or "" if there is not exactly one."""
     local = [(nodeid, name) for nodeid, name, own in _membership_rows(document) if own]
+    if not local:
+        return ""
     by_id = {member.nodeid: name for name, member in members.items() if member.nodeid}
     found = {aliases.get(name.lower(), "") or by_id.get(nodeid, "") for nodeid, name in local}
     return next(iter(found)) if len(found) == 1 else ""
@@ -668,7 +671,9 @@ def _membership_rows(document: Document) -> Iterable[tuple[int, str, bool]]:
     """Yield the node id, the name or address, and the `(local)` flag of each membership row in command output."""
     for snapshot in document.snapshots:
         for row in snapshot.rows:
-            plain = {key.lower().replace(" ", "").replace("_", ""): value for key, value in row.items()}
+            if not _has_id_column(tuple(row)):
+                continue
+            plain = {_plain_column(column): value for column, value in row.items()}
             text = plain.get("nodeid", "") or plain.get("id", "")
             try:
                 nodeid = int(text, 0)
@@ -679,3 +684,14 @@ def _membership_rows(document: Document) -> Iterable[tuple[int, str, bool]]:
             name = name.replace("(local)", "").strip()
             if 0 < nodeid < 1 << 32 and (name or local):
                 yield nodeid, name, local
+
+
+@functools.lru_cache(maxsize=1024)  # Thousands of rows share the same columns.
+def _has_id_column(columns: tuple[str, ...]) -> bool:
+    """Return whether one of the columns can hold a node id."""
+    return any(_plain_column(column) in ("nodeid", "id") for column in columns)
+
+
+def _plain_column(column: str) -> str:
+    """Return `nodeid` for `Node ID` or `node_id`."""
+    return column.lower().replace(" ", "").replace("_", "")
