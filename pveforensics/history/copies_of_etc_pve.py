@@ -1,9 +1,10 @@
 """Ranks the copies of /etc/pve in a bundle, which may come from several nodes, config.db, reports or single files."""
 
+import functools
 import re
-from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
@@ -22,9 +23,14 @@ _KINDS_OF_FULL_COPY = frozenset({"storage_cfg", "ha_resources", "guest_config"})
 def copy_of_file(dump: Snapshot) -> str:
     """Return the root directory of the copy of /etc/pve to which a file belongs."""
     path = dump.evidence[0].path if dump.evidence else ""
-    if found := _ROOT.match(path):
+    return _copy_of_directory(path.rpartition("/")[0])
+
+
+@functools.lru_cache(maxsize=4096)
+def _copy_of_directory(directory: str) -> str:
+    if found := _ROOT.match(f"{directory}/"):
         return found["root"]
-    return _INNER.sub("", path.rpartition("/")[0])
+    return _INNER.sub("", directory)
 
 
 def written_files(view: TimelineIndex) -> Iterator[tuple[Instant, Snapshot, Mapping[str, str]]]:
@@ -36,30 +42,26 @@ def written_files(view: TimelineIndex) -> Iterator[tuple[Instant, Snapshot, Mapp
                 yield Instant(epoch * SECOND, SECOND), dump, row
 
 
+def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
+    """Return whether the dumps below a root directory appear to be all of /etc/pve."""
+    if not root.endswith("etc/pve") or any("lacks_files" in dump.fields for dump in dumps):
+        return False
+    return {dump.kind for dump in dumps} >= _KINDS_OF_FULL_COPY
+
+
 class CopiesOfEtcPve:
     """The dumps of a bundle, ordered so that those from the most complete copy of /etc/pve come first."""
 
     def __init__(self, dumps: Sequence[Snapshot]) -> None:
         """Rank the copies by their number of files, then by the database version, then by name."""
-        files = Counter(copy_of_file(dump) for dump in dumps)
-        kinds: dict[str, set[str]] = defaultdict(set)
-        for dump in dumps:
-            kinds[copy_of_file(dump)].add(dump.kind)
+        files = group_by_key((copy_of_file(dump), dump) for dump in dumps)
         databases = [dump for dump in dumps if dump.kind == "config_db" and dump.evidence]
         versions = {dump.evidence[0].path: whole_number(dump.fields.get("version")) for dump in databases}
         # If a copy is complete, a file that it lacks does not exist.
         self.has_whole_database = any(dump.fields.get("whole") == "yes" for dump in databases)
-        partial = {copy_of_file(dump) for dump in dumps if "lacks_files" in dump.fields}
-        self.is_whole = self.has_whole_database or any(
-            root.endswith("etc/pve") and root not in partial and present >= _KINDS_OF_FULL_COPY
-            for root, present in kinds.items()
-        )
-
-        def rank(dump: Snapshot) -> tuple[int, int, str]:
-            copy = copy_of_file(dump)
-            return -files[copy], -versions.get(copy, 0), copy
-
-        self._dumps = sorted(dumps, key=rank)
+        self.is_whole = self.has_whole_database or any(_is_full_copy(root, own) for root, own in files.items())
+        ranked = sorted(files, key=lambda root: (-len(files[root]), -versions.get(root, 0), root))
+        self._dumps_by_kind = group_by_key((dump.kind, dump) for root in ranked for dump in files[root])
 
     def uncut(self, kind: str) -> list[Snapshot]:
         """Return the dumps of a kind that are not truncated. Entries missing from the rest would seem removed."""
@@ -67,4 +69,4 @@ class CopiesOfEtcPve:
 
     def all(self, kind: str) -> list[Snapshot]:
         """Return all dumps of a kind, starting with those from the best copy."""
-        return [dump for dump in self._dumps if dump.kind == kind]
+        return list(self._dumps_by_kind[kind])

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import (
     Estate,
     diverged_replicas,
@@ -80,13 +81,10 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     """
     estate = attempt(notes, estate_of_view(view), move_stranded_guests_back, view, estate_of_view(view))
     # The age of a replica is measured at the latest time in its source node's logs or replication state.
-    state_times_by_node = {
-        guest.node: [sync.seen for sync in estate.syncs if sync.source == guest.node]
-        for guest in estate.guests.values()
-    }
+    state_times_by_node = group_by_key((sync.source, sync.seen) for sync in estate.syncs)
     now_by_node = {
-        node: max(filter(None, (*seen, view.last_sign(node))), default=None)
-        for node, seen in state_times_by_node.items()
+        node: max(filter(None, (*state_times_by_node[node], view.last_sign(node))), default=None)
+        for node in dict.fromkeys(guest.node for guest in estate.guests.values())
     }
     guest_placements = list(placements(estate, now_by_node))
     new_intervals = [*_placement_intervals(guest_placements)]

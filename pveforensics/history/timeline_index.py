@@ -45,6 +45,19 @@ class NodeEvents(Struct, frozen=True):
         return tuple(self.events[index] for index in positions)
 
 
+class DumpsByKind:
+    """Dumps with their positions by kind. A bundle has thousands of task logs, which most queries must skip."""
+
+    def __init__(self, dumps: Sequence[Snapshot] = ()) -> None:
+        self.dumps = dumps
+        self._positions = group_by_key((dump.kind, position) for position, dump in enumerate(dumps))
+
+    def of_kinds(self, kinds: Iterable[str]) -> Iterator[Snapshot]:
+        """Return the dumps that have one of these kinds, in their original order."""
+        positions = sorted(position for kind in set(kinds) for position in self._positions[kind])
+        return (self.dumps[position] for position in positions)
+
+
 _LISTS = frozenset({"corosync_members", "corosync_sync_members"})
 _MEMBERSHIP = "totem_membership_changed"
 _LOSSES = (
@@ -338,7 +351,7 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
 
     def dumps(self, *kinds: str) -> Iterator[Snapshot]:
         """Yield the command outputs and configuration files (dumps) of these kinds from all nodes."""
-        return (dump for dump in self.timeline.snapshots if dump.kind in kinds)
+        return self.remember("dumps", lambda: DumpsByKind(self.timeline.snapshots)).of_kinds(kinds)
 
     def uncut_dumps(self, *kinds: str) -> Iterator[Snapshot]:
         """Return the dumps that were read in full. Only these prove that an entry is absent."""
@@ -350,7 +363,12 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
 
     def snapshots_of(self, node: str, *kinds: str) -> tuple[Snapshot, ...]:
         """Return a node's dumps of these kinds, or all of its dumps if no kind is given."""
-        return tuple(s for s in self.timeline.snapshots if s.node == node and (not kinds or s.kind in kinds))
+        own = self.remember("dumps by node", self._index_dumps_by_node).get(node, DumpsByKind())
+        return tuple(own.of_kinds(kinds) if kinds else own.dumps)
+
+    def _index_dumps_by_node(self) -> dict[str, DumpsByKind]:
+        by_node = group_by_key((dump.node, dump) for dump in self.timeline.snapshots)
+        return {node: DumpsByKind(dumps) for node, dumps in by_node.items()}
 
     def resolve(self, who: str | int) -> str:
         """Return the node name for a corosync ID (`3`, `0x3`), an address, or a long or short host name.

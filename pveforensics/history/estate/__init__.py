@@ -5,9 +5,11 @@ A value of None means that the bundle lacks the information, which is different 
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import cached_property
 
 from msgspec import Struct, field
 
+from pveforensics.grouping import group_by_key
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
@@ -220,7 +222,7 @@ class ReplicationState(Struct, frozen=True):
     """The `LastSync` column of `pvesr status`."""
 
 
-class Estate(Struct, frozen=True):
+class Estate(Struct, frozen=True, dict=True):
     """The configuration and inventory of a cluster.
 
     A part is None if no file in the bundle describes it. `whole` is true if the bundle has a complete copy of /etc/pve.
@@ -249,6 +251,18 @@ class Estate(Struct, frozen=True):
     has_all_nodes: bool = False
     """Whether `nodes` comes from the cluster configuration. Otherwise the cluster may have more nodes."""
 
+    @cached_property
+    def _sids_under_ha(self) -> frozenset[str]:
+        return frozenset(resource.sid for resource in self.resources or ())
+
+    @cached_property
+    def _jobs_by_vmid(self) -> Mapping[str, list[ReplicationJob]]:
+        return group_by_key((job.vmid, job) for job in self.jobs or ())
+
+    @cached_property
+    def _syncs_by_vmid(self) -> Mapping[str, list[ReplicationState]]:
+        return group_by_key((sync.vmid, sync) for sync in self.syncs)
+
     def storage(self, name: str) -> Storage | None:
         """Return a storage by name. `local` exists even if undefined (pve-storage:src/PVE/Storage/Plugin.pm)."""
         found = (self.storages or {}).get(name)
@@ -260,15 +274,19 @@ class Estate(Struct, frozen=True):
 
     def is_under_ha(self, sid: str) -> bool:
         """Return whether HA manages the guest."""
-        return any(resource.sid == sid for resource in self.resources or ())
+        return sid in self._sids_under_ha
 
     def jobs_of(self, vmid: str) -> tuple[ReplicationJob, ...]:
         """Return the replication jobs of a guest."""
-        return tuple(job for job in self.jobs or () if job.vmid == vmid)
+        return tuple(self._jobs_by_vmid.get(vmid, ()))
+
+    def syncs_of(self, vmid: str) -> tuple[ReplicationState, ...]:
+        """Return the replication states of a guest."""
+        return tuple(self._syncs_by_vmid.get(vmid, ()))
 
     def sync(self, vmid: str, source: str, target: str) -> ReplicationState:
         """Return the replication state of a guest between two nodes. If the bundle has none, `last_known` is false."""
-        found = (each for each in self.syncs if (each.vmid, each.source, each.target) == (vmid, source, target))
+        found = (each for each in self.syncs_of(vmid) if (each.source, each.target) == (source, target))
         return next(found, ReplicationState(vmid, source, target, last_known=False))
 
     def dataset(self, disk: Disk) -> str:

@@ -84,8 +84,11 @@ def estate_of_view(view: TimelineIndex) -> Estate:
 def _guests(copies: CopiesOfEtcPve) -> dict[str, Guest]:
     """Return the guests by service ID, each from the best copy of its configuration."""
     guests: dict[str, Guest] = {}
-    for guest in filter(None, map(_guest, copies.all("guest_config"))):
-        guests.setdefault(guest.sid, guest)
+    for dump in copies.all("guest_config"):
+        kind, vmid = dump.fields.get("type", "vm"), dump.fields.get("vmid", "")
+        sid = f"{kind}:{vmid}"
+        if vmid and sid not in guests:
+            guests[sid] = _guest(dump, kind, vmid)
     return guests
 
 
@@ -172,12 +175,8 @@ def _nodes(view: TimelineIndex, guests: Mapping[str, Guest], rules: Iterable[Aff
     return tuple(dict.fromkeys((*view.naming.nodes, *(node for node in named if node and node != "unknown"))))
 
 
-def _guest(dump: Snapshot) -> Guest | None:
-    """Return the guest that a configuration file describes, or None if its VMID is unknown."""
-    vmid = dump.fields.get("vmid", "")
-    if not vmid:
-        return None
-    kind = dump.fields.get("type", "vm")
+def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
+    """Return the guest that a configuration file describes. `kind` is `vm` or `ct`."""
     # Rows inside a section belong to a snapshot or to pending changes, not to the current configuration.
     current_rows = [row for row in dump.rows if not row["section"]]
     options = {row["key"]: row["value"] for row in current_rows}

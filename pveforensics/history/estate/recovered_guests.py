@@ -78,7 +78,7 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
             fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
             yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
-        synced = (sync.evidence for sync in estate.syncs if sync.vmid == found.job.vmid and sync.last is not None)
+        synced = (sync.evidence for sync in estate.syncs_of(found.job.vmid) if sync.last is not None)
         lines = (*distinct_lines(next(synced, None), found.job.evidence), *down.evidence)
         yield Interval(subject, "restored", down.end, end, fields, lines)
 
@@ -301,7 +301,7 @@ def _job(estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob |
     """
     if not before or not after or before == after or not vmid:
         return None
-    recorded_job_ids = [sync.jobid for sync in estate.syncs if (sync.vmid, sync.target) == (vmid, after)]
+    recorded_job_ids = [sync.jobid for sync in estate.syncs_of(vmid) if sync.target == after]
     if estate.jobs is None and recorded_job_ids:
         return ReplicationJob(recorded_job_ids[0], vmid, target=after, source=before)
     return next(

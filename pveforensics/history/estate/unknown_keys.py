@@ -1,5 +1,6 @@
 """Reports configuration keys that this version does not recognize, because the analysis ignores them."""
 
+import functools
 import re
 from collections.abc import Iterator, Mapping
 
@@ -33,11 +34,18 @@ def unknown_key_notes(view: TimelineIndex) -> tuple[str, ...]:
 def _unknown(dump: Snapshot) -> Iterator[tuple[str, str, Evidence | None]]:
     """Yield the file name, key and line of each unrecognized key. A key in a section cites the section header."""
     is_guest = dump.kind == "guest_config"
-    known = KNOWN.get(dump.fields.get("type", "vm") if is_guest else dump.kind)
-    for row in dump.rows if known else ():
+    kind = dump.fields.get("type", "vm") if is_guest else dump.kind
+    if kind not in KNOWN:
+        return
+    for row in dump.rows:
         for key in [row["key"]] if is_guest else row:
-            # The table lists `net0` as `net#` and `lxc.idmap` as `lxc.*`. Keys that begin with `_` come from our
-            # parser.
-            forms = {key, re.sub(r"\d+$", "#", key), re.sub(r"\..+$", ".*", key)}
-            if known and not key.startswith("_") and forms.isdisjoint(known["keys"].split()):
-                yield known["file"], key, evidence_of_row(dump, row)
+            if not _is_known(kind, key):
+                yield KNOWN[kind]["file"], key, evidence_of_row(dump, row)
+
+
+@functools.lru_cache(maxsize=1024)  # Every guest in every copy of /etc/pve repeats the same keys.
+def _is_known(kind: str, key: str) -> bool:
+    """Return whether a key is known for this kind of configuration. Keys that begin with `_` come from our parser."""
+    # The table lists `net0` as `net#` and `lxc.idmap` as `lxc.*`.
+    forms = {key, re.sub(r"\d+$", "#", key), re.sub(r"\..+$", ".*", key)}
+    return key.startswith("_") or not forms.isdisjoint(KNOWN[kind]["keys"].split())

@@ -243,6 +243,9 @@ def end_in_wtmp(view: TimelineIndex, node: str, following: Instant | None) -> Bo
     return between.get("shutdown") or between.get("crash") or replace(reboot, what="crash")
 
 
+_EPOCH = re.compile(r"\d{9,11}(?:\.\d{1,6})?", re.ASCII)
+
+
 def row_time(view: TimelineIndex, node: str, text: str) -> Instant | None:
     """Return a time from command output on the common clock, or None if the text is not a time.
 
@@ -250,15 +253,21 @@ def row_time(view: TimelineIndex, node: str, text: str) -> Instant | None:
     """
     word = text.strip()
     clock = view.timeline.clocks.get(node, NodeClock())
-    is_epoch = re.fullmatch(r"\d{9,11}(?:\.\d{1,6})?", word, re.ASCII)
-    own = Instant(int(float(word) * SECOND)) if is_epoch else stated_moment(word)
-    local = parse_local(word)
-    offset = parse_offset(word.rsplit(" ", 1)[-1])
-    if own is None and local is not None and offset is not None:
-        own = Instant(local - offset)
-    elif own is None and local is not None:  # Use the node's time zone, or UTC if that is unknown.
-        name = clock.timezone or ""
-        zone = load_zone(name)
-        shift = offsets_at(zone, local // QUARTER)[0] if zone is not None else parse_offset(name) or 0
-        own = Instant(local - shift, 0, TimeBasis.ZONE_INFERRED)
+    if _EPOCH.fullmatch(word):
+        own: Instant | None = Instant(int(float(word) * SECOND))
+    else:
+        own = stated_moment(word) or _local_moment(word, clock.timezone or "")
     return own.plus(-clock.offset_s) if own is not None and clock.offset_s else own
+
+
+def _local_moment(text: str, zone_name: str) -> Instant | None:
+    """Return a local time by the offset that follows it, or else in the given time zone, or else in UTC."""
+    local = parse_local(text)
+    if local is None:
+        return None
+    offset = parse_offset(text.rsplit(" ", 1)[-1])
+    if offset is not None:
+        return Instant(local - offset)
+    zone = load_zone(zone_name)
+    shift = offsets_at(zone, local // QUARTER)[0] if zone is not None else parse_offset(zone_name) or 0
+    return Instant(local - shift, 0, TimeBasis.ZONE_INFERRED)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping
@@ -139,11 +140,16 @@ def _task_of_mention(view: TimelineIndex, node: str, mention: _TaskMention) -> N
         boot=started_s - uptime_ticks / 100 if uptime_ticks else None,
         end=mention.end,
         status=mention.status.strip(),
-        reason=fields.get("reason") or unwrap_reason(mention.status),
+        reason=fields.get("reason") or _reason_of_status(mention.status),
         evidence=mention.evidence,
         unfinished=fields.get("unfinished") == "yes",
         details={name: fields[name] for name in _DETAILS if fields.get(name)},
     )
+
+
+@functools.lru_cache(maxsize=256)  # Nearly all tasks end with the same few results.
+def _reason_of_status(status: str) -> str:
+    return unwrap_reason(status)
 
 
 def _mentions_of_tasks(view: TimelineIndex, node: str) -> Iterator[_TaskMention]:
@@ -209,8 +215,8 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield each task log that shows no result, unless another record has the result of that task."""
     ended = {task.upid for task in tasks_of_node(view, node) if task.status}
-    for log in view.timeline.snapshots:
-        if log.kind != "task_log" or log.node != node or not log.fields.get("breaks_off"):
+    for log in view.snapshots_of(node, "task_log"):
+        if not log.fields.get("breaks_off"):
             continue
         kind, number = log.fields.get("type", ""), log.fields.get("tid", "")
         if kind not in CONSOLE_TASKS and _upid_of(log.fields) not in ended:
@@ -277,7 +283,7 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     """Note that a failed task had backed up its only guest, as when a hook script fails afterward."""
     vmid = task.guest.partition(":")[2]
-    logs = (log for log in view.snapshots_of(task.node, "task_log") if _upid_of(log.fields) == task.upid)
+    logs = _task_logs_by_upid(view, task.node).get(task.upid, ())
     lines = [line for log in logs for row in log.rows if row.get("vmid") == vmid for line in lines_of_rows(log, row)]
     if task.end is not None and task.pid:
         ends = view.events_between(task.node, task.end.us - DAY, task.end.us + SECOND, "backup.guest_end")
@@ -287,6 +293,11 @@ def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
         return task
     details = {**task.details, "saved": task.guest, "failed_part": "task"}
     return replace(task, details=details, evidence=distinct_lines(*task.evidence[:3], *lines[:2]))
+
+
+@remembered
+def _task_logs_by_upid(view: TimelineIndex, node: str) -> Mapping[str, list[Snapshot]]:
+    return group_by_key((_upid_of(log.fields), log) for log in view.snapshots_of(node, "task_log"))
 
 
 def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]) -> NodeTask:
