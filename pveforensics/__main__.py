@@ -22,6 +22,7 @@ def main() -> None:
         cli.main()
     finally:
         ignore_stops()  # The exit code is decided, and Python would die of a signal while it shuts down.
+        gc.freeze()  # Otherwise, Python searches all remaining objects for cycles several times before it exits.
 
 
 def _replace_closed_streams() -> None:
