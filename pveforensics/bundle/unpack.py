@@ -54,9 +54,7 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
     head = reader.peek(HEAD)
     with contextlib.ExitStack() as opened:
         while (codec := codec_of(head)) and len(layers) <= ledger.limits.depth:
-            # Only an input from the command line gains from a thread. A file in a directory is either read by a
-            # worker process or too short.
-            by_thread = ledger.by_thread and origin.depth == 0 and reader.file is not None and layers == [reader]
+            by_thread = ledger.by_thread and _gains_from_thread(origin, layers[-1])
             layers.append(decompressed(layers[-1], codec, by_thread=by_thread))
             opened.callback(layers[-1].close)
             head = layers[-1].peek(HEAD)
@@ -77,6 +75,14 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
             path = ledger.unique(path)
             yield from _yield_then_close(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
         ledger.faults(path, [fault for layer in layers for fault in layer.faults])
+
+
+def _gains_from_thread(origin: StreamPlace, compressed: StreamReader) -> bool:
+    """Return whether a layer is a regular file from the command line.
+
+    A file in a directory is usually either read by a worker process or too short for a thread.
+    """
+    return origin.depth == 0 and compressed.file is not None
 
 
 def _defer_archive(ledger: ReadingRecord, origin: StreamPlace, stored: SizeAndHash) -> bool:
