@@ -14,7 +14,7 @@ from pveforensics.model import Event
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_times import BASES, LineCalendar
 from pveforensics.timeline.selection import NEVER, RowSelection
-from pveforensics.timeline.sink import BatchSpool, FileLines, LineCollector
+from pveforensics.timeline.sink import BLOCK, BatchSpool, FileLines, LineCollector
 from pveforensics.timeline.tables import LINES, TIME, mask_messages, secrets_in_messages, text_array
 
 SORTED_KEYS = pa.schema([("key", pa.int64()), ("basis", pa.int8()), ("error_us", pa.int64()), ("row", pa.int64())])
@@ -23,6 +23,8 @@ SORTED_KEYS = pa.schema([("key", pa.int64()), ("basis", pa.int8()), ("error_us",
 
 WINDOW = 64
 """The number of sampled keys (marks) per window, which makes a window a few megabytes in size."""
+
+_MARKS_PER_BLOCK = 16
 
 Array = npt.NDArray[Any]
 
@@ -78,8 +80,10 @@ class LineMerger:
 
     def _secrets(self) -> Iterator[str]:
         """Yield the secrets of all lines in advance, because an unmarked copy can precede the line that marks one."""
-        for block in self._blocks:
-            yield from secrets_in_messages(self._lines.read(block.lines)["message"])
+        # Each search compiles its expression again, so small blocks are searched together.
+        for group in _group_by_size(self._lines.sizes, [block.lines for block in self._blocks]):
+            messages = [self._lines.read(number)["message"] for number in group]
+            yield from secrets_in_messages(pa.concat_arrays(messages))
             self._lines.release()
 
     def _sort_file(self, calendar: LineCalendar, number: int, file: FileLines) -> list[SortedBlock]:
@@ -89,8 +93,7 @@ class LineMerger:
             order = np.argsort(key, kind="stable")
             columns = (key[order], basis[order].astype(np.int8), error_us[order], order)
             stored = pa.RecordBatch.from_arrays([pa.array(column) for column in columns], schema=SORTED_KEYS)
-            # The windows are cut at these sampled keys. A block holds about one megabyte of text.
-            marks = key[order[np.linspace(0, len(key) - 1, 16).astype(np.int64)]]
+            marks = _sample_keys(key[order], self._lines.sizes[lines])
             blocks.append(SortedBlock(number, lines, self._keys.write(stored), marks))
             self._lines.release()
         return blocks
@@ -174,6 +177,29 @@ class LineMerger:
             **{name: lines[name] for name in ("program", "pid", "message", "line")},
         }
         return pa.RecordBatch.from_pydict(columns)
+
+
+def _sample_keys(keys: Array, size: int) -> Array:
+    """Return the marks of a block of `size` bytes, at which the windows are cut. `keys` must be sorted.
+
+    A small block has few marks, so that thousands of task logs do not become hundreds of nearly empty windows.
+    """
+    count = min(_MARKS_PER_BLOCK, 2 + _MARKS_PER_BLOCK * size // BLOCK)
+    return keys[np.arange(count) * (len(keys) - 1) // (count - 1)]
+
+
+def _group_by_size(sizes: Sequence[int], numbers: Sequence[int]) -> Iterator[list[int]]:
+    """Yield the numbers of blocks in groups, each of which ends once its blocks have `BLOCK` bytes."""
+    group: list[int] = []
+    size = 0
+    for number in numbers:
+        group.append(number)
+        size += sizes[number]
+        if size >= BLOCK:
+            yield group
+            group, size = [], 0
+    if group:
+        yield group
 
 
 def _lines_of_events(

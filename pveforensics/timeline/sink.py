@@ -22,6 +22,8 @@ from pveforensics.timeline.plain_lines import WRITTEN_LINES, PlainLineReader, me
 BLOCK = 1 << 20
 """A block is written once it has this many bytes."""
 
+TINY = 1 << 11
+"""A text with fewer bytes is parsed line by line, because Arrow's compute functions take longer to start than that."""
 
 _Name = TypeVar("_Name")
 _Row: TypeAlias = tuple[int, int, int, int, int, int, str]
@@ -83,17 +85,24 @@ class FileLines:
 
     def text(self, first: int, data: bytes) -> None:
         """Add complete lines, numbered from `first`. `data` has no final newline. Blank lines are dropped."""
-        lines = _split_lines(data)
+        if len(data) < TINY:
+            lines = (line.rstrip("\r") for line in data.decode("utf-8", "replace").split("\n"))
+            self._add(self._read_singly(enumerate(lines, first)))
+        else:
+            self._add(self._read_in_bulk(first, _split_lines(data)))
+
+    def _read_singly(self, lines: Iterable[tuple[int, str]]) -> pa.RecordBatch:
+        """Parse numbered lines with the general reader."""
+        return _as_batch(self._row(number, text) for number, text in lines if text and not text.isspace())
+
+    def _read_in_bulk(self, first: int, lines: pa.StringArray) -> pa.RecordBatch:
+        """Parse the ordinary lines together, and the remaining ones with the general reader."""
         plain = self._plain.read(first, lines)
         needs_general_reader = np.ones(len(lines), np.bool_)
         needs_general_reader[plain["line"].to_numpy() - first] = False
         texts = [(first + index, lines[index].as_py()) for index in np.flatnonzero(needs_general_reader).tolist()]
-        others = _as_batch(self._row(number, text) for number, text in texts if text and not text.isspace())
-        self._add(
-            pa.Table.from_batches([plain, others]).sort_by("line").combine_chunks().to_batches()[0]
-            if len(others)
-            else plain
-        )
+        others = self._read_singly(texts)
+        return _concatenated([plain, others]).sort_by("line") if len(others) else plain
 
     def dated_from(self, stamp: WrittenStamp) -> None:
         """Set the time for the lines that have no timestamp."""
@@ -132,16 +141,23 @@ class FileLines:
         """Queue a batch of lines, and write the queue as one block once it reaches `BLOCK` bytes."""
         if len(batch):
             self._waiting.append(batch)
-            self._size += batch.nbytes
+            self._size += batch.get_total_buffer_size()
         if self._size >= BLOCK:
             self.write()
 
     def write(self) -> None:
         """Write the pending lines to the spool as one block."""
         if self._waiting:
-            (block,) = pa.Table.from_batches(self._waiting).combine_chunks().to_batches()
-            self.blocks.append(self._spool.write(block))
+            self.blocks.append(self._spool.write(_concatenated(self._waiting)))
         self._waiting, self._size = [], 0
+
+
+def _concatenated(batches: list[pa.RecordBatch]) -> pa.RecordBatch:
+    """Return the rows of all batches as one batch. There must be at least one row."""
+    if len(batches) == 1:
+        return batches[0]
+    (whole,) = pa.Table.from_batches(batches).combine_chunks().to_batches()
+    return whole
 
 
 def _split_lines(data: bytes) -> pa.StringArray:
@@ -173,9 +189,13 @@ def _number(known: dict[_Name, int], name: _Name, too_many: int) -> int:
 
 
 class BatchSpool:
-    """A temporary file of record batches. They are written in sequence and, after `finish`, read by number."""
+    """A temporary file of record batches. They are written in sequence and, after `finish`, read by number.
+
+    `sizes` holds the number of bytes in each batch.
+    """
 
     def __init__(self, schema: pa.Schema, folder: str | None = None) -> None:
+        self.sizes: list[int] = []
         self._schema = schema
         self._folder = folder or tempfile.gettempdir()
         self._file: IO[bytes] | None = None
@@ -183,7 +203,6 @@ class BatchSpool:
         self._failed: OSError | None = None
         self._pages: mmap.mmap | None = None
         self._reader: pa.RecordBatchFileReader | None = None
-        self._count = 0
 
     def write(self, batch: pa.RecordBatch) -> int:
         """Add a batch and return its number.
@@ -198,8 +217,8 @@ class BatchSpool:
                 self._writer.write_batch(batch)
         except OSError as error:
             self._failed = error
-        self._count += 1
-        return self._count - 1
+        self.sizes.append(batch.get_total_buffer_size())
+        return len(self.sizes) - 1
 
     def finish(self) -> None:
         """Stop writing and prepare for reading. Raises UsageError if the batches could not be written."""

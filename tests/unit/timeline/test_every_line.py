@@ -140,8 +140,8 @@ def small_blocks(size, block=None, window=merging.WINDOW):
     with (
         mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1),
         mock.patch.multiple(page_scan, LEAST=1, whole_line_pieces=cut),
-        mock.patch.multiple(sink, BLOCK=block or size),
-        mock.patch.multiple(merging, WINDOW=window),
+        mock.patch.multiple(sink, BLOCK=block or size, TINY=min(sink.TINY, size // 2)),
+        mock.patch.multiple(merging, BLOCK=block or size, WINDOW=window),
     ):
         yield
 
@@ -188,6 +188,33 @@ def test_each_odd_line_among_plain_ones_is_a_row_or_blank(tmp_path, row):
         plain[at] = row
     with mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1), mock.patch.multiple(page_scan, LEAST=1):
         the_same(bundle(tmp_path, {"alpha/var/log/syslog": "\n".join(plain).encode()}))
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_tiny_and_long_texts_give_the_same_rows(tmp_path, seed):
+    data = b"\n".join([text_of(seed), *(row.encode() for row in LOOSE), b"\xff\xe2\x82\r\r"])
+    folder = bundle(tmp_path, {"alpha/var/log/syslog": data})
+    with mock.patch.multiple(sink, TINY=0):
+        in_bulk = every_line(folder)
+    with mock.patch.multiple(sink, TINY=len(data) + 1, _split_lines=mock.Mock(side_effect=AssertionError)):
+        singly = every_line(folder)
+    assert len(in_bulk) > 200
+    assert singly == in_bulk
+
+
+def test_many_small_logs_share_few_batches_and_their_secrets(tmp_path):
+    messages = [f"logger[7]: the word is Xq7-{number}-bR2k9z" for number in range(64)]
+    messages[-1] = "logger[7]: password=Xq7-0-bR2k9z"
+    files = {
+        f"alpha/var/log/syslog.{number}": f"{stamp('zulu', NEWEST - 900 + number)} alpha {message}\n".encode()
+        for number, message in enumerate(messages)
+    }
+    with open_timeline([str(bundle(tmp_path, files))], PACK, TimelineRequest(every_line=True)) as stream:
+        batches = list(stream.batches)
+    shown = [message for batch in batches for message in batch["message"].to_pylist()]
+    assert len(batches) <= 2
+    assert shown[1:-1] == [message.partition(": ")[2] for message in messages[1:-1]]
+    assert "Xq7" not in shown[0] + shown[-1]
 
 
 def test_a_line_without_a_timestamp_has_no_time_and_follows_the_previous_line(tmp_path):
