@@ -91,13 +91,16 @@ class JournalEntries(RecordChange):
 
     def _lines_of_entry(self, entry: list[str]) -> list[str]:
         """Return the log line of an entry where its message was, padded with empty lines to keep line numbers."""
+        is_json_line = len(entry) == 1 and self._begin is _JSON
+        if is_json_line and (fields := _read_plain_json(entry[0])) is not None:
+            return [self._line(fields)]
         text = "\n".join(entry)
         if "\r" in text:
             text = "\n".join(line.rstrip("\r") for line in entry)
         lines = [""] * len(entry)
         if self._begin.match(entry[0]) and (found := self._read_entry(text.rstrip("\n"))):
             message_index = text.count("\n", 0, max(text.find("MESSAGE"), 0))
-            lines[message_index : message_index + 1] = map(self._line, found)
+            lines[message_index : message_index + 1] = [self._line(fields) for fields in found]
         return lines
 
     def _read_entry(self, text: str) -> list[_EntryFields]:
@@ -179,7 +182,10 @@ def _split_list(lines: Iterable[str]) -> Iterator[str]:
     begun = ""
     for line in lines:
         is_piece = len(line) >= LONGEST_LINE
-        *entries, rest = _BETWEEN.split(begun + line) if begun or is_piece else [line]
+        if not begun and not is_piece:
+            yield line
+            continue
+        *entries, rest = _BETWEEN.split(begun + line)
         yield from entries
         begun = rest if is_piece and len(rest) <= LONGEST_ENTRY else ""
         if not begun:
