@@ -210,9 +210,9 @@ def score_by_lines(
 
     def score(page: DocumentPage) -> float:
         lines = plain_lines(page)
-        found = sum(any(map(pattern.search, lines)) for pattern in patterns)
-        required = len(patterns) if least is None else least
-        return sure if found >= required else 0.0
+        matches = (any(map(pattern.search, lines)) for pattern in patterns)
+        is_recognized = all(matches) if least is None else sum(matches) >= least
+        return sure if is_recognized else 0.0
 
     return score
 
