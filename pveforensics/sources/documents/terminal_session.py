@@ -51,6 +51,8 @@ def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
 
 _MOST_LINES = 100
 _ODD_DAY = re.compile(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
+_CLOCK_TIME = re.compile(r"\d:\d\d")
+"""Every date that counts has a time of day. This quick search spares most lines the slower ones."""
 _NO_SECONDS = re.compile(r"(?<![\d:])(\d\d:\d\d)(?![\d:])")
 _UNRELATED_DATE = re.compile(
     r"Linux version|#\d+ SMP|not ?(?:before|after)|valid|expires|\b(?:since|until|before|ago|installed|bought|built|created|updated|upgraded|released)\b",
@@ -75,7 +77,7 @@ def _newest_date_above(head: bytes) -> list[TimeHint]:
     above = takewhile(lambda line: not LOG_LINE.match(line), lines)
     hints = []
     for number, line in enumerate(above, 1):
-        if _UNRELATED_DATE.search(line):
+        if not _CLOCK_TIME.search(line) or _UNRELATED_DATE.search(line):
             continue
         if stated := find_date(_as_commands_print(line)):
             hints.append(TimeHint(number, "date above the log", local=stated.local, zone=stated.zone))
