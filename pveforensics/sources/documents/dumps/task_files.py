@@ -163,8 +163,7 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
             parts = (found["error"], *page.lines[index : index + 3]) if found["error"] else ()
             error = " ".join(part.strip() for part in parts if part.strip())
             break
-    read_text = _read_short_text if len(page.data) <= _SHORT_LOG else read_task_text
-    text = read_text(page.lines, "" if upid else page.name, error)
+    text = _read_text_of_log(page, "" if upid else page.name, error)
     if not result and text.failed:
         number, result, error = text.line, "error", text.reason
         unfinished = "yes" if text.goes_on else ""
@@ -189,6 +188,12 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     return DocumentReading(
         snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)
     )
+
+
+def _read_text_of_log(page: DocumentPage, name: str, error: str) -> TaskText:
+    """Return the facts in the text of a task log, from the cache if the log is short."""
+    read_text = _read_short_text if len(page.data) <= _SHORT_LOG else read_task_text
+    return read_text(page.lines, name, error)
 
 
 def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
