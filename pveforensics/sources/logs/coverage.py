@@ -137,6 +137,11 @@ class HostRuns:
         builder.extend(stamp, line, text)
         return False
 
+    @property
+    def full(self) -> bool:
+        """Whether a host has more runs than are kept."""
+        return any(builder.full for builder in self._builders.values())
+
     def begin_boot(self, host: str) -> None:
         """Record that the next line of the host is the first of a boot."""
         if (builder := self._builders.get(machine_name(host))) is not None:

@@ -25,6 +25,8 @@ _FIELD = re.compile(
     r"^[ \t]*+([A-Z_][A-Z0-9_]{0,63})(?:=(.*)|\n[\s\S]{8}([\s\S]*?)(?=\n[A-Z_][A-Z0-9_]*+(?:=|\n)|\Z))", re.MULTILINE
 )
 """This matches a field of `verbose` or `export`. A value after an eight-byte length may span several lines."""
+_MESSAGE_FIELD = re.compile(r"MESSAGE(?<!_MESSAGE)(?!_)")
+"""This matches the name of the message field, but not names such as `MESSAGE_ID`."""
 _TIME_OF_CURSOR = re.compile(r"\bt=([0-9a-f]{1,14});")
 _BETWEEN = re.compile(r'(?<=[^\\]"\}),\s*+(?=\{")')
 """This matches the comma between two entries of a list. Quotation marks within a message are escaped."""
@@ -99,7 +101,8 @@ class JournalEntries(RecordChange):
             text = "\n".join(line.rstrip("\r") for line in entry)
         lines = [""] * len(entry)
         if self._begin.match(entry[0]) and (found := self._read_entry(text.rstrip("\n"))):
-            message_index = text.count("\n", 0, max(text.find("MESSAGE"), 0))
+            message = _MESSAGE_FIELD.search(text)
+            message_index = text.count("\n", 0, message.start()) if message else 0
             lines[message_index : message_index + 1] = [self._line(fields) for fields in found]
         return lines
 

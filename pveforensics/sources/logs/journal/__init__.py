@@ -21,6 +21,7 @@ MOST = 1 << 30
 """The number of bytes of a journal that are read. journald starts a new file at 512 MiB at the latest."""
 
 _LEAST = 8
+MOST_CLOCK_STEPS = 200
 _AT_ONCE = 4_096
 _MOST_KEPT = 20_000
 CLOCK_STEP = "journal_clock_step"
@@ -50,7 +51,9 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         fields = JournalFields(found, data, unpacker)
         entries, stepped = repair_times(read_columns(found, fields))
         problems += _problems(size, header, len(entries.at), len(found.entry), unpacker)
-        steps = _clock_step_records(entries, fields, stepped)
+        if len(stepped) > MOST_CLOCK_STEPS:
+            problems.append(f"limit: only the first {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
+        steps = _clock_step_records(entries, fields, stepped[:MOST_CLOCK_STEPS])
         lines = _write_lines(entries, fields)
     name = f"journal-binary {header.features}".rstrip() if header is not None else "journal-binary"
     scan = scan_log(path, lines, index, recognition=FileKind((name,), 1.0, "journal"), **how)

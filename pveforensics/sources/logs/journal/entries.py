@@ -13,8 +13,6 @@ from pveforensics.timebase import DAY, SECOND
 _APART_US = SECOND
 """The smallest clock step. Both clocks are slewed together, so a change in their difference is a step or damage."""
 
-_MOST_STEPS = 200
-
 
 class JournalClockStep(NamedTuple):
     """A step of the wall clock by `seconds` between the entry in `row` and the previous entry of the same boot."""
@@ -98,6 +96,6 @@ def repair_times(rows: EntryColumns) -> tuple[EntryColumns, tuple[JournalClockSt
     # A jump counts as a step only if the difference is steady both before and after it.
     steps = np.flatnonzero(
         is_same_boot & ~is_steady & np.append(False, is_steady)[: len(is_steady)] & np.append(is_steady, False)[1:]
-    )[:_MOST_STEPS]
+    )
     found = (JournalClockStep(int(order[index + 1]), int(moved[index]) / SECOND) for index in steps.tolist())
     return rows._replace(at=repaired, monotonic=elapsed), tuple(found)

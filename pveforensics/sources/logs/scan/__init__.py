@@ -99,7 +99,7 @@ def _limits_reached(scan: TextScan) -> tuple[str, ...]:
         problems.append(f"{scan.cut} lines are longer than 1 MiB and were truncated")
     if scan.collector.lost:
         problems.append(f"{scan.collector.lost} further events were skipped, because the limit per file was reached")
-    if scan.coverage.full:
+    if scan.coverage.full or scan.host_runs.full:
         problems.append("the timestamps jump too often to determine the full period that the log covers")
     everyday = scan.collector.everyday
     if everyday is not None and everyday.lost:

@@ -461,3 +461,13 @@ def test_damaged_streams_do_not_raise(at, value, size):
         broken[at % len(data)] = value
         scan_saved(bytes(broken), size=size)
         scan_saved(data[: at % len(data)], size=size)
+
+
+def test_too_many_time_ranges_of_one_host_are_reported(monkeypatch):
+    monkeypatch.setattr("pveforensics.sources.logs.coverage.MOST_RUNS", 3)
+    hourly = [f"Mar 14 {hour:02}:00:00 pve1 CRON[1]: tick\n" for hour in range(12)]
+    rarely = [f"Mar 14 {hour:02}:00:01 pve2 CRON[1]: tick\n" for hour in range(0, 12, 2)]
+    text = "".join(sorted(hourly + rarely)).encode()
+    assert scan_log("syslog", [text], INDEX).problems == (
+        "the timestamps jump too often to determine the full period that the log covers",
+    )

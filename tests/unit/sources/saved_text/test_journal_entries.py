@@ -96,3 +96,10 @@ def test_each_line_has_the_number_of_its_message() -> None:
     numbered = {number: line.removeprefix(HEADER) for number, line in enumerate(lines, 1) if line}
     assert numbered == {5: "link is down", 13: "first second", 23: "link is down"}
     assert damaged == 0
+
+
+@pytest.mark.parametrize("other_field", ["MESSAGE_ID=39f5", "AUDIT_MESSAGE=x"])
+def test_the_log_line_has_the_line_number_of_the_message_field(other_field: str) -> None:
+    text = EXPORT.replace("_HOSTNAME", f"{other_field}\n_HOSTNAME")
+    lines, _ = convert(text)
+    assert lines.index(f"{HEADER}link is down") == text.split("\n").index("MESSAGE=link is down")

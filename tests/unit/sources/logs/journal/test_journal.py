@@ -147,6 +147,13 @@ def test_a_clock_step_is_detected_with_the_other_clock(seconds):
     assert (record.kind, record.line, record.fields) == ("journal_clock_step", 11, {"seconds": f"{seconds:.6f}"})
 
 
+def test_clock_steps_beyond_the_limit_are_counted():
+    entries = [entry(k, at=START + (k + k // 3 * 60) * SECOND, mono=(k + 5) * SECOND) for k in range(3 * 211)]
+    made = scan(written(entries))
+    assert len(made.records) == 200
+    assert made.problems == ("limit: only the first 200 of 210 clock steps were examined",)
+
+
 @pytest.mark.parametrize("word", [3, 4])
 @pytest.mark.parametrize("place", [0, 7, 19])
 def test_a_damaged_time_neither_steps_nor_stretches_coverage(word, place):
