@@ -10,14 +10,15 @@ import msgspec
 from pveforensics.sources.logs.formats.journal_line import JournalLineWriter, author_of_entry
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.sources.saved_text.damaged_json import mend_json
-from pveforensics.sources.saved_text.line_changes import RecordChange
+from pveforensics.sources.saved_text.line_changes import RecordChange, split_lines
 
 LONGEST_ENTRY = 4 << 20
 """Text beyond this many characters is not considered part of the same entry."""
 
 _HEAD = r"\w{2,4} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\S* \S+ \[s="
 _JSON = re.compile(r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{")
-_EXPORT = re.compile("__CURSOR=")
+_CURSOR = "__CURSOR="
+_EXPORT = re.compile(_CURSOR)
 _BEGINS = (_JSON, re.compile(_HEAD), _EXPORT, re.compile("__REALTIME_TIMESTAMP="))
 """These match the beginning of an entry in each format. The last one applies if the cursors were removed."""
 _OF_JOURNAL = re.compile(rf'"?__(?:REALTIME_TIMESTAMP"? ?[:=] ?"?\d{{5}}|CURSOR"? ?[:=])|{_HEAD}')
@@ -51,8 +52,10 @@ class _EntryFields(msgspec.Struct, frozen=True, gc=False):
 
 
 _NAMES = tuple(field.encode_name for field in msgspec.structs.fields(_EntryFields))
-_PLAIN_FIELD = re.compile(rf"\n(?:({'|'.join(_NAMES)})=(.*)|(?![A-Z0-9_]++=))")
-"""This matches a used field of `export`. It also matches, without a name, before any line that is not `NAME=value`."""
+_USED_FIELD = "|".join(f"{name}=(?({group})(?!)|(.*+))" for group, name in enumerate(_NAMES, 1))
+"""This matches a used field, with a group for each name. `(?(n)(?!)|...)` fails if group n already has a value."""
+_PLAIN_ENTRY = re.compile(rf"(?:\n(?:{_USED_FIELD}|[A-Z0-9_]++=.*+))*+")
+"""This matches lines of `NAME=value`, each after a newline. Its groups are the first values of the used fields."""
 _decode_entry = msgspec.json.Decoder(_EntryFields).decode
 
 
@@ -74,6 +77,33 @@ class JournalEntries(RecordChange):
     def __call__(self, lines: Iterable[str]) -> Iterator[str]:
         """Return the converted lines. Text before the first entry becomes empty lines."""
         self.damaged, self._writer = 0, JournalLineWriter()
+        return self._convert_lines(lines)
+
+    def convert_text(self, pieces: Iterable[str]) -> Iterator[str]:
+        """Convert a text that arrives in pieces, with the same result as for its lines. An item may hold several lines.
+
+        `export` has a line for each field, so it is much faster to cut it into entries than into lines.
+        """
+        self.damaged, self._writer = 0, JournalLineWriter()
+        unread = iter(pieces)
+        rest = ""
+        while self._begin is _EXPORT and len(rest) <= LONGEST_LINE and (piece := next(unread, None)) is not None:
+            *entries, rest = _split_export(rest + piece)
+            yield from map(self._convert_export_entry, entries)
+        # This is another format, the last entry, or everything from an entry on to which the length limits may apply.
+        yield from self._convert_lines(split_lines(chain([rest], unread)))
+
+    def _convert_export_entry(self, text: str) -> str:
+        """Return the log line of an entry of `export` where its message was, with as many newlines as the entry."""
+        is_intact = _EXPORT.match(text) and "\r" not in text
+        fields = _read_plain_export(text.rstrip("\n")) if is_intact else None
+        if fields is None:
+            return "\n".join(self._lines_of_entry(text.split("\n")))
+        above = _count_lines_above_message(text)
+        below = text.count("\n") - above
+        return "\n" * above + self._line(fields) + "\n" * below
+
+    def _convert_lines(self, lines: Iterable[str]) -> Iterator[str]:
         entries = self._group_entries(_split_list(lines) if self._begin is _JSON else lines)
         return chain.from_iterable(map(self._lines_of_entry, entries))
 
@@ -101,8 +131,7 @@ class JournalEntries(RecordChange):
             text = "\n".join(line.rstrip("\r") for line in entry)
         lines = [""] * len(entry)
         if self._begin.match(entry[0]) and (found := self._read_entry(text.rstrip("\n"))):
-            message = _MESSAGE_FIELD.search(text)
-            message_index = text.count("\n", 0, message.start()) if message else 0
+            message_index = _count_lines_above_message(text)
             lines[message_index : message_index + 1] = [self._line(fields) for fields in found]
         return lines
 
@@ -142,6 +171,18 @@ class JournalEntries(RecordChange):
         )
 
 
+def _split_export(text: str) -> list[str]:
+    """Split a text before each line that begins an entry of `export`. The newlines at the cuts are dropped."""
+    first, *others = text.split(f"\n{_CURSOR}")
+    return [first, *(_CURSOR + other for other in others)]
+
+
+def _count_lines_above_message(entry: str) -> int:
+    """Return the number of lines of an entry before its message field, or 0 if it has none."""
+    message = _MESSAGE_FIELD.search(entry)
+    return entry.count("\n", 0, message.start()) if message else 0
+
+
 def _read_plain_json(text: str) -> _EntryFields | None:
     """Return the fields of a single intact JSON object, or None unless all used fields are strings."""
     try:
@@ -157,8 +198,8 @@ def _read_any_json(text: str) -> list[_EntryFields]:
 
 def _read_plain_export(text: str) -> _EntryFields | None:
     """Return the fields of an entry of `export`, or None unless each of its lines is `NAME=value`."""
-    fields = dict(reversed(_PLAIN_FIELD.findall(f"\n{text}")))
-    return None if "" in fields else msgspec.convert(fields, _EntryFields)
+    entry = _PLAIN_ENTRY.fullmatch(f"\n{text}")
+    return _EntryFields(*entry.groups("")) if entry else None
 
 
 def _read_any_fields(text: str) -> _EntryFields:

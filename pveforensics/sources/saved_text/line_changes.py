@@ -4,6 +4,8 @@ import functools
 import re
 from collections.abc import Callable, Iterable, Iterator
 
+from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
+
 LineChange = Callable[[Iterable[str]], Iterator[str]]
 """A function that transforms the lines of a file."""
 
@@ -40,6 +42,19 @@ class RecordChange:
         if self.exceeds_limit:
             return (f"limit: only the first {LARGEST_DOCUMENT >> 20} MiB of the document were read",)
         return (f"{self.damaged} entries are incomplete",) if self.damaged else ()
+
+
+def split_lines(pieces: Iterable[str]) -> Iterator[str]:
+    """Yield the lines of a text that arrives in pieces, without line ends. An overlong line is split into several."""
+    carry = ""
+    for piece in pieces:
+        *whole, carry = (carry + piece).split("\n")
+        yield from whole
+        while len(carry) > LONGEST_LINE:
+            yield carry[:LONGEST_LINE]
+            carry = carry[LONGEST_LINE:]
+    if carry:
+        yield carry
 
 
 def change_each(change: Callable[[str], str]) -> LineChange:

@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from pveforensics.bundle.member import HEAD
 from pveforensics.sources.logs.formats.recognize import is_binary_journal
-from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.sources.members import TextInPieces, TextMember
 from pveforensics.sources.saved_text import (
     cut_lines,
@@ -35,7 +34,13 @@ from pveforensics.sources.saved_text import (
 )
 from pveforensics.sources.saved_text.encodings import decode_pieces, encode_text, encoding_of
 from pveforensics.sources.saved_text.journal_entries import JournalEntries
-from pveforensics.sources.saved_text.line_changes import FindChange, LineChange, RecordChange, share_of_lines
+from pveforensics.sources.saved_text.line_changes import (
+    FindChange,
+    LineChange,
+    RecordChange,
+    share_of_lines,
+    split_lines,
+)
 from pveforensics.sources.saved_text.numeric_dates import NumericDates
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
@@ -153,10 +158,17 @@ def restore_member(member: TextMember) -> TextMember | RestoredMember:
     if not changes and not encoding and not problems and line_end == "\n":
         return member
     pieces = (piece.replace(line_end, "\n") for piece in decode_pieces(member.chunks(), encoding or "utf-8"))
-    restored: Iterable[str] = split_lines(pieces)
+    return RestoredMember(member, _apply_changes(changes, pieces), problems, changes)
+
+
+def _apply_changes(changes: Sequence[LineChange], pieces: Iterable[str]) -> Iterator[str]:
+    """Return the restored lines of a text that arrives in pieces. An item may hold several lines."""
+    if len(changes) == 1 and isinstance(changes[0], JournalEntries):
+        return changes[0].convert_text(pieces)
+    restored = split_lines(pieces)
     for change in changes:
         restored = change(restored)
-    return RestoredMember(member, restored, problems, changes)
+    return restored
 
 
 def _find_line_end(text: str) -> str:
@@ -226,19 +238,6 @@ def _undo_changes(forms: Iterable[FindChange], lines: list[str]) -> tuple[list[L
                 return changes, lines
             lines = changed
     return changes, lines
-
-
-def split_lines(pieces: Iterable[str]) -> Iterator[str]:
-    """Yield the lines of a text that arrives in pieces, without line ends. An overlong line is split into several."""
-    carry = ""
-    for piece in pieces:
-        *whole, carry = (carry + piece).split("\n")
-        yield from whole
-        while len(carry) > LONGEST_LINE:
-            yield carry[:LONGEST_LINE]
-            carry = carry[LONGEST_LINE:]
-    if carry:
-        yield carry
 
 
 def _join_lines(lines: Iterable[str]) -> Iterator[bytes]:

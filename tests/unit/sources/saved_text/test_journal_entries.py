@@ -4,8 +4,10 @@ import json
 
 import pytest
 
+from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.sources.saved_text import journal_entries
 from pveforensics.sources.saved_text.journal_entries import JournalEntries
+from pveforensics.sources.saved_text.line_changes import split_lines
 
 FIELDS = {
     "__CURSOR": "s=5e;i=1;b=b0;m=1;t=64cf2d0a8f240;x=1",
@@ -103,3 +105,24 @@ def test_the_log_line_has_the_line_number_of_the_message_field(other_field: str)
     text = EXPORT.replace("_HOSTNAME", f"{other_field}\n_HOSTNAME")
     lines, _ = convert(text)
     assert lines.index(f"{HEADER}link is down") == text.split("\n").index("MESSAGE=link is down")
+
+
+def assert_text_converts_like_its_lines(text: str, piece_size: int) -> None:
+    pieces = [text[start : start + piece_size] for start in range(0, len(text), piece_size)]
+    change = JournalEntries().find_change(text.split("\n"))
+    assert change is not None
+    expected = "\n".join(change(split_lines(pieces))), change.damaged
+    assert ("\n".join(change.convert_text(pieces)), change.damaged) == expected
+
+
+@pytest.mark.parametrize("piece_size", [1, 100, 10_000])
+@pytest.mark.parametrize("odd", ODD_EXPORTS)
+def test_text_in_pieces_converts_like_its_lines(odd: str, piece_size: int) -> None:
+    entry = ODD_EXPORTS[odd]
+    for preamble in ("", "\n", "MESSAGE=rest of an entry\n"):
+        assert_text_converts_like_its_lines(preamble + entry + EXPORT + entry, piece_size)
+
+
+def test_an_overlong_entry_converts_like_its_lines() -> None:
+    overlong = EXPORT.replace("link is down", "x" * 3 * LONGEST_LINE)
+    assert_text_converts_like_its_lines(EXPORT + overlong + EXPORT + EXPORT, LONGEST_LINE)
