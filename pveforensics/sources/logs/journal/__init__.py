@@ -1,13 +1,13 @@
 """Reads a binary systemd journal, even an open or damaged one, as the lines that journalctl would print."""
 
-import functools
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+import numpy as np
 from msgspec.structs import replace
 
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.logs.formats.journal_line import EntryAuthor, JournalLineWriter, author_of_entry
+from pveforensics.sources.logs.formats.journal_line import JournalLineWriter, author_of_entry
 from pveforensics.sources.logs.formats.recognize import FileKind
 from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, as_words, best_layout
 from pveforensics.sources.logs.journal.entries import EntryColumns, JournalClockStep, read_columns, repair_times
@@ -23,7 +23,6 @@ MOST = 1 << 30
 _LEAST = 8
 MOST_CLOCK_STEPS = 200
 _AT_ONCE = 4_096
-_MOST_KEPT = 20_000
 CLOCK_STEP = "journal_clock_step"
 """The kind of record for a clock step, which is derived from the entries and has no line of its own."""
 
@@ -64,30 +63,25 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
 def _write_lines(entries: EntryColumns, fields: JournalFields) -> Iterator[bytes]:
     """Yield all entries as text lines, a few thousand at a time."""
     writer = JournalLineWriter()
-
-    @functools.lru_cache(_MOST_KEPT)
-    def author(*places: int) -> EntryAuthor:
-        return author_of_entry(*map(fields.text, places))
-
     for begin in range(0, len(entries.at), _AT_ONCE):
-        lines = []
-        chunk = (
-            column[begin : begin + _AT_ONCE].tolist()
-            for column in (entries.at, entries.monotonic, entries.boot, entries.fields)
+        rows = slice(begin, begin + _AT_ONCE)
+        message, name, command, host, pid, syslog_pid, printed, sent = entries.fields[rows].T
+        programs = fields.texts(np.where(name, name, command))
+        pids = fields.texts(np.where(pid, pid, syslog_pid))
+        columns = zip(
+            entries.at[rows].tolist(),
+            fields.texts(message),
+            map(author_of_entry, fields.texts(host), programs, pids),
+            entries.boot[rows].tolist(),
+            entries.monotonic[rows].tolist(),
+            fields.numbers(printed),
+            fields.numbers(sent),
+            strict=True,
         )
-        for at, monotonic, boot, (message, name, command, host, pid, syslog_pid, printed, sent) in zip(
-            *chunk, strict=True
-        ):
-            line = writer.line(
-                at,
-                fields.text(message),
-                author(host, name or command, pid or syslog_pid),
-                entries.boots[boot],
-                since_boot=monotonic,
-                printed=fields.number(printed),
-                sent=fields.number(sent),
-            )
-            lines.append(line)
+        lines = [
+            writer.line(at, text, author, entries.boots[boot], since_boot=monotonic, printed=uptime, sent=sent_at)
+            for at, text, author, boot, monotonic, uptime, sent_at in columns
+        ]
         yield "\n".join([*lines, ""]).encode("utf-8", "replace")
 
 
@@ -119,9 +113,10 @@ def _clock_step_records(
     entries: EntryColumns, fields: JournalFields, steps: Sequence[JournalClockStep]
 ) -> Iterator[MatchedLine]:
     """Yield a record for each step of the wall clock. The monotonic clock proves it, even if no message reports it."""
-    for step in steps:
-        # Column 3 holds `_HOSTNAME`, following the order of `fields.NAMES`.
-        at, host = int(entries.at[step.row]), fields.text(int(entries.fields[step.row][3]))
+    # Column 3 holds `_HOSTNAME`, following the order of `fields.NAMES`.
+    hosts = fields.texts(entries.fields[[step.row for step in steps], 3])
+    for step, host in zip(steps, hosts, strict=True):
+        at = int(entries.at[step.row])
         text = f"(between entries {step.row} and {step.row + 1} the wall clock moved by {step.seconds:+.6f} s relative to the monotonic clock)"
         step_fields = {"seconds": f"{step.seconds:.6f}"}
         stamp = WrittenStamp(str(at), epoch_us=at, resolution_us=1)

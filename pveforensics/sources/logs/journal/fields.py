@@ -3,7 +3,7 @@
 They are identified in bulk by the first bytes of their payload.
 """
 
-from collections.abc import Callable
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
@@ -43,10 +43,9 @@ class JournalFields:
         """Classify the DATA objects by the beginning of their payload."""
         self._found = found
         self._classes: npt.NDArray[np.uint16] = np.zeros(len(found.cells), np.uint16)
-        self._buffer = buffer
+        self._buffer = memoryview(buffer)
         self._unpacker = unpacker
         self._head = found.layout.head
-        self._word_at: Callable[[int], int] = found.cells.item
         self._classes[found.data] = _DATA
         # Uncompressed objects are classified in bulk, by comparing up to 16 bytes with each field name.
         places = found.data.compress(found.data_flags == 0)
@@ -59,34 +58,39 @@ class JournalFields:
                 fits = fits.compress((second & _mask(name[8:16])) == _word(name[8:16]))
             self._classes[places.take(fits)] = _DATA | 1 << field
         # Compressed objects must be unpacked one by one to see their field name.
-        for offset in found.data.compress(found.data_flags != 0).tolist():
-            payload = self._payload(offset)
+        compressed = found.data.compress(found.data_flags != 0)
+        for offset, payload in zip(compressed.tolist(), self._payloads(compressed), strict=True):
             if (name := payload[: payload.find(b"=") + 1]) in NAMES:
                 self._classes[offset] |= np.uint16(1 << NAMES.index(name))
 
-    def _payload(self, offset: int) -> bytes:
-        """Return the beginning of the payload at a position, or empty bytes if it cannot be read."""
-        start = offset * _WORD
-        begin, end = start + self._head, start + self._word_at(offset + 1)
-        if flags := self._buffer[start + 1]:
-            return self._unpacker.unpack(bytes(self._buffer[begin:end]), flags)
-        return bytes(self._buffer[begin : min(end, begin + _REACH + 1)])
+    def _payloads(self, offsets: Indexes) -> Iterator[bytes]:
+        """Yield the beginning of the payload at each position, or empty bytes for position 0 or an unreadable one."""
+        cells = self._found.cells
+        starts = offsets * _WORD
+        begins = starts + self._head
+        # The first word of an object holds its flags in the second byte, and the next word holds its size.
+        all_flags = np.where(offsets, cells.take(offsets).astype(np.int64) >> 8 & 0xFF, 0)
+        ends = np.where(offsets, starts + cells.take(offsets + 1).astype(np.int64), 0)
+        ends = np.where(all_flags, ends, np.minimum(ends, begins + _REACH + 1))
+        for begin, end, flags in zip(begins.tolist(), ends.tolist(), all_flags.tolist(), strict=True):
+            stored = self._buffer[begin:end].tobytes()
+            yield self._unpacker.unpack(stored, flags) if flags else stored
 
-    def text(self, offset: int) -> str:
-        """Return the value of the field at a position as one line.
+    def texts(self, offsets: Indexes) -> list[str]:
+        """Return the value of the field at each position as one line.
 
         Position 0 means no field. A truncated value is marked.
         """
-        payload = self._payload(offset) if offset else b""
-        value = payload[:_REACH].partition(b"=")[2].replace(b"\n", b" ").decode("utf-8", "replace")
-        return value + _CUT_MARK if len(payload) > _REACH else value
+        # journald stores equal fields once, so most positions repeat.
+        distinct, choices = np.unique(offsets, return_inverse=True)
+        values = list(map(_as_line, self._payloads(distinct)))
+        return list(map(values.__getitem__, choices.tolist()))
 
-    def number(self, offset: int) -> int | None:
-        """Return the value of the field at a position as an integer, or None if it is not one."""
-        if not offset:
-            return None
-        value = self._payload(offset).partition(b"=")[2]
-        return int(value) if value.isdigit() and len(value) <= _LONGEST_NUMBER else None
+    def numbers(self, offsets: Indexes) -> list[int | None]:
+        """Return the value of the field at each position as an integer, or None if it is not one."""
+        values = (payload.partition(b"=")[2] for payload in self._payloads(offsets[offsets != 0]))
+        numbers = (int(value) if value.isdigit() and len(value) <= _LONGEST_NUMBER else None for value in values)
+        return [next(numbers) if offset else None for offset in offsets.tolist()]
 
     def places(self) -> tuple[Mask, Indexes]:
         """Return a mask of the intact entries, and the positions of their fields.
@@ -105,6 +109,12 @@ class JournalFields:
                 offsets = np.take_along_axis(block.objects, first, axis=1)[:, 0]
                 table[block.rows, field] = np.where(np.take_along_axis(has, first, axis=1)[:, 0], offsets, 0)
         return sound, table
+
+
+def _as_line(payload: bytes) -> str:
+    """Return the value in a payload as one line, with a mark if it is truncated."""
+    value = payload[:_REACH].partition(b"=")[2].replace(b"\n", b" ").decode("utf-8", "replace")
+    return value + _CUT_MARK if len(payload) > _REACH else value
 
 
 def _word(text: bytes) -> np.uint64:
