@@ -130,6 +130,7 @@ class MemberReader:
             self._search(long=False)
         require_x86_64_v2()
         importlib.import_module("pveforensics.sources.logs.scan.page_scan")
+        importlib.import_module("numpy.ma")  # Otherwise, the first call of `np.unique` imports it in each worker.
         if journals:
             importlib.import_module("pveforensics.sources.logs.journal")
 

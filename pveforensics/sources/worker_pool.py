@@ -4,6 +4,7 @@ Each worker has a pipe of its own, so the parent notices its death at any moment
 share one pipe, and wait forever if a worker is killed while it sends a result.
 """
 
+import gc
 import os
 import signal
 import threading
@@ -93,6 +94,7 @@ def _work(pipe: Connection, run: Callable[[int], object], parent: int) -> NoRetu
     """Run jobs and send `{number: result}` for each, or `{}` if it fails, so that the parent reproduces the error."""
     try:
         ignore_stops()  # The parent handles these signals and terminates its workers.
+        gc.freeze()  # A search for cycles writes to each inherited object, which copies its memory page.
         # After this allocation, glibc keeps free memory instead of requesting it again for each page of a log.
         bytes(16 << 20)
         threading.Thread(target=_end_with_parent, args=(parent,), daemon=True).start()
