@@ -81,6 +81,7 @@ def template_environment() -> Environment:
         finalize=show_hidden_characters,
         trim_blocks=True,
         lstrip_blocks=True,
+        optimized=False,  # Folding constants takes longer than rendering a report.
     )
     environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
     environment.filters.update(unbroken=_keep_together)

@@ -71,8 +71,9 @@ def _parse_signature(data: Any, origin: YamlPlace) -> Signature:
         raise replace(origin, line=data.lines["everyday"], key="everyday").error(problem)
     try:
         anchors = required_literals(values["match"])
-    except (NoLiteralError, UnicodeEncodeError) as error:
-        raise replace(origin, line=data.lines["match"], key="match").error(str(error)) from error
+    except (re.error, NoLiteralError, UnicodeEncodeError) as error:
+        problem = f"invalid regular expression: {error}" if isinstance(error, re.error) else str(error)
+        raise replace(origin, line=data.lines["match"], key="match").error(problem) from error
     programs = values.pop("program", ())
     values["programs"] = () if "*" in programs else tuple(name.lower() for name in programs)
     values["short_forms"] = find_short_forms(values["match"])
@@ -114,7 +115,7 @@ _SIGNATURE: Table = {
     "id": Required(fields.parse_text),
     "kind": Required(fields.parse_text),
     "says": Required(fields.parse_text),
-    "match": Required(fields.parse_expression),
+    "match": Required(fields.parse_text_or_empty),  # The search for its anchors checks the syntax.
     "source": Required(fields.parse_text),
     "samples": Required(fields.parse_one_or_more(_sample)),
     "not": fields.parse_list(fields.parse_text_or_empty),

@@ -4,7 +4,8 @@ import functools
 import re
 import re._constants as ops  # type: ignore[import-not-found]
 import re._parser as parser  # type: ignore[import-not-found]
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import groupby
 from typing import Any
 
 SHORTEST = 5
@@ -19,6 +20,9 @@ MOST_BRANCHES = 48
 
 _MOST_CHARACTERS = 4  # A class such as `[abc]` is expanded into literals if it has at most this many characters.
 _MOST_REPEATS = 3  # A repetition such as `a{1,3}` is expanded into literals up to this count.
+
+_TEXT = object()
+"""The kind of an element that stands for consecutive literal characters."""
 
 
 class NoLiteralError(ValueError):
@@ -83,8 +87,8 @@ def _best_literals(sequence: Iterable[Any], run: frozenset[str] = frozenset({""}
     texts can be listed, and starts again when they cannot or become too many.
     """
     best: frozenset[str] | None = None
-    for element in sequence:
-        exact = _all_texts([element])
+    for element in _join_characters(sequence):
+        exact = _exact_element(element)
         # The run is a candidate before it ends or branches, because fewer literals may be better than longer ones.
         if exact is None or len(exact) > 1:
             best = _better(best, run)
@@ -159,7 +163,7 @@ def _reject_ignore_case(flags: int) -> None:
 def _all_texts(sequence: Iterable[Any]) -> frozenset[str] | None:
     """Return all texts that a sequence can match, or None if there are too many."""
     texts = frozenset({""})
-    for element in sequence:
+    for element in _join_characters(sequence):
         one = _exact_element(element)
         if one is None or len(texts) * len(one) > MOST_BRANCHES:
             return None
@@ -167,11 +171,20 @@ def _all_texts(sequence: Iterable[Any]) -> frozenset[str] | None:
     return texts
 
 
+def _join_characters(sequence: Iterable[Any]) -> Iterator[Any]:
+    """Yield the elements with consecutive characters joined into one text, which saves a step for each character."""
+    for is_literal, elements in groupby(sequence, key=lambda element: element[0] is ops.LITERAL):
+        if is_literal:
+            yield _TEXT, "".join(chr(code) for _, code in elements)
+        else:
+            yield from elements
+
+
 def _exact_element(element: Any) -> frozenset[str] | None:
     """Return all texts that one element of a parsed expression can match, or None if they cannot be listed."""
     kind, value = element
-    if kind is ops.LITERAL:
-        return frozenset({chr(value)})
+    if kind is _TEXT:
+        return frozenset({value})
     if kind is ops.AT:
         return frozenset({""})
     if kind is ops.IN:

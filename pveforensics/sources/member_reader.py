@@ -32,7 +32,7 @@ from pveforensics.sources.documents.terminal_session import heed_words_above
 from pveforensics.sources.etc_pve_copies import EtcPveCopies, key_of_copy
 from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_binary_journal, recognize
 from pveforensics.sources.logs.formats.stamps import parse_date_and_time
-from pveforensics.sources.logs.scan import make_matcher, scan_log
+from pveforensics.sources.logs.scan import make_deferred_matcher, make_matcher, scan_log
 from pveforensics.sources.logs.scan.by_line import tell_lines
 from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
 from pveforensics.sources.logs.scan.line_batches import LineSink, OpenSink
@@ -127,7 +127,7 @@ class MemberReader:
         if workers <= 1:
             return
         if short_files:
-            self._search(long=False)
+            self._search(long=False, for_workers=True)
         require_x86_64_v2()
         importlib.import_module("pveforensics.sources.logs.scan.page_scan")
         importlib.import_module("numpy.ma")  # Otherwise, the first call of `np.unique` imports it in each worker.
@@ -199,18 +199,20 @@ class MemberReader:
             return False
         return not text.lstrip().startswith(_NO_EXCERPT) and not recognize(text).formats
 
-    def _search(self, *, long: bool) -> tuple[SignatureIndex, Matcher]:
+    def _search(self, *, long: bool, for_workers: bool = False) -> tuple[SignatureIndex, Matcher]:
         """Return the signatures and the matcher for a short or a long file.
 
         A long file consists mostly of routine messages, so it is searched only for signatures that findings depend on.
+        A matcher `for_workers` is compiled at once, because each worker would otherwise compile its own.
         """
-        if long not in self._searches:
+        if for_workers or long not in self._searches:
             needed = [each for each in self._signatures if each.guard or not each.timeline]
             index = SignatureIndex(needed if long else add_short_forms(self._signatures))
-            self._searches[long] = (
-                index,
-                make_matcher(index, alarm_words=self._alarm_words, sample=self.sample if long else b""),
-            )
+            if long or for_workers:
+                matcher = make_matcher(index, alarm_words=self._alarm_words, sample=self.sample if long else b"")
+            else:
+                matcher = make_deferred_matcher(index, self._alarm_words)
+            self._searches[long] = (index, matcher)
         return self._searches[long]
 
     def _read(self, stored: TextMember, *, long: bool) -> MemberReading:

@@ -11,6 +11,7 @@ from pveforensics.sources.logs.formats.recognize import HEAD, FileKind, recogniz
 from pveforensics.sources.logs.scan import time_hints
 from pveforensics.sources.logs.scan.by_line import scan_by_line
 from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+from pveforensics.sources.logs.scan.deferred_matcher import DeferredMatcher
 from pveforensics.sources.logs.scan.hyperscan_matcher import HyperscanMatcher
 from pveforensics.sources.logs.scan.line_batches import LineSink
 from pveforensics.sources.logs.scan.matcher import MARKS, MakeMatcher, Matcher, cut_literals
@@ -43,6 +44,12 @@ def make_matcher(
         except Exception:  # noqa: BLE001, S112 - whatever keeps a fast engine from starting, a slower one does
             continue
     return back_ends[-1](literals, alarms, frequent)
+
+
+def make_deferred_matcher(index: SignatureIndex, alarm_words: Sequence[str] = ()) -> Matcher:
+    """Return a matcher that compiles the best engine only when there is enough text to make up for the time."""
+    plain = make_matcher(index, (PlainMatcher,), alarm_words)
+    return DeferredMatcher(plain, lambda: make_matcher(index, alarm_words=alarm_words))
 
 
 def matcher_name() -> str:

@@ -1,6 +1,5 @@
 """The plain engine, which searches for one literal at a time. It is slow but always available, and is the reference."""
 
-import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.rulepack.required_literals import literal_pattern
@@ -15,24 +14,27 @@ class PlainMatcher:
     def __init__(
         self, literals: Sequence[bytes], alarms: Sequence[bytes] = (), _: frozenset[int] = frozenset()
     ) -> None:
-        self._patterns = tuple(literal_pattern(literal) for literal in literals)
-        self._alarms = tuple(map(literal_pattern, alarms))
+        self._literals = tuple(literals)
+        self._alarms = tuple(alarms)
+        self._fixed_parts = tuple(max(literal.split(b"\xff"), key=len) for literal in literals)
 
     def hits(self, buffer: bytes) -> list[int]:
         """Return one hit per literal and line."""
         found = [
             end << LITERAL_BITS | index
-            for index, pattern in enumerate(self._patterns)
-            for end in _once_a_line(pattern, buffer)
+            for index, fixed_part in enumerate(self._fixed_parts)
+            if fixed_part in buffer  # Most literals never occur, so their patterns need not be compiled.
+            for end in _once_a_line(self._literals[index], buffer)
         ]
         lower = buffer.lower() if self._alarms else b""
         return found + [
-            end << LITERAL_BITS | len(self._patterns) for word in self._alarms for end in _once_a_line(word, lower)
+            end << LITERAL_BITS | len(self._literals) for word in self._alarms for end in _once_a_line(word, lower)
         ]
 
 
-def _once_a_line(pattern: re.Pattern[bytes], buffer: bytes) -> Iterator[int]:
+def _once_a_line(literal: bytes, buffer: bytes) -> Iterator[int]:
     """Yield the end offset of the first match in each line."""
+    pattern = literal_pattern(literal)
     hit = pattern.search(buffer)
     while hit is not None:
         yield hit.end()

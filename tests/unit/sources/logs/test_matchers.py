@@ -4,6 +4,7 @@ import pytest
 
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.scan import cpu, hyperscan_matcher, make_matcher, matcher_name
+from pveforensics.sources.logs.scan.deferred_matcher import PLAIN_BYTES, DeferredMatcher
 from pveforensics.sources.logs.scan.matcher import LITERAL_BITS, cut_literals
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 
@@ -41,6 +42,22 @@ def test_literals_inside_others_and_digits_are_all_found(engine):
 def test_patterns_searched_only_for_speed_are_never_reported(engine):
     text = b"\x00\x01 literal number 007 \x00\x01\n" * 3
     assert lines_of(engine(literals()), text) == {(7, 0), (7, 1), (7, 2)} == lines_of(PlainMatcher(literals()), text)
+
+
+def test_the_fast_engine_is_compiled_once_and_only_for_enough_text(engine):
+    compiled = []
+
+    def compile_engine():
+        compiled.append(engine(literals()))
+        return compiled[-1]
+
+    matcher = DeferredMatcher(PlainMatcher(literals()), compile_engine)
+    line = b"literal number 007\n"
+    assert lines_of(matcher, line) == {(7, 0)}
+    assert not compiled
+    assert lines_of(matcher, b"x" * PLAIN_BYTES + b"\n" + line) == {(7, 1)}
+    assert lines_of(matcher, line) == {(7, 0)}
+    assert len(compiled) == 1
 
 
 def test_another_engine_is_used_without_cpu_support(monkeypatch):
