@@ -5,36 +5,37 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 
 _WORDS = {name: "|".join(patterns) for name, patterns in read_table(__file__, "reasons.toml").items()}
 _DATE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
-_VAGUE = re.compile(rf"^(?:{_WORDS['vague']})", re.IGNORECASE)
+_VAGUE = LazyPattern(rf"^(?:{_WORDS['vague']})", re.IGNORECASE)
 _OWN_WORD = r"(?<![\w/@-])(?:{})(?![\w/@=-])"
 """A word that is part of a name, as in `before-failed-update`, says nothing about the operation."""
-_QUOTED_NAME = re.compile(r"""(?<!\w)(['"])[\w.-]+\1""")
-_TROUBLE = re.compile(_OWN_WORD.format(_WORDS["trouble"]), re.IGNORECASE)
-_REFUSAL = re.compile(_OWN_WORD.format(_WORDS["refusal"]), re.IGNORECASE)
+_QUOTED_NAME = LazyPattern(r"""(?<!\w)(['"])[\w.-]+\1""")
+_TROUBLE = LazyPattern(_OWN_WORD.format(_WORDS["trouble"]), re.IGNORECASE)
+_REFUSAL = LazyPattern(_OWN_WORD.format(_WORDS["refusal"]), re.IGNORECASE)
 _NOTICE = re.compile(_WORDS["notice"], re.IGNORECASE)
-_QUIET = re.compile(rf"(?:{_WORDS['quiet']})(?!\S)")
+_QUIET = LazyPattern(rf"(?:{_WORDS['quiet']})(?!\S)")
 _ROUTINE = re.compile(_WORDS["routine"], re.IGNORECASE)
-_GAVE_UP = re.compile(r"\b(?:too many .*(?:failures|errors|retries)|giving up)\b")
-_FAILED_STEP = re.compile(r"\w.*(?::| -) command '.*' failed: (?:exit code|got signal)")
+_GAVE_UP = LazyPattern(r"\b(?:too many .*(?:failures|errors|retries)|giving up)\b")
+_FAILED_STEP = LazyPattern(r"\w.*(?::| -) command '.*' failed: (?:exit code|got signal)")
 _HARMLESS = re.compile(_WORDS["harmless"])
-_WRAPPED = re.compile(rf"^(?:{_WORDS['wrapped']})")
-_EXPLAINED = re.compile(rf"[.,]? (?:{_WORDS['explained']})\b.*")
+_WRAPPED = LazyPattern(rf"^(?:{_WORDS['wrapped']})")
+_EXPLAINED = LazyPattern(rf"[.,]? (?:{_WORDS['explained']})\b.*")
 _SYSLOG = r"[A-Z][a-z]{2} +\d\d? \d\d:\d\d:\d\d [\w.-]+ [\w.-]+(?:\[\d+\])?:"
-_PERL_LOCATION = re.compile(r" at /usr/share/perl5/\S+ line \d+(?:, <\S*> (?:line|chunk) \d+)?\.?\s*$")
-_HEAD = re.compile(rf"^(?:{_DATE} |{_SYSLOG} )?(?:\[[\w.-]+ *\] )?(?:INFO: )?(?:(?:TASK )?ERROR: |Error: )?")
-_RELAYED = re.compile(rf"^{_DATE} (?:ERROR: )?\[(?P<node>[A-Za-z][\w.-]*)\] ")
-_SSH_TARGET = re.compile(r"HostKeyAlias=([\w.-]+)")
-_PROGRAM = re.compile(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
-_LONG_COMMAND = re.compile(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
-_TAG = re.compile(r"\d\d:\d\d:\d\d\S* (?:\d{4} )?\S+ (?P<tag>(?P<program>[\w.-]+)\[\d+\]|kernel|systemd): +")
-_ERROR_LEVEL = re.compile(r"^(?:\[\w+ *\] )?(?:crit|critical|fatal|error): ", re.IGNORECASE)
-_CLOCK = re.compile(r"\b(\d\d):(\d\d):(\d\d)\b")
+_PERL_LOCATION = LazyPattern(r" at /usr/share/perl5/\S+ line \d+(?:, <\S*> (?:line|chunk) \d+)?\.?\s*$")
+_HEAD = LazyPattern(rf"^(?:{_DATE} |{_SYSLOG} )?(?:\[[\w.-]+ *\] )?(?:INFO: )?(?:(?:TASK )?ERROR: |Error: )?")
+_RELAYED = LazyPattern(rf"^{_DATE} (?:ERROR: )?\[(?P<node>[A-Za-z][\w.-]*)\] ")
+_SSH_TARGET = LazyPattern(r"HostKeyAlias=([\w.-]+)")
+_PROGRAM = LazyPattern(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
+_LONG_COMMAND = LazyPattern(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
+_TAG = LazyPattern(r"\d\d:\d\d:\d\d\S* (?:\d{4} )?\S+ (?P<tag>(?P<program>[\w.-]+)\[\d+\]|kernel|systemd): +")
+_ERROR_LEVEL = LazyPattern(r"^(?:\[\w+ *\] )?(?:crit|critical|fatal|error): ", re.IGNORECASE)
+_CLOCK = LazyPattern(r"\b(\d\d):(\d\d):(\d\d)\b")
 
 _SHORTEST = 2
 """An unwrapped error must have more words than this, because "got timeout" does not say what timed out."""

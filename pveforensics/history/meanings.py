@@ -1,13 +1,13 @@
 """Classifies the messages of programs with the tables in `meanings.toml`."""
 
-import re
 from collections.abc import Mapping
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import what_error_means
 
-MEANINGS: Mapping[str, Mapping[str, re.Pattern[str]]] = {
-    about: {meaning: re.compile(text) for meaning, text in rows.items()}
+MEANINGS: Mapping[str, Mapping[str, LazyPattern]] = {
+    about: {meaning: LazyPattern(text) for meaning, text in rows.items()}
     for about, rows in read_table(__file__, "meanings.toml").items()
 }
 

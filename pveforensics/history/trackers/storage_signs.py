@@ -9,6 +9,7 @@ from pveforensics.history.by_node import first_field
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import Event, Evidence, Snapshot, join_names
 from pveforensics.reasons import relaying_node, unwrap_reason
 from pveforensics.resources import read_table
@@ -57,12 +58,12 @@ _REFUSALS = {
 """The meanings of errors with which a server that responds turns a request down, by the kind of storage."""
 _THIN_FAULTS = {"thin_inactive": "inactive", "thin_damaged": "damaged"}
 
-_MOUNT = re.compile(r"(?://(?P<smb>[\w.-]+)/|(?P<nfs>[\w.-]+|\[[0-9a-f:]+\]):/|/mnt/pve/(?P<id>[A-Za-z][\w.-]*))")
-_PATH_ON_STORAGE = re.compile(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
-_UNREACHABLE = re.compile(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
-_NO_POOL = re.compile(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
-_THIN_POOL = re.compile(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
-_NOT_ONLINE = re.compile(r"storage '(?P<id>[^']+)' is not online")
+_MOUNT = LazyPattern(r"(?://(?P<smb>[\w.-]+)/|(?P<nfs>[\w.-]+|\[[0-9a-f:]+\]):/|/mnt/pve/(?P<id>[A-Za-z][\w.-]*))")
+_PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
+_UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
+_NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
+_THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
+_NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
 
 def read_storage_sign(event: Event) -> StorageSign | None:
@@ -238,7 +239,7 @@ def _lost_volume(number: str, source: str) -> StorageSign:
     return StorageSign(name=f"volume {name}", by="volume", kind="raid", state="offline", source=source)
 
 
-_PARTITION = re.compile(r"-part\d+$|(?<=\bsd[a-z])\d+$|(?<=n\d)p\d+$")
+_PARTITION = LazyPattern(r"-part\d+$|(?<=\bsd[a-z])\d+$|(?<=n\d)p\d+$")
 
 
 def _read_zfs_event(event: Event) -> StorageSign | None:
@@ -319,8 +320,8 @@ STORAGE_EVENTS = (*_FIXED_SIGNS, *_READERS)
 
 Report = tuple[StorageSign, tuple[Evidence, ...]]
 
-_GUEST_DISK = re.compile(r"(?:snap_)?(?:vm|base)-\d+-")
-_FULL_BY_NATURE = re.compile(
+_GUEST_DISK = LazyPattern(r"(?:snap_)?(?:vm|base)-\d+-")
+_FULL_BY_NATURE = LazyPattern(
     r"/dev/(?:loop|sr)\d|(?:tmpfs|overlay|squashfs|iso9660|efivarfs|udev|none)\b|\S+ /(?:snap|media/cdrom|run|sys|proc|dev)\b"
 )
 """Matches file systems that are read-only or hold no data, and so always look full."""
@@ -486,7 +487,7 @@ def _unusable_devices(devices: Sequence[Mapping[str, str]]) -> str:
     return join_names(names, 3)
 
 
-_COUNT = re.compile(r"(\d+(?:\.\d+)?)([KMGTP]?)")
+_COUNT = LazyPattern(r"(\d+(?:\.\d+)?)([KMGTP]?)")
 
 
 def _amount(text: str) -> float | None:

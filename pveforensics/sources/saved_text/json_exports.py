@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.damaged_json import find_objects
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.log_records import RecordReader
@@ -15,21 +16,21 @@ from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
 _decode = msgspec.json.Decoder().decode
 _SAMPLE = 50
-_UPTIME = re.compile(r"\d{1,9}\.\d+")
+_UPTIME = LazyPattern(r"\d{1,9}\.\d+")
 _DEEPEST = 12
-_TAGGED = re.compile(r"(\S{10,35})\t([\w.-]+)\t\{")
+_TAGGED = LazyPattern(r"(\S{10,35})\t([\w.-]+)\t\{")
 """Fluentd writes the time and the tag before the object."""
-_HASH = re.compile(r'\[\d+\] [\w.-]+: \[+(?P<time>\d{10}(?:\.\d+)?), *(?:\{\}\], *)?\{(?P<fields>".*\})\]$')
+_HASH = LazyPattern(r'\[\d+\] [\w.-]+: \[+(?P<time>\d{10}(?:\.\d+)?), *(?:\{\}\], *)?\{(?P<fields>".*\})\]$')
 """This matches a record as Fluent Bit prints it."""
-_BRACKET = re.compile(rf"[\ufeff ]*[{{\[]|{_TAGGED.pattern}")
-_RECORD = re.compile(rf'[\ufeff \[]*\{{ *"|{_TAGGED.pattern}')
+_BRACKET = LazyPattern(rf"[\ufeff ]*[{{\[]|{_TAGGED.pattern}")
+_RECORD = LazyPattern(rf'[\ufeff \[]*\{{ *"|{_TAGGED.pattern}')
 """This matches a line that begins a record, unlike list brackets or a program's own messages between records."""
 _OF_CLUSTER_LOG = ('"uid"', '"msg"', '"pri"', '"tag"', '"user"')
 """These are the keys of the pmxcfs cluster log, which has its own reader that understands its node names."""
-_MESSAGE = re.compile(r'"(?:message|msg|_raw|line|log|values|event)"\s*:', re.IGNORECASE)
-_TIME = re.compile(r'"(?:@timestamp|(?:_?_[a-z_]+_)?timestamp|_time|time|date|datetime|ts|values)"\s*:', re.IGNORECASE)
-_QUOTED_LINE = re.compile(rf'(?:["\'`]|\\n)(?:<\d{{1,3}}>)?{WHOLE_LINE}')
-_BETWEEN_RECORDS = re.compile(r'\}\s*,\s*\{\s*"')
+_MESSAGE = LazyPattern(r'"(?:message|msg|_raw|line|log|values|event)"\s*:', re.IGNORECASE)
+_TIME = LazyPattern(r'"(?:@timestamp|(?:_?_[a-z_]+_)?timestamp|_time|time|date|datetime|ts|values)"\s*:', re.IGNORECASE)
+_QUOTED_LINE = LazyPattern(rf'(?:["\'`]|\\n)(?:<\d{{1,3}}>)?{WHOLE_LINE}')
+_BETWEEN_RECORDS = LazyPattern(r'\}\s*,\s*\{\s*"')
 """This matches the gap between two objects, which identifies a list whose beginning is missing."""
 _LISTS = ("hits", "data", "result", "dmesg", "results", "logs", "messages", "items", "events", "entries")
 """Log servers keep the list of records under one of these keys."""

@@ -3,12 +3,13 @@
 import re
 from collections.abc import Mapping, Sequence
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.saved_text.moments import read_moment
 from pveforensics.sources.saved_text.whole_lines import STAMP, WHOLE_LINE, are_of_one_moment
 
 _NAMES = read_table(__file__, "log_fields.toml")
-_AROUND_NAME = re.compile(
+_AROUND_NAME = LazyPattern(
     r"^\ufeff?(?:(?:_source|result|fields|labels|stream|(?:resource\.)?attributes|journald|predecoder|jsonpayload|record)\.)*|\.keyword$|[\[(][^\])]*[\])]|[\s_-]"
 )
 """This matches the prefixes, suffixes and separators that log servers add to the name of a field."""
@@ -19,7 +20,7 @@ _KNOWN_PROGRAM = re.compile(
     re.IGNORECASE,
 )
 _HOST_NAME = re.compile(r"(?=[^A-Za-z]*[A-Za-z])[\w.-]{1,63}")
-_LEVEL_OR_FACILITY = re.compile(
+_LEVEL_OR_FACILITY = LazyPattern(
     r"(?:emerg|panic|alert|crit|err|warn|notice|info|debug|kern|user|mail|daemon|auth|syslog|lpr|news|uucp|cron|ftp|local\d|none|main)\w*",
     re.IGNORECASE,
 )
@@ -28,14 +29,14 @@ _NO_PROGRAM = " - - - - "
 """This takes the place of the program tag in a line whose program is unknown."""
 
 _WHOLE = re.compile(rf"(?:<\d{{1,3}}>)?(?:1 )?{WHOLE_LINE}", re.DOTALL)
-_OF_UNIT = re.compile(r"[\w.@\\:-]+\.(?:service|scope|socket|mount|timer|slice|target): ")
+_OF_UNIT = LazyPattern(r"[\w.@\\:-]+\.(?:service|scope|socket|mount|timer|slice|target): ")
 """This matches the beginning of a systemd message about a unit."""
 _TAGGED = re.compile(r"(?:<\d{1,3}>)?(?P<rest>[A-Za-z][\w./()@-]{0,63}(?:\[\d{1,10}\]:|:(?= )) ?.*)", re.DOTALL)
 _DAY = re.compile(r"\s*\d{4}[-/]\d\d[-/]\d\d\s*")
 _TIME_OF_DAY = re.compile(r"\s*(?:[^\W\d]+,? )?(\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?)\s*")
 """This matches a time of day, optionally after a word such as `Today`."""
-_WRAPPED = re.compile(rf"\r?\n *(?!{STAMP} )")
-_SUBSYSTEM = re.compile(r"(?:\w+ +)?\[(?:MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD) *\]")
+_WRAPPED = LazyPattern(rf"\r?\n *(?!{STAMP} )")
+_SUBSYSTEM = LazyPattern(r"(?:\w+ +)?\[(?:MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD) *\]")
 
 
 class RecordReader:

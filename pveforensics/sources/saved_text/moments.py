@@ -3,18 +3,19 @@
 import re
 from datetime import UTC, datetime, timedelta
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.timebase import DAY, SECOND
 
-_ISO = re.compile(
+_ISO = LazyPattern(
     r"(\d{4})[-/](\d\d)[-/](\d\d)(?:T|,? +)(\d\d:\d\d(?::\d\d)?)(?:[.,](\d{1,9}))? ?(Z|UTC|GMT|[+-]\d\d:?\d\d)?(?: [A-Z]{2,5})?$"
 )
-_MONTH = re.compile(
+_MONTH = LazyPattern(
     r"(?:[A-Z][a-z]{2,8},? +)?(?:(?P<month>[A-Z][a-z]{2,8})\.? +(?P<day>\d{1,2})|(?P<day2>\d{1,2}) +(?P<month2>[^\W\d_]{3,10}))\.?,? +"
     r"(?:(?P<year>\d{4})(?: @|,| at)? +)?(?P<time>\d\d:\d\d:\d\d)(?:[.,](?P<part>\d{1,9}))?(?: (?P<late>\d{4}))? ?(?P<zone>Z|UTC|GMT|[+-]\d\d:?\d\d)?$"
 )
-_EPOCH = re.compile(r"(\d{9,10})(?:\.(\d{1,9}))?$|(\d{13}|\d{16}|\d{19})$")
-_SERIAL = re.compile(r"(?:3[6-9]|[4-6]\d)\d{3}[.,]\d{1,12}$")
+_EPOCH = LazyPattern(r"(\d{9,10})(?:\.(\d{1,9}))?$|(\d{13}|\d{16}|\d{19})$")
+_SERIAL = LazyPattern(r"(?:3[6-9]|[4-6]\d)\d{3}[.,]\d{1,12}$")
 """This matches a spreadsheet date from 1998 on, which is a number of days since the end of 1899."""
 _SPREADSHEET_EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001 - a spreadsheet has no time zone
 _EARLIEST = 1_104_537_600  # 2005-01-01

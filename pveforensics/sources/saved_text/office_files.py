@@ -4,31 +4,32 @@ import html
 import re
 from collections.abc import Callable, Iterable, Iterator
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.rich_text import lines_of_rich_text
 from pveforensics.sources.saved_text.web_pages import is_web_page, lines_of_web_page
 
-_PART = re.compile(
+_PART = LazyPattern(
     r"(?:\.(?:doc[xm]|dot[xm]|xls[xm]|ppt[xm]|od[tsp]|ott)/|^(?=(?:word|xl|ppt|docProps|customXml)/.+\.xml$|(?:.+/)?_rels/|\[Content_Types\]))(?P<part>.+)$",
     re.IGNORECASE,
 )
 """This matches the path of a part of an Office file, whether that file is in a bundle or is the only input."""
-_TEXT = re.compile(r"word/document\d?\.xml|content\.xml|ppt/slides/slide\d+\.xml")
-_WORKBOOK = re.compile(r"xl/(?:sharedStrings|worksheets/[^/]+)\.xml")
+_TEXT = LazyPattern(r"word/document\d?\.xml|content\.xml|ppt/slides/slide\d+\.xml")
+_WORKBOOK = LazyPattern(r"xl/(?:sharedStrings|worksheets/[^/]+)\.xml")
 
 # An element that is never closed ends with the text. Otherwise each of them would be searched to the end again.
-_ROW = re.compile(r"<(w:tr|table:table-row)\b.*?(?:</\1>|\Z)", re.DOTALL)
-_END_IN_CELL = re.compile(r"</(?:w:p|text:p)>|<(?:w:br|w:cr|text:line-break)(?: [^<>]*)?/>")
-_PARAGRAPH = re.compile(
+_ROW = LazyPattern(r"<(w:tr|table:table-row)\b.*?(?:</\1>|\Z)", re.DOTALL)
+_END_IN_CELL = LazyPattern(r"</(?:w:p|text:p)>|<(?:w:br|w:cr|text:line-break)(?: [^<>]*)?/>")
+_PARAGRAPH = LazyPattern(
     r"</(?:w:p|text:p|text:h|a:p|w:tr|table:table-row)>|<(?:w:br|w:cr|text:line-break|a:br)(?: [^<>]*)?/>|<text:(?:p|h)(?: [^<>]*)?/>"
 )
-_TAB = re.compile(r"<(?:w:tab|text:tab)(?: [^<>]*)?/>(?!\s*</w:tabs>)|</table:table-cell>|</w:tc>")
-_BLANKS = re.compile(r'<text:s(?: text:c="(\d{1,3})")?/>')
-_HIDDEN = re.compile(
+_TAB = LazyPattern(r"<(?:w:tab|text:tab)(?: [^<>]*)?/>(?!\s*</w:tabs>)|</table:table-cell>|</w:tc>")
+_BLANKS = LazyPattern(r'<text:s(?: text:c="(\d{1,3})")?/>')
+_HIDDEN = LazyPattern(
     r"<(w:instrText|w:delText|office:annotation|w:tabs|w:pPr|text:tracked-changes)\b[^<>]*(?<!/)>.*?(?:</\1>|\Z)",
     re.DOTALL,
 )
-_TAG = re.compile(r"<[^<>]*>")
+_TAG = LazyPattern(r"<[^<>]*>")
 
 
 def is_side_part(path: str) -> bool:

@@ -3,24 +3,25 @@
 import re
 from collections.abc import Iterable, Iterator
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 
 _KEY = r"(?:'[^'\n]{1,60}'\s*(?::|=>)|\"[^\"\n]{1,60}\"\s*=>|:?[A-Za-z_@][\w.@-]{0,60}(?:: |\s*=>))"
-_BEGIN = re.compile(rf"^[\s\[(,]*(?:\$VAR\d+ = )?(?:\{{\s*{_KEY}|map\[string\]\w+\{{\")", re.MULTILINE)
+_BEGIN = LazyPattern(rf"^[\s\[(,]*(?:\$VAR\d+ = )?(?:\{{\s*{_KEY}|map\[string\]\w+\{{\")", re.MULTILINE)
 _TEXT = r"""(?:'(?:[^'\\]|\\.|'')*+'|"(?:[^"\\]|\\.)*+")"""
-_TOKEN = re.compile(
+_TOKEN = LazyPattern(
     rf"""\$VAR\d+ = |map\[string\]\w+(?=\{{)|[+;\s]+|(?P<text>[bru]?{_TEXT})"""
     rf"""|:?(?P<name>[A-Za-z_@][\w.@-]*+)(?=\s*+(?::(?!:)|=>))|(?P<call>[A-Za-z_][\w.]*+\((?:{_TEXT}|[^()'"]|\((?:[^()]|\([^()]*+\))*+\))*+\))"""
     r"""|(?P<mark>\((?=\s*['"\[{(\d)])|[\[{\])},]|=>|:)|(?P<plain>[^'"][^,{}\[\]]*+)""",
     re.DOTALL,
 )
 """This matches filler to skip, a string, a key, a constructor call, punctuation, or an unquoted value."""
-_TEXTS = re.compile(_TEXT, re.DOTALL)
-_ESCAPE = re.compile(r"""\\x([0-9a-fA-F]{2})|\\(["\\/bfnrtu])|\\(.)|''|["\0-\x1f]""", re.DOTALL)
+_TEXTS = LazyPattern(_TEXT, re.DOTALL)
+_ESCAPE = LazyPattern(r"""\\x([0-9a-fA-F]{2})|\\(["\\/bfnrtu])|\\(.)|''|["\0-\x1f]""", re.DOTALL)
 _MARKS = {"(": "[", ")": "]", "=>": ":"}
 _WORDS = {"None": "null", "nil": "null", "undefined": "null", "undef": "null", "True": "true", "False": "false"}
-_NUMBER = re.compile(r"-?(?:0|[1-9]\d*)(?:\.\d+)?|null|true|false")
-_OFFSET = re.compile(r"timedelta\((?:days=(-1), )?seconds=(\d+)\)")
+_NUMBER = LazyPattern(r"-?(?:0|[1-9]\d*)(?:\.\d+)?|null|true|false")
+_OFFSET = LazyPattern(r"timedelta\((?:days=(-1), )?seconds=(\d+)\)")
 _LONGEST = 4 << 20
 """An object may have at most this many characters."""
 

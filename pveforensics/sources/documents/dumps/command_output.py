@@ -7,36 +7,37 @@ from collections.abc import Callable, Iterator, Mapping
 
 from msgspec import Struct, field
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.page import DocumentPage
 from pveforensics.sources.readings import DOUBTFUL, DocumentReading, UndatedSnapshot
 
 _HOST = r"[A-Za-z0-9][\w.-]*"
 _WHOLE_HOST = r"[A-Za-z0-9](?:[\w.-]{0,252}\w)?"
-_PROMPT = re.compile(
+_PROMPT = LazyPattern(
     rf"\s*(?:\[?[\w.-]+@(?P<host>{_HOST})[ :][^#$]{{0,200}}[#$]|(?P<short>{_HOST}):[~/][\w./~-]{{0,200}}[#$])(?:\s+(?P<command>\S.*)?)?$",
     re.ASCII,
 )
-_REMOTE_COMMAND = re.compile(
+_REMOTE_COMMAND = LazyPattern(
     rf"\s*(?:(?P<ansible>{_WHOLE_HOST}) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)!? (?:\| rc=\d+ >>|=> \{{)"
     rf"|(?:\S{{0,80}}[$#+] )?ssh (?:-\S+ )*(?:\w+@)?(?P<ssh>{_WHOLE_HOST}) +['\"]?[a-z/].*"
     rf"|(?:ok|changed|failed|fatal): \[(?P<play>{_WHOLE_HOST})\](?:: FAILED!| => \(.*\))? => \{{|\[\d+\] \d\d:\d\d:\d\d \[(?:SUCCESS|FAILURE)\] (?P<pssh>{_WHOLE_HOST}).*)\s*$",
     re.ASCII,
 )
 """Lines of Ansible, `ssh` and pssh that name the node on which a command ran."""
-_HEADING = re.compile(
+_HEADING = LazyPattern(
     rf"\s*[=*#+-]{{2,}}>? *(?:[Nn]ode|[Hh]ost)?:? *(?P<heading>{_HOST}) *<?[=*#+-]{{2,}}\s*$", re.ASCII
 )
-_BANNER = re.compile(
+_BANNER = LazyPattern(
     r"\s*[#=*-]{2,}+ *(?:\[(?P<host>[A-Za-z0-9][\w.-]*)\])? *(?P<command>[^#=*]{3,120}?) *[#=*-]{2,}+\s*$"
 )
-_COMMAND = re.compile(
+_COMMAND = LazyPattern(
     r"\b(?P<tool>pvecm (?:status|nodes)|corosync-quorumtool|corosync-cfgtool|ha-manager status|journalctl|last\b|timedatectl|date\b|pvesr (?:list|status)|pvesm (?:list|status)"
     r"|zfs list|zpool (?:list|status)|(?:qm|pct) (?:list|config)|pveversion|lvs\b|df\b|cat /|ha-manager (?:group)?config|smartctl\b|dmesg\b|ceph\b|pvesh get|systemctl\b)"
 )
-_BARE_PROMPT = re.compile(rf"\s*[#$]\s+(?P<command>{_COMMAND.pattern}.*?)\s*$")
-_MARK = re.compile(r"(?<!\s)\s+(?:←|<-|⇐|✅|❌|⚠|\N{RIGHTWARDS ARROW}|# <).*$")
-_QUOTE = re.compile(r"^(?:\s*[>|]\s?)+|^\s*#+ +(?=[A-Z][\w ]{2,30}: )")
+_BARE_PROMPT = LazyPattern(rf"\s*[#$]\s+(?P<command>{_COMMAND.pattern}.*?)\s*$")
+_MARK = LazyPattern(r"(?<!\s)\s+(?:←|<-|⇐|✅|❌|⚠|\N{RIGHTWARDS ARROW}|# <).*$")
+_QUOTE = LazyPattern(r"^(?:\s*[>|]\s?)+|^\s*#+ +(?=[A-Z][\w ]{2,30}: )")
 _LOOKED_AT = 5000
 _LONGEST_SESSION_HEAD = 4000
 

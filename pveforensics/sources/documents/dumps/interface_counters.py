@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -9,15 +10,15 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "interface_counters"
 
 _NAME = r"[A-Za-z][\w.-]{0,14}"
-_IP_HEAD = re.compile(rf"^\s*\d+: (?P<iface>{_NAME})(?:@\S+)?: <[A-Z_,\d-]*>", re.ASCII)
+_IP_HEAD = LazyPattern(rf"^\s*\d+: (?P<iface>{_NAME})(?:@\S+)?: <[A-Z_,\d-]*>", re.ASCII)
 _IP_RECEIVED = re.compile(r"^\s*RX:\s+bytes\s+packets\s+errors\b")
 _IP_NUMBERS = re.compile(r"^\s*\d+\s+(?P<packets>\d{1,18})\s+(?P<errors>\d{1,18})\s", re.ASCII)
-_IFCONFIG_HEAD = re.compile(rf"^(?P<iface>{_NAME}): flags=\d+<", re.ASCII)
+_IFCONFIG_HEAD = LazyPattern(rf"^(?P<iface>{_NAME}): flags=\d+<", re.ASCII)
 _IFCONFIG_PACKETS = re.compile(r"^\s+RX packets (?P<packets>\d{1,18})\b", re.ASCII)
 _IFCONFIG_ERRORS = re.compile(r"^\s+RX errors (?P<errors>\d{1,18})\b", re.ASCII)
 _DRIVER_HEAD = re.compile(r"^\s*NIC statistics:\s*$")
-_DRIVER_COMMAND = re.compile(rf"\bethtool (?:-S|--statistics) (?P<iface>{_NAME})", re.ASCII)
-_DRIVER_FILE = re.compile(
+_DRIVER_COMMAND = LazyPattern(rf"\bethtool (?:-S|--statistics) (?P<iface>{_NAME})", re.ASCII)
+_DRIVER_FILE = LazyPattern(
     rf"ethtool[-_. ](?:-?S|statistics)[-_. ](?!(?:txt|log|out)$)(?P<iface>{_NAME}?)(?:\.(?:txt|log|out))?$", re.ASCII
 )
 _DRIVER_PACKETS = re.compile(r"^\s+rx_packets: (?P<packets>\d{1,18})\s*$", re.ASCII)
@@ -51,8 +52,8 @@ def read(page: DocumentPage) -> DocumentReading:
     return output.table(KIND)
 
 
-_BOND = re.compile(r"bonding/(?P<name>[\w.-]+?)(?:\.txt)?(?:\s|$)|(?P<alone>bond\d+)", re.ASCII)
-_MODE = re.compile(r"^\s*Bonding Mode: (?P<mode>.+)")
+_BOND = LazyPattern(r"bonding/(?P<name>[\w.-]+?)(?:\.txt)?(?:\s|$)|(?P<alone>bond\d+)", re.ASCII)
+_MODE = LazyPattern(r"^\s*Bonding Mode: (?P<mode>.+)")
 _PORT = re.compile(r"^\s*Slave Interface: (?P<port>[\w.-]+)", re.ASCII)
 _VALUE = re.compile(r"^\s*(?P<key>MII Status|Aggregator ID|Partner Mac Address): (?P<value>\S+)")
 

@@ -7,6 +7,7 @@ import re
 import struct
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
@@ -18,10 +19,10 @@ KIND = "load"
 
 MOST_ROWS = 20_000
 _SERIES = r"pve(?:2(?:\.3)?)?-node(?:-\d+\.\d+)?/"
-_METRICS_FILE = re.compile(rf"{_SERIES}[\w.-]+$", re.ASCII)
-_NODE = re.compile(rf"(?:{_SERIES}|nodes/(?=[\w.-]+/rrddata)|Linux \S+ \(|ATOP - )(?P<node>[\w-]+)", re.ASCII)
+_METRICS_FILE = LazyPattern(rf"{_SERIES}[\w.-]+$", re.ASCII)
+_NODE = LazyPattern(rf"(?:{_SERIES}|nodes/(?=[\w.-]+/rrddata)|Linux \S+ \(|ATOP - )(?P<node>[\w-]+)", re.ASCII)
 """A path, a command or a heading that names the node."""
-_NUMBER = re.compile(r"-?\d[\d.]*(?:e[+-]?\d+)?$", re.ASCII)
+_NUMBER = LazyPattern(r"-?\d[\d.]*(?:e[+-]?\d+)?$", re.ASCII)
 _COARSEST_S = 1800
 _ABSOLUTE_VALUES = frozenset({"load", "cpus", "left", "swapped"})
 
@@ -164,7 +165,7 @@ def _numbers(values: Mapping[str, object]) -> dict[str, float]:
 
 
 _SAR_HEAD = re.compile(r"Linux \S+ \([\w.-]+\)\s+(?P<date>\S+)\s+\S+\s+\((?P<cpus>\d+) CPU\)", re.ASCII)
-_SAR_TIME = re.compile(r"(?P<time>\d\d:\d\d:\d\d)(?: (?P<half>[AP]M))?\s+(?P<rest>\S.*)", re.ASCII)
+_SAR_TIME = LazyPattern(r"(?P<time>\d\d:\d\d:\d\d)(?: (?P<half>[AP]M))?\s+(?P<rest>\S.*)", re.ASCII)
 _SAR_COLUMNS = re.compile(r"\s(?:%memused|%swpused|ldavg-1|%iowait)(?!\S)")
 _SAR_FIELDS = {"%memused": "memory", "%swpused": "swap", "ldavg-1": "load", "%iowait": "iowait"}
 
@@ -194,7 +195,7 @@ def _sar_samples(page: DocumentPage) -> Iterator[Sample]:
 
 
 _ATOP_HEAD = re.compile(r"ATOP - [\w.-]+\s+(?P<date>\d{4}/\d\d/\d\d)\s+(?P<time>\d\d:\d\d:\d\d)", re.ASCII)
-_ATOP_PART = re.compile(r"\|\s*(?P<name>[a-z]+\d*)\s+(?P<value>\d+(?:\.\d+)?)(?P<unit>[KMGTP%]?)", re.ASCII)
+_ATOP_PART = LazyPattern(r"\|\s*(?P<name>[a-z]+\d*)\s+(?P<value>\d+(?:\.\d+)?)(?P<unit>[KMGTP%]?)", re.ASCII)
 _UNITS = {"": 1.0, "%": 1.0, "B": 1.0, "K": 2.0**10, "M": 2.0**20, "G": 2.0**30, "T": 2.0**40, "P": 2.0**50}
 
 
@@ -222,15 +223,15 @@ def _atop_values(label: str, parts: Mapping[str, float]) -> Mapping[str, float]:
     return {"load": parts["avg1"], "cpus": parts.get("numcpu", math.nan)} if label == "CPL" and "avg1" in parts else {}
 
 
-_FREE_HEAD = re.compile(r"\s*total\s+used\s+free\b")
-_VMSTAT_HEAD = re.compile(r"\br\s+b\s+swpd\s+free\s+buff\s+cache\b")
-_TOP_HEAD = re.compile(
+_FREE_HEAD = LazyPattern(r"\s*total\s+used\s+free\b")
+_VMSTAT_HEAD = LazyPattern(r"\br\s+b\s+swpd\s+free\s+buff\s+cache\b")
+_TOP_HEAD = LazyPattern(
     r"top - (?P<time>\d\d:\d\d:\d\d) up +(?:(?P<days>\d+) days?, +)?(?:(?P<hours>\d+):)?(?P<minutes>\d+)(?: min)?,.*"
     r"load average: (?P<load>\d+[.,]\d+)",
     re.ASCII,
 )
-_TOP_PART = re.compile(r"(?P<value>\d+(?:[.,]\d+)?)[%kKMG]?\s*(?P<name>total|free|used|avail|id|wa)\b", re.ASCII)
-_SIZE = re.compile(r"(?P<value>\d+(?:[.,]\d+)?)(?P<unit>[BKMGT]?)i?$", re.ASCII)
+_TOP_PART = LazyPattern(r"(?P<value>\d+(?:[.,]\d+)?)[%kKMG]?\s*(?P<name>total|free|used|avail|id|wa)\b", re.ASCII)
+_SIZE = LazyPattern(r"(?P<value>\d+(?:[.,]\d+)?)(?P<unit>[BKMGT]?)i?$", re.ASCII)
 
 
 def score_series(page: DocumentPage) -> float:

@@ -4,6 +4,7 @@ import re
 
 from msgspec.structs import replace
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines, score_by_most_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -12,7 +13,7 @@ from pveforensics.sources.readings import DocumentReading, TimeHint
 DPKG = "dpkg_log"
 MOST_ROWS = 50_000
 
-_VERSION = re.compile(
+_VERSION = LazyPattern(
     r"^\s*(?P<package>[a-z][a-z0-9.+-]+): (?P<version>\d[\w.:~+-]*|not correctly installed|residual config)(?: \((?P<note>[^)]*)\))?\s*$",
     re.ASCII,
 )
@@ -32,18 +33,18 @@ _PROXMOX_PACKAGES = [
     )
 ]
 """Lines of Proxmox VE packages. Three of them identify the output of `pveversion -v`."""
-_RUNNING = re.compile(r"running kernel: (\S+)")
+_RUNNING = LazyPattern(r"running kernel: (\S+)")
 _START_DATE = re.compile(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)
-_KEY = re.compile(r"^(?P<key>[A-Z][A-Za-z-]+): (?P<value>.*)$")
+_KEY = LazyPattern(r"^(?P<key>[A-Z][A-Za-z-]+): (?P<value>.*)$")
 _ACTIONS = frozenset({"Install", "Upgrade", "Remove", "Purge", "Downgrade", "Reinstall"})
 _FIELD_OF_APT_KEY = {"Commandline": "command", "Requested-By": "by", "Error": "error"}
-_PACKAGE = re.compile(r"(?P<package>[a-z0-9][a-z0-9.+-]*)(?::(?P<arch>[a-z0-9-]+))? \((?P<versions>[^)]*)\)", re.ASCII)
+_PACKAGE = LazyPattern(r"(?P<package>[a-z0-9][a-z0-9.+-]*)(?::(?P<arch>[a-z0-9-]+))? \((?P<versions>[^)]*)\)", re.ASCII)
 _DPKG = re.compile(
     r"^(?P<at>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) (?P<action>install|upgrade|remove|purge|configure|trigproc|startup|status|conffile) (?P<rest>\S.*)$",
     re.ASCII,
 )
-_RUN_START_OR_END = re.compile(r"^Log (?P<edge>started|ended): (?P<at>\d{4}-\d\d-\d\d +\d\d:\d\d:\d\d)\s*$", re.ASCII)
-_ERROR = re.compile(r"^dpkg: error processing (?:package|archive) (?P<package>\S+)(?: \(--[a-z-]+\))?:\s*$")
+_RUN_START_OR_END = LazyPattern(r"^Log (?P<edge>started|ended): (?P<at>\d{4}-\d\d-\d\d +\d\d:\d\d:\d\d)\s*$", re.ASCII)
+_ERROR = LazyPattern(r"^dpkg: error processing (?:package|archive) (?P<package>\S+)(?: \(--[a-z-]+\))?:\s*$")
 
 
 def score_versions(page: DocumentPage) -> float:

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from msgspec import field
 from msgspec.structs import replace
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,
@@ -28,7 +29,7 @@ _SECTIONS = {
     "membership information": "members",
 }
 _NO_SECTION = "picked"
-_QUORUM_TOOL_KEYS = re.compile(
+_QUORUM_TOOL_KEYS = LazyPattern(
     "quorum provider|expected votes|highest expected|total votes|ring id|quorate|config version|secure auth|node id"
 )
 """Keys that no other tool prints."""
@@ -38,15 +39,15 @@ _NAMES = {
     "highest expected": "highest",
     "total votes": "total",
 }
-_PAIR = re.compile(r"^\W{0,4}(?P<key>[A-Za-z][A-Za-z ]{2,24}?)\s*:(?:\s+(?P<value>.*)|\s*)$")
+_PAIR = LazyPattern(r"^\W{0,4}(?P<key>[A-Za-z][A-Za-z ]{2,24}?)\s*:(?:\s+(?P<value>.*)|\s*)$")
 _NEXT_PAIR = re.compile(
     r"(?<=\w)[\s,;|]{1,40}(?=(?:Quorate|Expected votes|Highest expected|Total votes|Quorum|Flags):)"
 )
-_HEAD_ROW = re.compile(r"^\s*Nodeid\s+Votes\b(?P<rest>.*)$", re.IGNORECASE)
-_ROW = re.compile(r"^\s*(?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})\s+(?P<votes>\d{1,6})\s+(?P<rest>\S.*)$")
-_DEVICE = re.compile(r"(?P<state>NR|N?A,N?V,N?MW)(?:\s+(?P<rest>.*)|$)")
-_SEPARATOR_LINE = re.compile(r"^(?=.*[-~=_]{3})[\W_]*+$")
-_ADDRESS = re.compile(r"[\d.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*")
+_HEAD_ROW = LazyPattern(r"^\s*Nodeid\s+Votes\b(?P<rest>.*)$", re.IGNORECASE)
+_ROW = LazyPattern(r"^\s*(?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})\s+(?P<votes>\d{1,6})\s+(?P<rest>\S.*)$")
+_DEVICE = LazyPattern(r"(?P<state>NR|N?A,N?V,N?MW)(?:\s+(?P<rest>.*)|$)")
+_SEPARATOR_LINE = LazyPattern(r"^(?=.*[-~=_]{3})[\W_]*+$")
+_ADDRESS = LazyPattern(r"[\d.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*")
 
 
 class _QuorumDump(DumpDraft):

@@ -4,9 +4,9 @@ A session shows no exit status, so the output must indicate the failure.
 """
 
 import itertools
-import re
 from collections.abc import Iterator, Sequence
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.reasons import ends_unexpectedly, find_reason, innermost_parameter_error, is_refusal
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.task_files import is_guest_command
@@ -15,7 +15,7 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "shell_failure"
 
-_COMMAND = re.compile(
+_COMMAND = LazyPattern(
     r"(?:sudo )?(?:/\S*/)?(?P<tool>pve(?:cm|sm|sr|sh|um|am|node|ceph|proxy|daemon|statd|-firewall)|qm|pct|vzdump|ha-manager"
     r"|qmrestore|pve(?:subscription|scheduler|update|-zsync|-ha-[cl]rm|-network-interface-pinning)|spiceproxy"
     r"|proxmox-[a-z-]+|zpool|zfs|[lpv][vg](?:create|remove|extend|resize|change|convert|reduce|rename)|u?mount|systemctl"
@@ -23,26 +23,26 @@ _COMMAND = re.compile(
 )
 """A tool with its subcommands. Other arguments are not reported, because they may hold a password."""
 _PERL_TOOLS = ("pve", "qm", "pct", "vzdump", "ha-manager", "spiceproxy")
-_COPIED_OUTPUT = re.compile(r" 2>&1| *\| *tee [^|;&]*$|^cd \S+ *(?:&&|;) *")
-_QUERY = re.compile(
+_COPIED_OUTPUT = LazyPattern(r" 2>&1| *\| *tee [^|;&]*$|^cd \S+ *(?:&&|;) *")
+_QUERY = LazyPattern(
     r"\s(?:status|list\S*|ls|show\S*|config|get|cat|log|health|-s|-w|events|history|is-\w+|--failed|help|--help|nodes"
     r"|crash|tree|df|info|dump|enter|exec|monitor|guest|terminal|pending|available|scan|compile|simulate|localnet|details"
     r"|permissions|usage|agent|console|session -P ?\d)(?!\S)|[|;&]"
 )
 """Errors in the output of a query are its data, and in a list of commands they may be those of another program."""
-_DEFINITE_FAILURE = re.compile(
+_DEFINITE_FAILURE = LazyPattern(
     r"\bcommand '.*' failed: |^Job for \S+ failed|^(?:4\d\d|5\d\d) [A-Za-z]+ [a-z]|^TASK ERROR: |^Failed to \w+ \S+\.service"
     r"|^detected the following error|^mount(?:\.\w+)?: (?!\(hint\)).*(?:wrong fs|denied|failed|not exist)"
 )
 """These lines mean that the command failed, whatever follows them."""
-_ERROR = re.compile(
+_ERROR = LazyPattern(
     r"(?i)(?<![\w/@-])(?:failed|error|cannot|can't|could not|unable to|not found|no such|does not exist|already (?:exists|defined)"
     r"|denied|refused|timed out|got timeout|no quorum|not online|is busy|insufficient|invalid|aborting)(?![\w/@=-])"
 )
-_NO_ERROR = re.compile(
+_NO_ERROR = LazyPattern(
     r"(?i)^\W*(?:[\w.-]+: +)?warn|^\W*(?:info|note|hint)|\b(?:no|0) (?:known data )?errors?\b|Could not kill node|ignor"
 )
-_SUCCESS = re.compile(r"(?i)^TASK OK|^done\b|(?<!un)successfully")
+_SUCCESS = LazyPattern(r"(?i)^TASK OK|^done\b|(?<!un)successfully")
 
 
 def _commands(page: DocumentPage) -> Iterator[tuple[str, str, list[tuple[int, str]]]]:

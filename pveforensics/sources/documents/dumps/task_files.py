@@ -5,6 +5,7 @@ import itertools
 import re
 from collections.abc import Sequence
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.reasons import ends_unexpectedly, innermost_parameter_error, is_refusal, shorten_command
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
@@ -36,7 +37,7 @@ _FIELDS = (
     r"UPID{0}(?P<node>[A-Za-z0-9.-]+){0}(?P<pid>[0-9A-Fa-f]{{8}}){0}(?P<pstart>[0-9A-Fa-f]{{8,9}}){0}(?P<starttime>[0-9A-Fa-f]{{8}}){0}"
     r"(?P<type>[a-z][a-z_-]*){0}(?P<tid>{1}*){0}(?P<user>{1}+?){0}?"
 )
-_UPID = re.compile(_FIELDS.format(":", r"[^:\s]"))
+_UPID = LazyPattern(_FIELDS.format(":", r"[^:\s]"))
 _IN_NAME = (
     re.compile(_FIELDS.format(":", r"[^:\s/]") + "$"),
     re.compile(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"),
@@ -49,13 +50,13 @@ STORED_LOG = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
 STORED_LIST = re.compile(r"/pve/tasks/(?:active|index|index\.1)$")
 """The paths of task logs and task lists in their original location."""
 _GREPPED = re.compile(r"^\s*(?:\S*/)?(?P<name>UPID:\S+:)[:-](?:\d+[:-])?(?P<line>TASK ERROR: (?P<error>.+))")
-_LIKE_AN_END = re.compile(r"(?i)success|finished|complete|\b(?:done|ok|end)\b|abort|fail|error")
+_LIKE_AN_END = LazyPattern(r"(?i)success|finished|complete|\b(?:done|ok|end)\b|abort|fail|error")
 """Words that suggest the end of a task. A command that is run in a terminal ends without a `TASK` line."""
-_RESULT = re.compile(r"^TASK (?:(?P<ok>OK)\s*$|ERROR: (?P<error>.+)|WARNINGS: (?P<warnings>\d+))")
-_CLUSTER_ROW = re.compile(
+_RESULT = LazyPattern(r"^TASK (?:(?P<ok>OK)\s*$|ERROR: (?P<error>.+)|WARNINGS: (?P<warnings>\d+))")
+_CLUSTER_ROW = LazyPattern(
     r'^\s*\{"uid": ?\d+, ?"time": ?(?P<time>\d{9,10}), ?"pri": ?\d, ?"tag": ?"[^"]*", .*?"msg": ?"(?P<msg>.*)"\s*\},?\s*$'
 )
-_CLUSTER_END = re.compile(r"^end task (?P<upid>UPID:\S+) (?P<status>.+)$")
+_CLUSTER_END = LazyPattern(r"^end task (?P<upid>UPID:\S+) (?P<status>.+)$")
 _COLONS = ("%3A", "%3a", "\uf03a", "\\357\\200\\272")
 _GUEST_COMMAND = re.compile(
     r"^\s*(?:(?:\[?[\w.-]+@(?P<host>[A-Za-z0-9][\w.-]*)[ :][^#$]{0,200})?[#$]\s*)?(?:sudo )?(?:/usr/s?bin/)?"
@@ -63,11 +64,11 @@ _GUEST_COMMAND = re.compile(
     r"|(?P<alone>vzdump|qmrestore +\S+)) +(?P<vmid>\d{3,9})\b"
 )
 """A typed command that acts on a guest."""
-_PROMPT = re.compile(r"^\s*(?:\[?[\w.-]+@[\w.-]+[ :][^#$]{0,200}[#$]|[#$] +\S)")
-_BAD_REQUEST = re.compile(
+_PROMPT = LazyPattern(r"^\s*(?:\[?[\w.-]+@[\w.-]+[ :][^#$]{0,200}[#$]|[#$] +\S)")
+_BAD_REQUEST = LazyPattern(
     r"\s*400 (?:Parameter verification failed|not enough arg|too many arg|unable to parse option)"
 )
-_FURTHER_COMMAND = re.compile(r"[|;&]|--debug|\\$")
+_FURTHER_COMMAND = LazyPattern(r"[|;&]|--debug|\\$")
 _TYPES = {
     "qm": {
         "migrate": "qmigrate",

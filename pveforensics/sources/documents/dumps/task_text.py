@@ -5,13 +5,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
 from pveforensics.resources import read_table
 from pveforensics.sources.task_types import GUEST_TASKS
 from pveforensics.timebase import parse_local
 
 _DATE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
-_DATED = re.compile(rf"^(?:INFO: (?:Backup started|Failed|Backup finished) at )?({_DATE})\b")
+_DATED = LazyPattern(rf"^(?:INFO: (?:Backup started|Failed|Backup finished) at )?({_DATE})\b")
 _OWN_TIME = re.compile(rf"({_DATE}(?:Z|[+-]\d\d:\d\d)?)[: ]")
 _TIME_OF_FAILURE = re.compile(rf"INFO: Failed at ({_DATE})")
 
@@ -23,30 +24,30 @@ _ENDINGS: dict[str, str] = {begin: kind for kind, begins in _TABLE["fails"].item
 """The beginnings of errors that only one type of task has, mapped to that type."""
 _ERRORS = {name: "|".join(patterns) for name, patterns in _TABLE["errors"].items()}
 
-_TASK_IN_FILE_NAME = re.compile(
+_TASK_IN_FILE_NAME = LazyPattern(
     rf"(?:^|[-_.])(?P<type>{'|'.join(sorted(GUEST_TASKS, reverse=True))})(?:-(?:qemu|lxc|openvz))?(?:[-_.](?P<tid>\d{{3,9}}))?(?=[-_.]|$)"
 )
 
-_FAILED_GUEST = re.compile(r"ERROR: Backup of VM (?P<tid>\d+) failed - (?P<why>.+)")
-_FAILED_REPLY = re.compile(r'"ret_code": ?-\d+, ?"message": ?"(?P<message>[^"]+)"')
+_FAILED_GUEST = LazyPattern(r"ERROR: Backup of VM (?P<tid>\d+) failed - (?P<why>.+)")
+_FAILED_REPLY = LazyPattern(r'"ret_code": ?-\d+, ?"message": ?"(?P<message>[^"]+)"')
 """LINSTOR replies with one entry for each step, and a negative code marks those that failed."""
-_BACKUP_STEP = re.compile(
+_BACKUP_STEP = LazyPattern(
     rf"^INFO: (?:(?P<starts>Starting Backup of VM )|Backup started at (?P<began>{_DATE})|Finished Backup of VM (?P<vmid>\d+) )"
 )
-_GUEST_START = re.compile(r"^INFO: Starting Backup of VM (?P<vmid>\d+) ")
-_GUEST_NAME = re.compile(r"^INFO: (?P<kind>VM|CT) Name: (?P<name>[\w.-]{1,253})\s*$")
-_FAILED_AT = re.compile(rf"^INFO: Failed at ({_DATE})|^({_DATE}) ERROR: ")
-_ERROR = re.compile(
+_GUEST_START = LazyPattern(r"^INFO: Starting Backup of VM (?P<vmid>\d+) ")
+_GUEST_NAME = LazyPattern(r"^INFO: (?P<kind>VM|CT) Name: (?P<name>[\w.-]{1,253})\s*$")
+_FAILED_AT = LazyPattern(rf"^INFO: Failed at ({_DATE})|^({_DATE}) ERROR: ")
+_ERROR = LazyPattern(
     rf"^(?:{_DATE} )?ERROR: (?!could not notify|VM \d+ qga command|prune )|^temporary volume '[^']+' suc+es+ful+y removed"
 )
 """A line that shows a failure. Only a failed restore removes its temporary volumes, so that line counts too."""
-_FINISHED_SUCCESSFULLY = re.compile(r"\b(?:migration|Backup job) finished successfully\b")
-_GUEST_FILES = re.compile(_ERRORS["guest"])
-_FAILED_START = re.compile(
+_FINISHED_SUCCESSFULLY = LazyPattern(r"\b(?:migration|Backup job) finished successfully\b")
+_GUEST_FILES = LazyPattern(_ERRORS["guest"])
+_FAILED_START = LazyPattern(
     r"command '(?P<tool>qm|pct|lxc-start|systemctl)\b\D*(?P<vmid>\d{3,9})\b[^']*' failed: exit code"
 )
-_ONLINE_AGAIN = re.compile(r"^INFO: guest is online again after (\d{1,9}) seconds")
-_GONE_IN_MIGRATION = re.compile(r"query migrate failed: VM \d+ not running")
+_ONLINE_AGAIN = LazyPattern(r"^INFO: guest is online again after (\d{1,9}) seconds")
+_GONE_IN_MIGRATION = LazyPattern(r"query migrate failed: VM \d+ not running")
 
 _LINES_AT_EACH_END = 400
 """The number of lines that are examined at each end of a log. The middle holds only progress reports."""

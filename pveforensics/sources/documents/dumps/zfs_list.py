@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines, prompt_command
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -54,27 +55,27 @@ One of them is enough to identify a heading, which may also have other columns, 
 """
 
 _ALIASES = {"available": "avail", "referenced": "refer"}
-_CHOSEN = re.compile(
+_CHOSEN = LazyPattern(
     r"(?:\b|_)zfs[\s_-]+list(?:\b|_).*?[\s_-][a-zA-Z]*o[\s_-]*(?P<columns>name(?:,[a-z][a-z:]*|_(?:"
     + "|".join(sorted(COLUMNS))
     + r")(?![a-z]))*)"
 )
 """The columns that `-o` selects, in a command or in a file name where `-` or `_` replaces spaces and commas."""
-_COLUMN = re.compile(r"[A-Z][A-Z0-9:._-]*", re.ASCII)
+_COLUMN = LazyPattern(r"[A-Z][A-Z0-9:._-]*", re.ASCII)
 _NO_DATASETS = "no datasets available"
 """The output for an empty list (openzfs/zfs:cmd/zfs/zfs_main.c `zfs_do_list`)."""
-_GET = re.compile(r"^NAME\s+PROPERTY\s+VALUE\s+SOURCE\s*$")
-_PROPERTY_ROW = re.compile(
+_GET = LazyPattern(r"^NAME\s+PROPERTY\s+VALUE\s+SOURCE\s*$")
+_PROPERTY_ROW = LazyPattern(
     r"^(?P<name>\S+)\s+(?P<property>[a-z][\w:.-]*)\s+(?P<value>\S.*?)\s+(?:-|local|default|temporary|received|inherited from \S+)\s*$"
 )
 GOTTEN = frozenset(
     {"used", "available", "referenced", "guid", "creation", "createtxg", "written", "type", "origin", "mountpoint"}
 )
 """The properties that are kept from `zfs get all`, which prints every property of every dataset and snapshot."""
-_NAME = re.compile(r"[A-Za-z][\w.:+ %-]{0,200}(?:/[\w.:+%-]+){0,20}(?:@[\w.:+%-]+)?", re.ASCII)
-_SIZE = re.compile(r"(?:\d+(?:[.,]\d+)?[KMGTPEB]?B?|-)", re.ASCII)
-_WORDY_DATE = re.compile(r"[A-Z][a-z]{2} +[A-Z][a-z]{2} +\d{1,2} +\d{1,2}:\d\d(?::\d\d)? +\d{4}")
-_SECONDLESS = re.compile(r"(\d{1,2}:\d\d) (\d{4})$")
+_NAME = LazyPattern(r"[A-Za-z][\w.:+ %-]{0,200}(?:/[\w.:+%-]+){0,20}(?:@[\w.:+%-]+)?", re.ASCII)
+_SIZE = LazyPattern(r"(?:\d+(?:[.,]\d+)?[KMGTPEB]?B?|-)", re.ASCII)
+_WORDY_DATE = LazyPattern(r"[A-Z][a-z]{2} +[A-Z][a-z]{2} +\d{1,2} +\d{1,2}:\d\d(?::\d\d)? +\d{4}")
+_SECONDLESS = LazyPattern(r"(\d{1,2}:\d\d) (\d{4})$")
 _BARE_ROWS = (
     (("name", "guid", "creation"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}\t[12]\d{9}", re.ASCII)),
     (("name", "guid"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}", re.ASCII)),

@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 from msgspec import Struct
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.readings import WrittenStamp
 
@@ -58,7 +59,7 @@ class LineFormat(Struct, frozen=True):
 
     name: str
     kind: str
-    pattern: re.Pattern[str]
+    pattern: LazyPattern
     decode: Callable[[str], WrittenStamp | None] | None
     weight: float = 1.0
     weak: bool = False
@@ -66,7 +67,7 @@ class LineFormat(Struct, frozen=True):
 
     def parse(self, text: str) -> ParsedLine | None:
         """Return the parts of a line, or None if it has another format or states an impossible time."""
-        found = self.pattern.match(text)
+        found = self.pattern.compiled.match(text)
         if found is None:
             return None
         written, host, program, pid, message = found.group("stamp", "host", "prog", "pid", "msg")

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats import stamps
 from pveforensics.sources.logs.formats.line import LineFormat
 from pveforensics.sources.readings import WrittenStamp
@@ -45,8 +46,8 @@ _ACCESS = rf"(?=(?P<msg>.*))(?P<host>)(?P<prog>)(?P<pid>)[0-9A-Fa-f.:]{{3,50}} -
 _ANY = rf"(?P<stamp>{stamps.BSD}|{stamps.FULL}|{stamps.ISO}|{stamps.LOCAL_MONTH})"
 
 
-def _shape(stamp: str, rest: str) -> re.Pattern[str]:
-    return re.compile(rf"(?P<stamp>{stamp}){rest}" if stamp else rest, re.DOTALL)
+def _shape(stamp: str, rest: str) -> LazyPattern:
+    return LazyPattern(rf"(?P<stamp>{stamp}){rest}" if stamp else rest, re.DOTALL)
 
 
 _NOT_ENGLISH = "(?!(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) )"
