@@ -635,6 +635,13 @@ class GuestEffect(Struct, frozen=True):
     text: str = ""
 
 
+class Acceptance(Struct, frozen=True):
+    """Why the user accepts a finding, and the last day (`2027-03-31`, in UTC) on which that holds."""
+
+    reason: str
+    expires: str | None = None
+
+
 class Finding(Struct, frozen=True, dict=True):
     """A rule's conclusion, with its severity, its confidence, the affected objects and all of its evidence."""
 
@@ -669,6 +676,9 @@ class Finding(Struct, frozen=True, dict=True):
     manual: str = ""
     staggered: bool = False
     """True if it was merged over guests that were first affected at different times."""
+    subject: str = ""
+    """What the finding is about, such as `disk:sda@pve1`. It stays the same when the fault recurs."""
+    accepted: Acceptance | None = None
 
     @functools.cached_property
     def id(self) -> str:
@@ -970,6 +980,8 @@ class Options(Struct, frozen=True):
     redact: bool = False
     now: str | None = None
     jobs: int = 1
+    accept: str | None = None
+    """The path of the file that lists the accepted findings."""
 
 
 class Case(Verdicts, frozen=True, kw_only=True):
@@ -989,6 +1001,11 @@ class Case(Verdicts, frozen=True, kw_only=True):
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
+
+    @property
+    def counted_findings(self) -> tuple[Finding, ...]:
+        """The findings that count for the account, the steps and `--fail-on`."""
+        return tuple(finding for finding in self.findings if finding.accepted is None)
 
     @property
     def complete(self) -> bool:

@@ -157,7 +157,7 @@ def _check_options(output: str | None, fail_on: str | None, timeline: str | None
 
 def _exit_code(case: "Case", fail_on: str | None) -> int:
     if fail_on is not None and any(
-        LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.findings
+        LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.counted_findings
     ):
         return EXIT_FOUND
     return 0 if case.complete else outputs.EXIT_PARTIAL
