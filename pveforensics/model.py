@@ -982,6 +982,8 @@ class Options(Struct, frozen=True):
     jobs: int = 1
     accept: str | None = None
     """The path of the file that lists the accepted findings."""
+    guest: str | None = None
+    """The guest that the report is about: `105`, `vm:105`, `ct:200` or a name."""
 
 
 class Case(Verdicts, frozen=True, kw_only=True):
