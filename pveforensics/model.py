@@ -984,6 +984,10 @@ class Options(Struct, frozen=True):
     """The path of the file that lists the accepted findings."""
     guest: str | None = None
     """The guest that the report is about: `105`, `vm:105`, `ct:200` or a name."""
+    timezones: Mapping[str, str] = {}
+    """The time zone of single nodes, by node name. It overrides what the bundle indicates."""
+    clock_offsets: Mapping[str, float] = {}
+    """The seconds by which the clock of a node was ahead, by node name. They replace the measured offset."""
 
 
 class Case(Verdicts, frozen=True, kw_only=True):

@@ -15,7 +15,6 @@ if TYPE_CHECKING:
     from pveforensics.rulepack import RulePack
 
 EXIT_FOUND = 1
-LEVELS = ("info", "low", "medium", "high", "catastrophic")
 
 
 def analyze(
@@ -35,12 +34,7 @@ def analyze(
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
-    fail_on: Annotated[
-        str | None,
-        typer.Option(
-            metavar="LEVEL", help=f"Exit with status 1 if a finding has this severity or higher ({', '.join(LEVELS)})."
-        ),
-    ] = None,
+    fail_on: arguments.FailOn = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
     jobs: arguments.Jobs = None,
@@ -70,8 +64,9 @@ def analyze(
 
     output, markdown = reports.sort_by_name(output, markdown)
     output, json, markdown, timeline = map(outputs.home_of, (output, json, markdown, timeline))
-    _check_options(output, fail_on, timeline)
+    _check_options(output, timeline)
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
+    reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
     check_outputs([output, json, markdown, timeline, redaction.map_path], bundles, default=None if output else report)
     options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores())
@@ -141,14 +136,12 @@ def _write_events(files: OutputSet, path: str, events: Sequence["Event"], redact
         writer_for(path)(file, EVENTS, batches)
 
 
-def _check_options(output: str | None, fail_on: str | None, timeline: str | None) -> None:
+def _check_options(output: str | None, timeline: str | None) -> None:
     """Raise UsageError for invalid options before the analysis starts."""
     if output is not None and output.lower().endswith(".json"):
         raise UsageError(
             f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
         )
-    if fail_on is not None and fail_on not in LEVELS:
-        raise UsageError(f"--fail-on {fail_on}: The severity is not valid. Use one of {', '.join(LEVELS)}.")
     if timeline:
         from pveforensics.timeline.files import writer_for
 
@@ -156,9 +149,7 @@ def _check_options(output: str | None, fail_on: str | None, timeline: str | None
 
 
 def _exit_code(case: "Case", fail_on: str | None) -> int:
-    if fail_on is not None and any(
-        LEVELS.index(finding.criticality) >= LEVELS.index(fail_on) for finding in case.counted_findings
-    ):
+    if any(arguments.reaches_level(finding.criticality, fail_on) for finding in case.counted_findings):
         return EXIT_FOUND
     return 0 if case.complete else outputs.EXIT_PARTIAL
 

@@ -8,6 +8,9 @@ import typer
 
 from pveforensics.errors import InputError, UsageError
 
+LEVELS = ("info", "low", "medium", "high", "catastrophic")
+"""The severities that `--fail-on` accepts, in ascending order."""
+
 
 def run_stamp(now: str | None) -> str:
     """Return the time of this run as the JSON report writes it, from `--now` or the clock. Raises UsageError."""
@@ -31,6 +34,20 @@ def check_zone(name: str | None) -> str | None:
         return ZoneInfo(name).key if name is not None else None
     except (ZoneInfoNotFoundError, ValueError, OSError) as error:
         raise UsageError(f"--timezone {name}: The time zone is unknown. Use a name such as Europe/Berlin.") from error
+
+
+def check_level(level: str | None) -> str | None:
+    """Return the severity of `--fail-on` in lower case. Raises UsageError if it is unknown."""
+    if level is None:
+        return None
+    if level.lower() not in LEVELS:
+        raise UsageError(f"--fail-on {level}: The severity is not valid. Use one of {', '.join(LEVELS)}.")
+    return level.lower()
+
+
+def reaches_level(severity: str, fail_on: str | None) -> bool:
+    """Return whether a severity is that of `--fail-on` or higher. Without the option, none is."""
+    return fail_on is not None and LEVELS.index(severity) >= LEVELS.index(fail_on)
 
 
 def check_inputs(context: typer.Context, bundles: list[str]) -> list[str]:
@@ -114,6 +131,15 @@ Ticket = Annotated[
     str | None,
     typer.Option(
         "--markdown", metavar="FILE", help="Write a Markdown ticket summary of up to 4,000 characters to FILE."
+    ),
+]
+FailOn = Annotated[
+    str | None,
+    typer.Option(
+        "--fail-on",
+        metavar="LEVEL",
+        help=f"Exit with status 1 if a finding has this severity or higher ({', '.join(LEVELS)}).",
+        callback=check_level,
     ),
 ]
 Open = Annotated[bool, typer.Option("--open", help="Open the report in a web browser.")]

@@ -26,6 +26,7 @@ def render(
     markdown: arguments.Ticket = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
+    show: arguments.Open = False,
     quiet: arguments.Quiet = False,
 ) -> None:
     """Create the HTML report from a saved JSON report.
@@ -59,3 +60,5 @@ def render(
         reports.print_summary(content, report, redaction)
     if not quiet:
         notices.warn_about_pdf_name(report)
+    if show and report != STDOUT:
+        reports.open_in_browser(report)

@@ -1,15 +1,29 @@
 """Names, writes and shows the reports of `analyze` and `render`."""
 
+import shlex
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.redaction import DEFAULT_REPORT, Redaction
+from pveforensics.errors import InputError
 from pveforensics.outputs import OutputSet
 
 if TYPE_CHECKING:
     from pveforensics.report.content import ReportContent
+
+
+def reject_json_report(bundles: Sequence[str]) -> None:
+    """Raise InputError if `analyze` was given nothing but JSON reports. Next to a bundle, they are merely skipped."""
+    from pveforensics.case.recognize import is_json_report
+
+    if all(is_json_report(Path(path)) for path in bundles):
+        raise InputError(
+            f"{bundles[0]} is a JSON report, not a bundle. "
+            f"To create the HTML report from it, run: pveforensics render {shlex.quote(bundles[0])}"
+        )
 
 
 def print_summary(content: "ReportContent", report: str, redaction: Redaction) -> None:
