@@ -5,7 +5,7 @@
         outputs.write("case.json", document)
 
 All outputs of the block are first written under temporary names. They take their places when the block ends without
-an exception, and otherwise nothing remains of them.
+an exception, and otherwise nothing remains of them. No output replaces a post-mortem that somebody has edited.
 """
 
 import os
@@ -20,6 +20,7 @@ from typing import BinaryIO, NamedTuple, cast
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.errors import UsageError
 from pveforensics.interrupts import cleaning_up, holding_stops, note_published
+from pveforensics.sources.saved_text import postmortems
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 STDOUT = "-"
@@ -27,6 +28,9 @@ STDOUT = "-"
 
 _HELD_IN_MEMORY = 64 * 2**20
 """What waits for a pipe or a device moves to a nameless temporary file when it grows beyond this many bytes."""
+
+_HEAD_BYTES = 65_536
+"""An existing file is identified by this many bytes."""
 
 
 class StagedOutput(NamedTuple):
@@ -96,6 +100,10 @@ class OutputSet:
             # Some file systems report a full disk only now, and no file may be in place by then.
             with _naming_failures(output.path):
                 os.fsync(output.file.fileno())
+        for output in files:
+            with _naming_failures(output.path):
+                # Somebody may have saved an edit while the analysis ran.
+                _protect_edits(output.path, output.target, is_for_postmortem=_is_postmortem(output))
                 output.file.close()
         with holding_stops():
             for output in files:
@@ -151,6 +159,13 @@ def check_outputs(paths: Sequence[str | None], inputs: Sequence[str], default: s
                 taken[_check_file(path, taken, follow=follow)] = path
 
 
+def check_postmortem_output(path: str | None) -> None:
+    """Raise UsageError before the analysis if a post-mortem would replace something that a person wrote."""
+    if path and path != STDOUT:
+        with _naming_failures(path):
+            _protect_edits(path, Path(os.path.realpath(path)), is_for_postmortem=True)
+
+
 def _resolve_inputs(inputs: Sequence[str]) -> dict[Path, str]:
     """Map the real path of each input to the name that was typed. Standard input (`-`) has no path."""
     return {Path(os.path.realpath(path)): path for path in inputs if path != "-"}
@@ -177,14 +192,39 @@ def _check_file(path: str, taken: dict[Path, str], *, follow: bool) -> Path:
         raise UsageError(f"Writing {path} would overwrite {taken[target]}. Choose a different file name.")
     if target.is_file() and not target.is_symlink() and _is_evidence(target, taken):
         raise UsageError(f"Writing {path} would overwrite evidence. Choose a different file name.")
+    _protect_edits(path, target, is_for_postmortem=False)
     return target
+
+
+def _protect_edits(path: str, target: Path | None, *, is_for_postmortem: bool) -> None:
+    """Raise UsageError if the target is an edited post-mortem.
+
+    A post-mortem can be rewritten beyond recognition, so a new one replaces no text that pveforensics did not write.
+    """
+    if target is None or not target.is_file() or target.is_symlink():
+        return
+    with target.open("rb") as file:
+        head = file.read(_HEAD_BYTES)
+        is_postmortem = postmortems.is_own_postmortem(head) or postmortems.has_postmortem_sections(head)
+        is_edited = is_postmortem and not postmortems.is_unedited(head + file.read())
+    advice = "Choose a different file name, or move that file away."
+    if is_edited:
+        raise UsageError(f"Writing {path} would overwrite a post-mortem that has been edited. {advice}")
+    if is_for_postmortem and head.strip() and not is_own_output(head):
+        raise UsageError(f"Writing {path} would overwrite a file that may be an edited post-mortem. {advice}")
+
+
+def _is_postmortem(output: StagedOutput) -> bool:
+    start = postmortems.SEAL_START.encode()
+    output.file.seek(0)
+    return output.file.read(len(start)) == start
 
 
 def _is_evidence(target: Path, inputs: Iterable[Path]) -> bool:
     """Return whether a file is an archive, a log, command output or part of an input, and not an earlier output."""
     try:
         with target.open("rb") as file:
-            head = file.read(65_536)
+            head = file.read(_HEAD_BYTES)
     except OSError:
         return True  # An unreadable file is not replaced either.
     if not head or is_own_output(head):

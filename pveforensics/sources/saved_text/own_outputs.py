@@ -1,6 +1,11 @@
-"""Recognizes files that pveforensics wrote. They are not evidence, and a newer output may overwrite them."""
+"""Recognizes files that pveforensics wrote. They are not evidence.
+
+A newer output may overwrite them, except for a post-mortem that was edited.
+"""
 
 import re
+
+from pveforensics.sources.saved_text.postmortems import is_own_postmortem
 
 _BEGINNINGS = re.compile(
     r"PAR1|#!/bin/sh\n# pveforensics collect"
@@ -12,6 +17,7 @@ _BEGINNINGS = re.compile(
 
 _SECTIONS = (
     ("**Status at end of logs**", "### Immediate actions"),
+    ("*Status at end of logs*", "\nh3. Immediate actions"),
     ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),
     ("### Do this first", "### In short"),
     ("## Post-mortem", "### Findings, cause first"),
@@ -22,5 +28,7 @@ _SECTIONS = (
 
 def is_own_output(data: bytes) -> bool:
     """Return whether the first kilobytes of a file look like any output of pveforensics."""
+    if is_own_postmortem(data):
+        return True
     head = data[:8192].decode("utf-8", "replace").lstrip("\ufeff")
     return _BEGINNINGS.match(head) is not None or any(one in head and other in head for one, other in _SECTIONS)

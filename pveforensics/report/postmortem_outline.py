@@ -1,0 +1,80 @@
+"""Selects and orders what the post-mortem covers: its incidents, its timeline, the other findings and the evidence."""
+
+from collections.abc import Iterable, Sequence
+
+from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.report.cards import Card
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import known_times, time_us
+
+_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
+_LINES_PER_FINDING = 5
+
+
+class Chapter:
+    """One incident with its number, its findings, its timeline and its impact."""
+
+    def __init__(self, report: ReportContent, number: int, summary: schema.IncidentSummary) -> None:
+        self.number = number
+        self.summary = summary
+        groups = [(role.role, report.look_up(role.findings)) for role in summary.roles]
+        self.cards = [Card(report, role, group, _LINES_PER_FINDING) for role, group in groups if group]
+        self.head_card = next((card for card in self.cards if summary.head in card.ids), None)
+        self.story = report.stories[summary.incident]
+        self.dated_story = sorted((row for row in self.story if row.at), key=lambda row: _time_order(row.at))
+        self.impact = report.impacts[summary.incident]
+
+    @property
+    def is_failure(self) -> bool:
+        """Whether something failed, as opposed to planned work."""
+        return self.summary.status != "no_failure"
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether the failure affected a guest, ended a node or cost quorum."""
+        has_outage_class = any(card.finding.class_ in _OUTAGE_CLASSES for card in self.cards)
+        return self.is_failure and (has_outage_class or bool(self.impact))
+
+
+class Outline:
+    """The incidents in order of time. `lead` is the failure that the headline describes, if there is one."""
+
+    def __init__(self, report: ReportContent) -> None:
+        self._report = report
+        incidents = sorted(report.summary.incidents, key=lambda each: _time_order(each.start or each.end))
+        self.chapters = [Chapter(report, number, each) for number, each in enumerate(incidents, 1)]
+        self.numbers = {each.summary.incident: each.number for each in self.chapters}
+        self.has_several = len(self.chapters) > 1
+        self.failures = [each for each in self.chapters if each.is_failure]
+        self.lead = next((each for each in self.failures if each.summary.incident == report.lead_id), None)
+        self.has_outage = any(each.is_outage for each in self.chapters)
+        self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
+        self.loose_story = [row for row in self.story if row.incident not in self.numbers]
+        self.other_cards = self._find_other_cards()
+        times = known_times(*(row.at for row in self.story), *(each.start for each in incidents))
+        self.needs_dates = any(report.clock.date_if_different(us) for us in times)
+
+    def _find_other_cards(self) -> list[Card]:
+        """Return the findings that are not part of a failure, grouped by rule."""
+        placed = {key for chapter in self.failures for card in chapter.cards for key in card.ids}
+        others = (each for each in self._report.doc.findings if each.id not in placed)
+        groups = group_by_key((each.rule or each.id, each) for each in others)
+        return [Card(self._report, "", group, _LINES_PER_FINDING) for group in groups.values()]
+
+    def lines(self, keys: Iterable[str]) -> list[schema.Evidence]:
+        """Return the lines with these evidence ids, each once."""
+        evidence = self._report.doc.evidence
+        return [evidence[key] for key in dict.fromkeys(keys) if key in evidence]
+
+    def cited_lines(self, cards: Sequence[Card], story: Sequence[schema.StoryRow]) -> list[schema.Evidence]:
+        """Return the lines that prove these findings and the source of each timeline row, in order of time."""
+        keys = [*(key for card in cards for key in card.lines), *(key for row in story for key in row.evidence[:1])]
+        return sorted(self.lines(keys), key=lambda line: (_time_order(line.at), line.path, line.line))
+
+
+def _time_order(time: str | None) -> tuple[bool, int]:
+    """Return a sort key that puts unknown times last."""
+    us = time_us(time)
+    return us is None, us or 0

@@ -1,0 +1,179 @@
+"""The ticket summary: the first screen, timeline and evidence in at most 4,000 characters of any markup language."""
+
+from collections.abc import Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from pveforensics.report.clock import timestamp
+from pveforensics.report.content import Action, ReportContent, describe_occurrences, location_of
+from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.markup import TextMarkup
+from pveforensics.report.phrases import time_us
+from pveforensics.report.safe_text import as_one_line
+from pveforensics.wording import count_words
+
+LIMIT = 4_000
+_LONGEST_SENTENCE = 600
+
+
+class _Extent(NamedTuple):
+    """How many guests, timeline rows, log lines and unrecognized errors a ticket shows."""
+
+    guests: int
+    has_timeline: bool
+    lines: int
+    errors: int
+
+
+_EXTENTS = (
+    _Extent(guests=8, has_timeline=True, lines=5, errors=3),
+    _Extent(guests=3, has_timeline=True, lines=4, errors=1),
+    _Extent(guests=1, has_timeline=True, lines=2, errors=1),
+    _Extent(guests=3, has_timeline=False, lines=3, errors=1),
+    _Extent(guests=0, has_timeline=False, lines=1, errors=0),
+)
+
+
+def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") -> str:
+    """Return the summary in at most 4,000 characters.
+
+    Lists get shorter until it fits. After that, whole blocks are left out at the end rather than cut in the middle.
+    A `footer` is always kept as the last paragraph.
+    """
+    ticket = _Ticket(report, markup)
+    ending = [footer] if footer else []
+    blocks: list[str] = []
+    for extent in _EXTENTS:
+        blocks = ticket.blocks(extent)
+        if _fits(blocks + ending):
+            break
+    while len(blocks) > 1 and not _fits(blocks + ending):
+        blocks.pop()
+    return "\n\n".join(blocks + ending)[: LIMIT - 1].rstrip() + "\n"
+
+
+def _fits(blocks: Sequence[str]) -> bool:
+    return len("\n\n".join(blocks)) < LIMIT
+
+
+class _Ticket:
+    """Writes the blocks of one ticket."""
+
+    def __init__(self, report: ReportContent, markup: TextMarkup) -> None:
+        self.report = report
+        self.markup = markup
+
+    def blocks(self, extent: _Extent) -> list[str]:
+        """Return the blocks that have content, in order."""
+        report, clock, bold = self.report, self.report.clock, self.markup.bold
+        status = bold(f"Status: {self._plain(report.status, 20)}.")
+        severity = bold(f"Severity: {self._plain(report.summary.severity, 20)}")
+        blocks = (
+            self._headline(),
+            f"{status} {severity}{self._prose(report.severity_ending)}",
+            self._status_line(),
+            f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
+            self._actions(),
+            self._facts(),
+            self._impact(extent.guests),
+            self._timeline() if extent.has_timeline else "",
+            self._evidence(extent.lines),
+            self._unrecognized_errors(extent.errors),
+        )
+        return [block for block in blocks if block]
+
+    def _prose(self, text: str, near: int | None = None) -> str:
+        return self.markup.prose(_shortened(text, _LONGEST_SENTENCE), self.report.clock, near)
+
+    def _plain(self, text: str, most: int) -> str:
+        """Return text from the evidence, truncated if necessary, so that it is shown literally."""
+        return self.markup.escape(_shortened(text, most))
+
+    def _section(self, title: str, lines: Sequence[str]) -> str:
+        return "\n".join((self.markup.heading(title), "", *lines)).rstrip() if lines else ""
+
+    def _list(self, items: Sequence[str]) -> list[str]:
+        return [f"{self.markup.bullet} {item}" for item in items]
+
+    def _headline(self) -> str:
+        """Return the strong parts in bold. Adjacent ones are joined, and the space around them stays outside."""
+        marked = ""
+        for is_strong, parts in groupby(self.report.headline, key=lambda part: part.strong):
+            joined = "".join(part.text for part in parts)
+            text = self._prose(joined)
+            before, after = " " * joined.startswith(" "), " " * joined.endswith(" ")
+            marked += before + (self.markup.bold(text) if is_strong and text else text) + after
+        return " ".join(marked.split())
+
+    def _status_line(self) -> str:
+        at_end, end = self.report.doc.at_end, self.report.end_of_logs
+        when = "" if end is None else f", {self.report.clock.with_utc(end)}"
+        statement = self._prose(f"{at_end.statement} {at_end.detail}", end)
+        return f"{self.markup.bold('Status at end of logs')}{when}: {statement}"
+
+    def _actions(self) -> str:
+        report = self.report
+        lines = [self.markup.numbered(number, self._action(each)) for number, each in enumerate(report.immediate, 1)]
+        if not report.immediate:
+            lines.append(f"{report.without_actions} {report.pointer_to_actions}".rstrip())
+        for action in report.cautions:
+            caution = self._prose(f"{action.text} {action.caution}", action.near)
+            lines += ["", f"{self.markup.bold('Caution:')} {caution}"]
+        return self._section("Immediate actions", lines)
+
+    def _action(self, action: Action) -> list[str]:
+        """Return the lines of one action: what to do, the command and its expected result."""
+        text, caution = (self._prose(each, action.near) for each in (action.text, action.caution))
+        lines = [f"{self.markup.bold(text)} {caution}".rstrip()]
+        if action.command:
+            where = f"On {self._plain(action.node, 80)}: " if action.node else ""
+            lines.append(where + self.markup.verbatim(_shortened(action.command, LIMIT)))
+        if action.expected:
+            lines.append(self._prose(action.expected, action.near))
+        return lines
+
+    def _facts(self) -> str:
+        items = []
+        for fact in self.report.summary.facts:
+            topic = self.markup.bold(f"{self._plain(label_of(TOPICS, fact.topic), 80)}:")
+            items.append(f"{topic} {self._prose(f'{fact.answer} {fact.detail}', self.report.near(fact.findings))}")
+        return self._section("Summary", self._list(items))
+
+    def _impact(self, most: int) -> str:
+        report = self.report
+        if not report.summary.impact:
+            return ""
+        guests = report.impacts[report.lead_id]
+        items = [self._prose(impact_sentence(row)) for row in guests[:most]]
+        if items and len(guests) > most:
+            items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")
+        return self._section("Impact", [self._prose(report.summary.impact), "", *self._list(items)])
+
+    def _timeline(self) -> str:
+        rows = []
+        for row in self.report.stories[self.report.lead_id]:
+            text = self.markup.cell(_shortened(row.text, _LONGEST_SENTENCE), self.report.clock, time_us(row.at))
+            mark = " (inferred)" if row.basis == "inferred" else ""
+            rows += [(self._prose(timestamp(row.at)), text + mark)] if row.key else []
+        return self._section("Timeline", [self.markup.table((self.report.clock.label, "Event"), rows)]) if rows else ""
+
+    def _evidence(self, most: int) -> str:
+        lines = self.report.key_evidence()[:most]
+        quoted = [f"{_shortened(location_of(line), 160)}: {_shortened(line.text, 220)}" for line in lines]
+        return self._section("Evidence", [self.markup.block(quoted)]) if quoted else ""
+
+    def _unrecognized_errors(self, most: int) -> str:
+        errors = self.report.doc.unexplained
+        items = [
+            f"{self.markup.verbatim(_shortened(each.text, 200))} {self._prose(describe_occurrences(each))}"
+            for each in errors[:most]
+        ]
+        if items and len(errors) > most:
+            items.append(f"The full report lists {count_words(len(errors) - most, 'more kind')}.")
+        return self._section("Unrecognized errors", self._list(items))
+
+
+def _shortened(text: str, most: int) -> str:
+    line = as_one_line(text)
+    return line if len(line) <= most else line[: most - 1] + "…"
