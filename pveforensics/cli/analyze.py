@@ -8,7 +8,7 @@ import typer
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+from pveforensics.outputs import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, Event
@@ -22,6 +22,8 @@ def analyze(
     output: arguments.Report = None,
     json: Annotated[str | None, typer.Option("--json", metavar="FILE", help="Write the JSON report to FILE.")] = None,
     markdown: arguments.Ticket = None,
+    jira: arguments.Jira = None,
+    postmortem: arguments.Postmortem = None,
     timeline: Annotated[
         str | None,
         typer.Option(
@@ -63,12 +65,14 @@ def analyze(
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
-    output, json, markdown, timeline = map(outputs.home_of, (output, json, markdown, timeline))
+    output, json, timeline = map(outputs.home_of, (output, json, timeline))
+    texts = reports.text_paths(markdown=markdown, jira=jira, postmortem=postmortem)
     _check_options(output, timeline)
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
     reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
-    check_outputs([output, json, markdown, timeline, redaction.map_path], bundles, default=None if output else report)
+    check_outputs([output, json, *texts, timeline, redaction.map_path], bundles, default=None if output else report)
+    check_postmortem_output(texts.postmortem)
     options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores())
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)
@@ -87,10 +91,10 @@ def analyze(
         if json:
             files.write(json, document_pieces(document))
         content = ReportContent(document)
-        html = reports.write_reports(files, content, report, markdown, follow=output is not None)
+        html = reports.write_reports(files, content, report, texts, follow=output is not None)
         if timeline:
             _write_events(files, timeline, case.events, redaction)
-    if not quiet and STDOUT not in (output, json, markdown, timeline):
+    if not quiet and STDOUT not in (output, json, *texts, timeline):
         reports.print_summary(content, report, redaction)
     if not quiet:
         notices.warn_about_missing_year(case.nodes)

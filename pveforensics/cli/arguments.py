@@ -142,6 +142,17 @@ FailOn = Annotated[
         callback=check_level,
     ),
 ]
+Postmortem = Annotated[
+    str | None,
+    typer.Option(
+        "--postmortem",
+        metavar="FILE",
+        help="Write a complete post-mortem in Markdown to FILE. Once you have edited it, it is never overwritten.",
+    ),
+]
+Jira = Annotated[
+    str | None, typer.Option("--jira", metavar="FILE", help="Write the ticket summary in Jira's wiki markup to FILE.")
+]
 Open = Annotated[bool, typer.Option("--open", help="Open the report in a web browser.")]
 RuleFolders = Annotated[
     list[str] | None,

@@ -10,7 +10,7 @@ from pveforensics.bundle.names import is_archive_name
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import InputError, UsageError
-from pveforensics.outputs import STDOUT, check_outputs
+from pveforensics.outputs import STDOUT, check_outputs, check_postmortem_output
 
 
 def render(
@@ -24,6 +24,8 @@ def render(
     ],
     output: arguments.Report = None,
     markdown: arguments.Ticket = None,
+    jira: arguments.Jira = None,
+    postmortem: arguments.Postmortem = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
     show: arguments.Open = False,
@@ -37,6 +39,7 @@ def render(
     from pveforensics.report.content import ReportContent
 
     output, markdown = map(outputs.home_of, reports.sort_by_name(output, markdown))
+    texts = reports.text_paths(markdown=markdown, jira=jira, postmortem=postmortem)
     redaction = Redaction([case], redact_map, output, redact=redact)
     try:
         data = Path(case).read_bytes()
@@ -52,11 +55,12 @@ def render(
     report = output or reports.default_report(case.removesuffix(".gz").removesuffix(".json"), is_redacted=is_redacted)
     if document.redaction is not None:  # Its pseudonyms are no originals, and it adds nothing to a map.
         redaction = Redaction([case], None, output, redact=False)
-    check_outputs([output, markdown, redaction.map_path], [case], default=None if output else report)
+    check_outputs([output, *texts, redaction.map_path], [case], default=None if output else report)
+    check_postmortem_output(texts.postmortem)
     content = ReportContent(redaction.redactor.redact_document(document) if redaction.redactor else document)
     with redaction.writing() as files:
-        reports.write_reports(files, content, report, markdown, follow=output is not None)
-    if not quiet and STDOUT not in (output, markdown):
+        reports.write_reports(files, content, report, texts, follow=output is not None)
+    if not quiet and STDOUT not in (output, *texts):
         reports.print_summary(content, report, redaction)
     if not quiet:
         notices.warn_about_pdf_name(report)

@@ -3,7 +3,7 @@
 import shlex
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
@@ -13,6 +13,19 @@ from pveforensics.outputs import OutputSet
 
 if TYPE_CHECKING:
     from pveforensics.report.content import ReportContent
+
+
+class TextPaths(NamedTuple):
+    """Where the optional text outputs go: the ticket summary in Markdown and for Jira, and the post-mortem."""
+
+    markdown: str | None
+    jira: str | None
+    postmortem: str | None
+
+
+def text_paths(*, markdown: str | None, jira: str | None, postmortem: str | None) -> TextPaths:
+    """Return the paths of the text outputs with `~` expanded."""
+    return TextPaths(*map(outputs.home_of, (markdown, jira, postmortem)))
 
 
 def reject_json_report(bundles: Sequence[str]) -> None:
@@ -47,17 +60,19 @@ def open_in_browser(report: str) -> None:
         notices.warn(f"No web browser could be started. Open {report} manually.")
 
 
-def write_reports(
-    files: OutputSet, content: "ReportContent", report: str, markdown: str | None, *, follow: bool
-) -> bytes:
-    """Write the HTML report and the optional ticket summary, and return the HTML. See `OutputSet.open` for `follow`."""
+def write_reports(files: OutputSet, content: "ReportContent", report: str, texts: TextPaths, *, follow: bool) -> bytes:
+    """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `follow`."""
     from pveforensics.report.html import report_html
+    from pveforensics.report.jira import jira_summary
     from pveforensics.report.markdown import markdown_summary
+    from pveforensics.report.postmortem import postmortem_markdown
 
     html = report_html(content).encode("utf-8", "backslashreplace")
     files.write(report, html, follow=follow)
-    if markdown:
-        files.write(markdown, markdown_summary(content).encode("utf-8", "backslashreplace"))
+    writers = ((texts.markdown, markdown_summary), (texts.jira, jira_summary), (texts.postmortem, postmortem_markdown))
+    for path, write_text in writers:
+        if path:
+            files.write(path, write_text(content).encode("utf-8", "backslashreplace"))
     return html
 
 

@@ -17,11 +17,19 @@ from pveforensics.report.content import (
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import STATUSES, TOPICS, label_of
 from pveforensics.report.markdown import MARKDOWN
-from pveforensics.report.phrases import as_sentence, capitalize, known_times, time_us
+from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Chapter, Outline
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.wording import count_words
+
+_FAILURE_WITHOUT_OUTAGE = "No outage of a node or guest and no loss of quorum was found in the logs provided."
+
+_OUTCOMES = {
+    "recovered": "The logs show a recovery.",
+    "ongoing": "The failure was ongoing at the end of the logs.",
+    "unknown": "The logs do not confirm a full recovery.",
+}
 
 
 def postmortem_markdown(document: AnyDocument | ReportContent) -> str:
@@ -164,7 +172,7 @@ class _Postmortem:
     def _finding(self, card: Card) -> str:
         """Return a finding with its role, its confidence and the number of similar ones."""
         finding = card.finding
-        text = f"{as_sentence(finding.title)} {as_sentence(finding.summary)}"
+        text = as_sentence(finding.summary or finding.title)
         if similar := len(card.ids) - 1:
             text += f" The full report lists {count_words(similar, 'similar finding')}."
         return _labeled(f"{card.role} ({card.confidence})", self._prose(text, card.near))
@@ -188,9 +196,7 @@ class _Postmortem:
             yield _bullets(items)
 
     def _detection(self) -> Iterator[str]:
-        yield self._per_failure(
-            (each, self._milestone("first", each.dated_story[:1])) for each in self.outline.failures
-        )
+        yield self._per_failure((each, self._event("First", each.first_row)) for each in self.outline.failures)
         yield _todo("How and when was the problem noticed, and by whom? Did monitoring raise an alert?")
 
     def _resolution(self) -> Iterator[str]:
@@ -202,18 +208,20 @@ class _Postmortem:
 
     def _outcome(self, chapter: Chapter) -> str:
         status = _OUTCOMES.get(chapter.summary.status, "")
-        return f"{status} {self._milestone('last', chapter.dated_story[1:][-1:])}".strip()
+        return f"{status} {self._event('Last', chapter.last_row)}".strip()
 
-    def _milestone(self, which: str, rows: Sequence[schema.StoryRow]) -> str:
-        """Return a sentence about the first or last event of an incident, or nothing if `rows` is empty."""
-        sentences = (f"The {which} event in its timeline is at {timestamp(row.at)}: {row.text}" for row in rows)
-        return self._prose("".join(sentences), next(iter(known_times(*(row.at for row in rows))), None))
+    def _event(self, which: str, row: schema.StoryRow | None) -> str:
+        """Return a sentence about the first or last event of an incident, or nothing if there is none."""
+        if row is None:
+            return ""
+        basis = " (inferred)" if row.basis == "inferred" else ""
+        return self._prose(f"{which} event{basis}, at {timestamp(row.at)}: {row.text}", time_us(row.at))
 
     def _per_failure(self, texts: Iterable[tuple[Chapter, str]]) -> str:
         """Return one text for each incident, as a list if there are several incidents."""
         if self.outline.has_several:
             return _bullets(_labeled(f"Incident {chapter.number}", text) for chapter, text in texts if text)
-        return "".join(text.replace("its timeline", "the timeline", 1) for _, text in texts)
+        return "".join(text for _, text in texts)
 
     def _action_items(self) -> Iterator[str]:
         report = self.report
@@ -271,15 +279,6 @@ class _Postmortem:
     def _unrecognized_error(self, error: schema.UnexplainedLine) -> str:
         source = "".join(f" ({_literal(location_of(each))})" for each in self.outline.lines(error.evidence)[:1])
         return f"{MARKDOWN.verbatim(as_one_line(error.text))}{source}. {self._prose(describe_occurrences(error))}"
-
-
-_FAILURE_WITHOUT_OUTAGE = "No outage of a node or guest and no loss of quorum was found in the logs provided."
-
-_OUTCOMES = {
-    "recovered": "The logs show a recovery.",
-    "ongoing": "The failure was ongoing at the end of the logs.",
-    "unknown": "The logs do not confirm a full recovery.",
-}
 
 
 def _literal(text: str) -> str:

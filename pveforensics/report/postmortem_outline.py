@@ -23,7 +23,9 @@ class Chapter:
         self.cards = [Card(report, role, group, _LINES_PER_FINDING) for role, group in groups if group]
         self.head_card = next((card for card in self.cards if summary.head in card.ids), None)
         self.story = report.stories[summary.incident]
-        self.dated_story = sorted((row for row in self.story if row.at), key=lambda row: _time_order(row.at))
+        dated = sorted((row for row in self.story if row.at), key=lambda row: _time_order(row.at))
+        self.first_row = dated[0] if dated else None
+        self.last_row = dated[-1] if len(dated) > 1 else None
         self.impact = report.impacts[summary.incident]
 
     @property
