@@ -31,4 +31,4 @@ class InputError(PveForensicsError):
 
 
 class PveForensicsWarning(UserWarning):
-    """The run met a problem on this machine that does not change its result."""
+    """A problem did not stop the run, such as a killed worker process or a table that lacks rows."""

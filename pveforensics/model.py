@@ -6,6 +6,7 @@ All values are frozen. An unknown time is `None`, and is never guessed.
 import enum
 import functools
 import hashlib
+import textwrap
 from collections.abc import Mapping, Sequence
 
 from msgspec import Struct, field
@@ -685,6 +686,14 @@ class Finding(Struct, frozen=True, dict=True):
         """`f-` and a hash of rule, nodes, subjects and start, or of the end where that alone is known."""
         subjects = (*self.nodes[:1], *self.guests, *self.storages, *self.jobs, *self.devices)
         return content_id("f", self.rule, *subjects, moment.us if (moment := self.start or self.end) else "")
+
+    def __repr__(self) -> str:
+        return describe_finding(self.rule, self.criticality, self.title)
+
+
+def describe_finding(rule: str, criticality: str, title: str) -> str:
+    """Return the repr of a finding. It is one short line, whereas the fields include every cited log line."""
+    return f"<Finding {rule} ({criticality}): {textwrap.shorten(mask_secrets(title), 140, placeholder=' ...')!r}>"
 
 
 class Link(Struct, frozen=True):

@@ -11,7 +11,7 @@ import msgspec
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.timebase import Instant, parse_moment
+from pveforensics.timebase import SECOND, Instant, TimeBasis, parse_moment
 
 Value = TypeVar("Value", bound=msgspec.Struct)
 
@@ -69,6 +69,11 @@ def restore_case(document: schema.Document) -> model.Case:
     )
 
 
+def restore_events(document: schema.Document) -> tuple[model.Event, ...]:
+    """Return the events that a report holds, with the error and the basis of their times."""
+    return tuple(map(_Restorer(document.evidence).event, document.events))
+
+
 def _instant(time: str | None) -> Instant | None:
     try:
         return parse_moment(time) if time else None
@@ -115,6 +120,13 @@ class _Restorer:
         guests = self.twins(model.GuestImpact, stored.impact.guests)
         backups = self.twins(model.LastBackup, stored.impact.backups)
         return self.twin(StoredIncident, stored, guests=guests, backups=backups, stored_id=stored.id)
+
+    def event(self, stored: schema.Event) -> model.Event:
+        """Return an event. The report stores the error and the basis of its time under separate keys."""
+        at = _instant(stored.at)
+        if at is not None:
+            at = Instant(at.us, round((stored.error_s or 0) * SECOND), self._value(TimeBasis, stored.basis))
+        return self.twin(model.Event, stored, at=at)
 
     def unexplained(self, stored: schema.UnexplainedLine) -> model.Event:
         """Return an unrecognized error as the event that it was."""

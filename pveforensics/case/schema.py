@@ -10,7 +10,18 @@ from typing import Annotated, Any
 
 import msgspec
 
-from pveforensics.model import BundleInfo, FindingRole, Group, GuestEffect, Headline, Link, NotRead, Phrase, WallClock
+from pveforensics.model import (
+    BundleInfo,
+    FindingRole,
+    Group,
+    GuestEffect,
+    Headline,
+    Link,
+    NotRead,
+    Phrase,
+    WallClock,
+    describe_finding,
+)
 
 SCHEMA = "pveforensics.case/1"
 Time = (
@@ -265,6 +276,9 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     def best_cause(self) -> Cause | None:
         """The most probable cause."""
         return max(self.causes, key=lambda cause: cause.confidence, default=None)
+
+    def __repr__(self) -> str:
+        return describe_finding(self.rule, self.criticality, self.title)
 
 
 class GuestImpact(msgspec.Struct, frozen=True, kw_only=True, gc=False):

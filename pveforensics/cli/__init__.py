@@ -21,6 +21,7 @@ from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, comple
 from pveforensics.cli.redaction import redacting_errors
 from pveforensics.cli.render import render
 from pveforensics.cli.rules import rules_app
+from pveforensics.cli.schema import schema
 from pveforensics.cli.serve import serve
 from pveforensics.errors import InputError, PveForensicsError
 from pveforensics.interrupts import EXIT_INTERRUPTED
@@ -85,6 +86,7 @@ add_commands(
         "inventory": inventory,
         "timeline": timeline,
         "render": render,
+        "schema": schema,
         "serve": serve,
         "completion": completion,
         "version": version,

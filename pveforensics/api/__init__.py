@@ -1,0 +1,92 @@
+"""The Python API, which docs/python.md describes. Its names are also attributes of `pveforensics`."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from os.path import realpath
+from pathlib import Path
+
+from msgspec.structs import asdict
+
+from pveforensics import pipeline
+from pveforensics.account.migration import complete_document
+from pveforensics.api import arguments
+from pveforensics.api.arguments import AnyPath
+from pveforensics.api.cases import AnalyzedCase, LoadedCase
+from pveforensics.bundle.names import is_archive_name
+from pveforensics.case.document import document_json, load_document
+from pveforensics.errors import InputError, UsageError
+from pveforensics.model import Options
+from pveforensics.outputs import check_outputs, write_file
+from pveforensics.redaction.name_map import read_map
+from pveforensics.redaction.redactor import Redactor
+from pveforensics.rulepack import load_pack
+
+__all__ = ["AnalyzedCase", "LoadedCase", "analyze", "load"]
+
+
+def analyze(
+    *bundles: AnyPath | Sequence[AnyPath],
+    since: str | datetime | None = None,
+    until: str | datetime | None = None,
+    timezone: str | None = None,
+    year: int | None = None,
+    rules: AnyPath | Sequence[AnyPath] = (),
+    redact: bool = False,
+    redact_map: AnyPath | None = None,
+    guest: str | int | None = None,
+    accept: AnyPath | None = None,
+    now: str | datetime | None = None,
+    jobs: int = 1,
+) -> AnalyzedCase:
+    """Analyze the archives, directories and files of one cluster, given singly or in lists, and return the case.
+
+    The options are those of the `analyze` command. With `redact`, the case and its outputs have pseudonyms. They are
+    kept in a file only if `redact_map` names one.
+
+    Raises InputError if nothing could be read, UsageError for an invalid option or for bundles of two clusters, and
+    RulePackError for invalid rules. All three derive from PveForensicsError.
+    """
+    paths = arguments.bundle_paths(bundles)
+    options = Options(
+        since=arguments.window_edge("since", since),
+        until=arguments.window_edge("until", until),
+        timezone=timezone,
+        year=year,
+        rules=arguments.path_list(rules),
+        now=arguments.run_time(now),
+        jobs=arguments.worker_count(jobs),
+        guest=None if guest is None else str(guest),
+        accept=None if accept is None else arguments.path_text(accept),
+    )
+    if redact or redact_map is not None:
+        return _analyze_redacted(paths, options, redact_map)
+    case = pipeline.analyze(paths, load_pack(options.rules, examples=False), options)
+    return AnalyzedCase(**asdict(case), input_paths=tuple(map(realpath, paths)))
+
+
+def _analyze_redacted(paths: Sequence[str], options: Options, map_path: AnyPath | None) -> AnalyzedCase:
+    """Return the case of the bundles with pseudonyms, and keep these in the file `map_path` if one is named."""
+    map_file = None if map_path is None else arguments.output_path(map_path)
+    check_outputs([map_file], paths)
+    redactor = Redactor(read_map(map_file))
+    plain = pipeline.analyze(paths, load_pack(options.rules, examples=False), options, redactor=redactor)
+    case, document = pipeline.finish_case(plain, redactor)
+    redactor.check("the case", document_json(document))
+    if map_file:
+        write_file(map_file, redactor.name_map.to_json(), paths)
+    return AnalyzedCase(**asdict(case), input_paths=tuple(map(realpath, paths)), redacted_document=document)
+
+
+def load(path: AnyPath) -> LoadedCase:
+    """Return the case in a JSON report of any release, which can be compressed with gzip.
+
+    Raises InputError if the file cannot be read, and UsageError if it is damaged or is not a JSON report.
+    """
+    name = arguments.path_text(path)
+    try:
+        data = Path(name).read_bytes()
+    except OSError as error:
+        raise InputError(f"Cannot read {name}: {error.strerror or error}") from error
+    if is_archive_name(name) and not name.lower().endswith(".json.gz"):
+        raise UsageError(f"{name} is a bundle, not a JSON report. To analyze it, call pveforensics.analyze({name!r}).")
+    return LoadedCase(document=complete_document(load_document(data, name)), input_paths=(realpath(name),))

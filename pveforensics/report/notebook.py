@@ -1,0 +1,65 @@
+"""Shows a case in an interactive Python session: as one line, or as an HTML fragment for a notebook."""
+
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.model import Criticality, join_names
+from pveforensics.report.clock import timestamp
+from pveforensics.report.content import ReportContent
+from pveforensics.report.html import template_environment
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import as_one_line, shorten
+from pveforensics.wording import count_words, sort_names
+
+MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
+_MOST_ROWS = 50
+_LONGEST_TEXT = 400
+_RANKS = {each.value: each.rank for each in Criticality}
+
+
+class NotebookRow(NamedTuple):
+    """The cells of one finding."""
+
+    severity: str
+    start: str
+    nodes: str
+    title: str
+    rule: str
+
+
+def one_line_summary(report: ReportContent) -> str:
+    """Return the size of a case and its headline."""
+    doc = report.doc
+    counts = {"node": len(doc.nodes), "event": doc.events_total, "finding": len(doc.findings)}
+    size = ", ".join(count_words(count, noun) for noun, count in counts.items())
+    return f"Case of {size}: {as_one_line(_headline(report))}"
+
+
+def notebook_fragment(report: ReportContent) -> str:
+    """Return the headline and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
+    findings = sorted(report.doc.findings, key=lambda finding: -_RANKS.get(finding.criticality, 0))
+    rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
+    template = template_environment().get_template("notebook.html.j2")
+    while True:
+        fragment = template.render(
+            headline=_headline(report), rows=rows, omitted=len(findings) - len(rows), is_complete=report.doc.complete
+        )
+        if len(fragment.encode()) <= MOST_BYTES or not rows:
+            return fragment
+        rows.pop()
+
+
+def _headline(report: ReportContent) -> str:
+    return shorten(plain_prose(report.summary.headline, report.clock), _LONGEST_TEXT)
+
+
+def _row(report: ReportContent, finding: schema.Finding) -> NotebookRow:
+    title = plain_prose(finding.title, report.clock, report.near([finding.id]))
+    cells = (
+        finding.criticality,
+        timestamp(finding.start, ""),
+        join_names(sort_names(finding.nodes)),
+        title,
+        finding.rule,
+    )
+    return NotebookRow(*(shorten(cell, _LONGEST_TEXT) for cell in cells))
