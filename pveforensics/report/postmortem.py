@@ -23,8 +23,6 @@ from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.wording import count_words
 
-_FAILURE_WITHOUT_OUTAGE = "No outage of a node or guest and no loss of quorum was found in the logs provided."
-
 _OUTCOMES = {
     "recovered": "The logs show a recovery.",
     "ongoing": "The failure was ongoing at the end of the logs.",
@@ -89,7 +87,7 @@ class _Postmortem:
         subject = _literal("".join(report.subject))
         yield f"# Post-mortem: {self._title(lead) if lead else subject}"
         fields = {
-            "Date": f"{self.clock.day_line}. {self.clock.zone_line}.",
+            "Date": "Unknown" if self.clock.day is None else f"{self.clock.day_line}. {self.clock.zone_line}.",
             "System": subject,
             "Severity": self._prose(f"{capitalize(report.summary.severity)}{report.severity_ending}"),
             "Status": _literal(report.status),
@@ -101,8 +99,7 @@ class _Postmortem:
     def _summary(self) -> Iterator[str]:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
-        if not outline.has_outage:
-            yield "No outage was found in the logs provided." if not outline.failures else _FAILURE_WITHOUT_OUTAGE
+        yield "" if outline.has_outage else self._no_outage()
         if not report.doc.complete:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         yield from self._facts("confidence")
@@ -111,6 +108,16 @@ class _Postmortem:
             yield f"This post-mortem covers {count_words(len(outline.chapters), 'incident')}.{main}"
             header = ("Incident", f"Time ({self.clock.label})", "Description", "Severity", "Status")
             yield MARKDOWN.table(header, [self._overview_row(each) for each in outline.chapters])
+
+    def _no_outage(self) -> str:
+        """Return the statement that there was no outage, which claims no more than the logs show."""
+        if self.outline.failures:
+            return (
+                "No outage of a node or guest and no loss of quorum was found in the logs provided. "
+                "Guests may still have been affected."
+            )
+        has_planned_work = any(each.class_ == "planned_shutdown" for each in self.report.doc.findings)
+        return "No outage was found in the logs provided." + " Planned work does not count as one." * has_planned_work
 
     def _overview_row(self, chapter: Chapter) -> tuple[str, ...]:
         incident = chapter.summary
@@ -170,12 +177,14 @@ class _Postmortem:
             yield _bullets(self._finding(card) for card in outline.other_cards)
 
     def _finding(self, card: Card) -> str:
-        """Return a finding with its role, its confidence and the number of similar ones."""
-        finding = card.finding
-        text = as_sentence(finding.summary or finding.title)
-        if similar := len(card.ids) - 1:
-            text += f" The full report lists {count_words(similar, 'similar finding')}."
-        return _labeled(f"{card.role} ({card.confidence})", self._prose(text, card.near))
+        """Return a finding with its role and confidence, and the similar ones as a nested list."""
+        first, *similar = dict.fromkeys(
+            self._prose(as_sentence(each.summary or each.title), time_us(each.start))
+            for each in (card.finding, *card.equals)
+        )
+        if card.equals_left_out:
+            similar.append(f"The JSON report lists {count_words(card.equals_left_out, 'more similar finding')}.")
+        return _with_details(_labeled(f"{card.role} ({card.confidence})", first), similar)
 
     def _reasoning(self, chapter: Chapter) -> Iterator[str]:
         """Yield the causes that were weighed for the main failure of an incident, and those that were ruled out."""
@@ -192,7 +201,7 @@ class _Postmortem:
             label = f"{capitalize(cause_name(each.cause))} (ruled out)"
             items.append(_labeled(label, self._prose(as_sentence(each.why), card.near)))
         if items:
-            yield "These causes were considered:"
+            yield f"Causes considered for “{self._title(chapter)}”:"
             yield _bullets(items)
 
     def _detection(self) -> Iterator[str]:
@@ -250,7 +259,7 @@ class _Postmortem:
         if action.expected:
             details.append(self._prose(action.expected, action.near))
         task = f"[ ] {self._prose(action.text, action.near)} Owner: _TODO_. Due: _TODO_."
-        return "\n  - ".join((task, *details))
+        return _with_details(task, details)
 
     def _lessons(self) -> Iterator[str]:
         yield from self._facts("recurrence", "risk")
@@ -292,6 +301,10 @@ def _labeled(label: str, text: str) -> str:
 
 def _bullets(items: Iterable[str]) -> str:
     return "\n".join(f"- {item}" for item in items)
+
+
+def _with_details(item: str, details: Sequence[str]) -> str:
+    return "\n  - ".join((item, *details))
 
 
 def _todo(question: str) -> str:

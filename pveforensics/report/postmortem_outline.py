@@ -72,7 +72,9 @@ class Outline:
 
     def cited_lines(self, cards: Sequence[Card], story: Sequence[schema.StoryRow]) -> list[schema.Evidence]:
         """Return the lines that prove these findings and the source of each timeline row, in order of time."""
-        keys = [*(key for card in cards for key in card.lines), *(key for row in story for key in row.evidence[:1])]
+        keys = [key for card in cards for key in card.lines]
+        keys += [key for card in cards for each in card.equals for key in self._report.proof_of(each)[:1]]
+        keys += [key for row in story for key in row.evidence[:1]]
         return sorted(self.lines(keys), key=lambda line: (_time_order(line.at), line.path, line.line))
 
 
