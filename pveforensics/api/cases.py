@@ -13,11 +13,13 @@ from pveforensics.case import schema
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Case
-from pveforensics.outputs import write_file
+from pveforensics.outputs import check_postmortem_output, write_file
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
+from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment, one_line_summary
+from pveforensics.report.postmortem import postmortem_markdown
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -56,6 +58,16 @@ class CaseOutputs:
     def to_markdown(self, path: AnyPath | None = None) -> str | None:
         """Return or write the ticket summary."""
         return self._return_or_write(markdown_summary(self.document), path)
+
+    def to_jira(self, path: AnyPath | None = None) -> str | None:
+        """Return or write the ticket summary in Jira's wiki markup."""
+        return self._return_or_write(jira_summary(self.document), path)
+
+    def to_postmortem(self, path: AnyPath | None = None) -> str | None:
+        """Return or write the post-mortem in Markdown. Raises UsageError instead of replacing one that was edited."""
+        if path is not None:
+            check_postmortem_output(output_path(path))
+        return self._return_or_write(postmortem_markdown(self.document), path)
 
     def to_json(self, path: AnyPath | None = None) -> str | None:
         """Return or write the JSON report, which `pveforensics.load` and `pveforensics render` read."""

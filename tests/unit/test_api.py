@@ -147,6 +147,22 @@ def test_load_names_what_is_wrong_with_a_file(log):
         pf.load(demo_bundle())
 
 
+def test_an_edited_postmortem_is_not_replaced(case, tmp_path):
+    path = tmp_path / "wiki.md"
+    for _ in range(2):
+        case.to_postmortem(path)
+    assert path.read_text() == case.to_postmortem()
+    edited = path.read_text().partition("\n")[2].replace("TODO", "Alex")
+    path.write_text(edited)
+    with pytest.raises(pf.UsageError, match="edited"):
+        case.to_postmortem(path)
+    assert path.read_text() == edited
+
+
+def test_the_ticket_for_jira_has_its_markup(case):
+    assert "\nh3. " in case.to_jira()
+
+
 def test_a_notebook_shows_the_headline_and_the_worst_finding_first(case):
     fragment = case._repr_html_()
     assert "was reset by its watchdog" in fragment.partition("<table>")[0]
