@@ -6,6 +6,7 @@ STAMP   := $(VENV)/.installed
 DEV     := $(VENV)/.dev
 SERVE   := $(VENV)/.serve
 WHEEL   := $(VENV)/.wheel
+BUILDER := build/venv
 SHIPPED := $(shell find pveforensics rules reports -type f -not -name '*.pyc')
 
 INSTALL := PIP_CONSTRAINT=$(CURDIR)/constraints.txt PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt \
@@ -16,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test check lint types contracts rules system wheel clean screenshots fuzz
+.PHONY: dev demo serve test check lint types contracts rules system wheel package clean screenshots fuzz
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -49,6 +50,7 @@ lint: $(DEV)
 
 types: $(DEV)
 	$(BIN)/mypy
+	$(BIN)/mypy packaging/*.py
 
 contracts: $(DEV)
 	$(BIN)/lint-imports
@@ -89,6 +91,16 @@ $(WHEEL): $(DEV) $(SHIPPED)
 	@rm -rf dist
 	@$(BIN)/python -m build -q --no-isolation --outdir dist . >/dev/null
 	@$(BIN)/python -m pip install -q --disable-pip-version-check --no-deps --force-reinstall dist/*.whl
+	@touch $@
+
+# Build the wheel, and a single file and a .deb for each Debian release, in dist/. This does not use or change $(VENV).
+package: $(BUILDER)/.installed
+	@PIP_ROOT_USER_ACTION=ignore $(BUILDER)/bin/python -B packaging/build_packages.py
+
+$(BUILDER)/.installed: constraints.txt
+	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Python 3.11 or newer is needed; set PYTHON=/path/to/it"; exit 1; }
+	@$(PYTHON) -m venv --clear $(BUILDER) || { echo "python3 -m venv failed; on Debian: apt install python3-venv"; exit 1; }
+	@$(BUILDER)/bin/python -I -m pip install -q --disable-pip-version-check -c constraints.txt build hatchling packaging typer
 	@touch $@
 
 # Fuzz all readers for ten minutes, half with seeded damage and half with atheris. Failing inputs are saved in fuzz-findings/.

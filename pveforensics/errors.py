@@ -22,6 +22,10 @@ class LeakError(UsageError):
     """A redacted output still contains an original or a secret, so that nothing may be written."""
 
 
+class MissingLibraryError(UsageError, ImportError):
+    """A table was requested, but pandas or pyarrow is not installed."""
+
+
 class RulePackError(PveForensicsError):
     """A rule file violates the rule format. The message names the file and the line."""
 

@@ -34,7 +34,7 @@ from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_
 from pveforensics.sources.logs.formats.stamps import parse_date_and_time
 from pveforensics.sources.logs.scan import make_deferred_matcher, make_matcher, scan_log
 from pveforensics.sources.logs.scan.by_line import tell_lines
-from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.logs.scan.line_batches import LineSink, OpenSink
 from pveforensics.sources.logs.scan.matcher import Matcher, find_anchors
 from pveforensics.sources.members import MadeMember, TextMember
@@ -128,7 +128,7 @@ class MemberReader:
             return
         if short_files:
             self._search(long=False, for_workers=True)
-        require_x86_64_v2()
+        require_cpu_for_numpy()
         importlib.import_module("pveforensics.sources.logs.scan.page_scan")
         importlib.import_module("numpy.ma")  # Otherwise, the first call of `np.unique` imports it in each worker.
         if journals:
@@ -375,7 +375,7 @@ def _without_false_hosts(scan: ScannedLog | None, document: Document | None, tex
 
 def _read_journal(stored: TextMember, chunks: Iterable[bytes], options: _ScanOptions) -> MemberReading:
     """Read a binary systemd journal. A file that lost its header is recognized by its name and its entries."""
-    require_x86_64_v2()
+    require_cpu_for_numpy()
     # The module is slow to load, and many bundles have no binary journal.
     from pveforensics.sources.logs.journal import scan_journal  # noqa: PLC0415
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+from pveforensics.table_libraries import require_libraries
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -27,6 +28,7 @@ require_x86_64_v2()  # This runs before any module of the package imports pyarro
 
 def to_arrow(case: Case) -> pa.Table:
     """Return the events of a case as an Arrow table, one row each, in time order. Undated events come last."""
+    require_libraries("An Arrow table", "pyarrow")
     from pveforensics.timeline.tables import event_table  # noqa: PLC0415 - pyarrow only where a table is made
 
     return event_table(case.events)
@@ -34,4 +36,5 @@ def to_arrow(case: Case) -> pa.Table:
 
 def to_pandas(case: Case) -> pd.DataFrame:
     """Return the events of a case as a pandas DataFrame, with zone-aware times and with names as categories."""
+    require_libraries("A DataFrame of events", "pandas", "pyarrow")
     return to_arrow(case).to_pandas()

@@ -10,7 +10,7 @@ from pveforensics.sources.logs.alarming_lines import MOST_KINDS
 from pveforensics.sources.logs.formats.recognize import HEAD, FileKind, recognize
 from pveforensics.sources.logs.scan import time_hints
 from pveforensics.sources.logs.scan.by_line import scan_by_line
-from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.logs.scan.deferred_matcher import DeferredMatcher
 from pveforensics.sources.logs.scan.hyperscan_matcher import HyperscanMatcher
 from pveforensics.sources.logs.scan.line_batches import LineSink
@@ -93,7 +93,7 @@ def scan_log(
     scan.collector.is_padded = is_padded
     read = scan_by_line
     if fast and len(first) >= READ_BY_LINE_BELOW:
-        require_x86_64_v2()
+        require_cpu_for_numpy()
         from pveforensics.sources.logs.scan.page_scan import scan_by_page as read  # noqa: PLC0415 - numpy only where a long log is read
     read(chain([first.removeprefix(b"\xef\xbb\xbf")], source), scan, matcher or make_matcher(index), sink)
     return _result(path, seen, scan)

@@ -11,6 +11,7 @@ _X86 = frozenset({"x86_64", "amd64", "i386", "i686", "x86"})
 _ARM = frozenset({"aarch64", "arm64"})
 _NEEDED = frozenset({"sse4_2", "popcnt"})
 _X86_64_V2 = _NEEDED | {"ssse3", "sse4_1"}
+_FIRST_NUMPY_FOR_V2 = (2, 4)
 
 
 @functools.cache
@@ -33,10 +34,38 @@ def runs_hyperscan() -> bool:
 
 
 def require_x86_64_v2() -> None:
-    """Raise UsageError on a CPU on which importing numpy or pyarrow would end in "Illegal instruction"."""
-    is_known_x86 = platform.machine().lower() in _X86 and bool(flags())
-    if is_known_x86 and (missing := sorted(_X86_64_V2 - flags())):
+    """Raise UsageError on a CPU on which importing pyarrow or pandas could end in "Illegal instruction"."""
+    if missing := _missing_for_x86_64_v2():
         raise UsageError(
-            f"Large logs, journal files and timelines need a CPU with x86-64-v2, but this one lacks {', '.join(missing)}. "
+            f"Timelines and other tables need a CPU with x86-64-v2, but this one lacks {missing}. "
             "In a VM, set the CPU type to x86-64-v2-AES or host; otherwise use another machine."
         )
+
+
+def require_cpu_for_numpy() -> None:
+    """Raise UsageError on a CPU on which importing the installed numpy would end in "Illegal instruction"."""
+    missing = _missing_for_x86_64_v2()
+    if missing and _numpy_needs_x86_64_v2():
+        raise UsageError(
+            "Large logs and journal files are read with numpy, which needs a CPU with x86-64-v2, but this one lacks "
+            f"{missing}. Use the .deb or the single file, or run `pip install 'numpy<2.4'`. "
+            "In a VM, you can also set the CPU type to x86-64-v2-AES or host."
+        )
+
+
+def _missing_for_x86_64_v2() -> str:
+    """Return the list of features that this CPU is known to lack, which is empty on other architectures."""
+    is_known_x86 = platform.machine().lower() in _X86 and bool(flags())
+    return ", ".join(sorted(_X86_64_V2 - flags())) if is_known_x86 else ""
+
+
+@functools.cache
+def _numpy_needs_x86_64_v2() -> bool:
+    """Return whether the installed numpy needs x86-64-v2, without importing it. An unknown version is assumed to."""
+    from importlib import metadata  # noqa: PLC0415 - slow to load, and needed only on an old CPU
+
+    try:
+        major, minor = metadata.version("numpy").split(".")[:2]
+        return (int(major), int(minor)) >= _FIRST_NUMPY_FOR_V2
+    except (metadata.PackageNotFoundError, ValueError):
+        return True

@@ -14,7 +14,7 @@ from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.line import ParsedLine
-from pveforensics.sources.logs.scan.cpu import require_x86_64_v2
+from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -108,7 +108,7 @@ class LogRecords:
         """Start without records. With `keeps_everyday`, routine lines are stored separately."""
         self.everyday: EverydayCollector | None = None
         if keeps_everyday:
-            require_x86_64_v2()
+            require_cpu_for_numpy()
             from pveforensics.sources.logs.everyday import gathered  # noqa: PLC0415 - numpy only where a long log is read
 
             self.everyday = gathered.EverydayCollector()
