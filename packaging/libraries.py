@@ -90,7 +90,8 @@ def copyright_text(folder: Path) -> str:
         sections.append(f"{_RULE}\n{name} {version}\n{_RULE}\n")
         # A library may keep the licenses of the code that it embeds next to that code.
         for file in [*files, *_license_files(folder / name)]:
-            sections.append(f"--- {file.relative_to(folder)}\n\n{file.read_text('utf-8', 'replace').strip()}\n")
+            terms = file.read_text("utf-8", "replace").strip()
+            sections.append(f"--- {file.relative_to(folder)}\n\n{terms}\n")
     return "\n".join(sections)
 
 

@@ -147,6 +147,9 @@ def _check_options(output: str | None, timeline: str | None) -> None:
             f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
         )
     if timeline:
+        from pveforensics.table_libraries import require_libraries
+
+        require_libraries("The --timeline option", "pyarrow")
         from pveforensics.timeline.files import writer_for
 
         writer_for(timeline)

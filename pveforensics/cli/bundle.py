@@ -151,6 +151,9 @@ def timeline(
     """
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack
+    from pveforensics.table_libraries import require_libraries
+
+    require_libraries("The timeline command", "pyarrow")
     from pveforensics.timeline.files import writer_for
     from pveforensics.timeline.selection import TimelineRequest
     from pveforensics.timeline.stream import open_timeline

@@ -11,6 +11,7 @@ from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.dating.event_drafts import date_line
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.model import Event, Options, Timeline
+from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import MatchedLine, NodeNames, ScannedLog
 from pveforensics.timebase import merge_spans
@@ -49,6 +50,7 @@ def _add_everyday_lines(
         return logs
     dumps = [dump for document in sources.documents for dump in document.snapshots if dump.kind == "guest_config"]
     locked = {dump.fields.get("vmid", "") for dump in dumps if dump.fields.get("lock")}
+    require_cpu_for_numpy()
     from pveforensics.sources.logs.everyday.select_lines import select_everyday_lines  # noqa: PLC0415 - loaded where it is needed
 
     return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)

@@ -21,7 +21,7 @@ def cores() -> int:
 
 def runs_in_parallel(jobs: int, workers: int) -> bool:
     """Return whether `map_in_processes` starts workers for this many jobs."""
-    return min(workers, jobs) > 1 and sys.platform == "linux"
+    return min(workers, jobs) > 1 and sys.platform == "linux" and hasattr(os, "fork")
 
 
 def map_in_processes(

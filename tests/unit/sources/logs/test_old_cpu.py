@@ -2,8 +2,12 @@
 
 import subprocess
 import sys
+from importlib import metadata
 
 import pytest
+
+from pveforensics.errors import UsageError
+from pveforensics.sources.logs.scan import cpu
 
 ON_KVM64 = """
 import sys
@@ -12,6 +16,7 @@ from pveforensics.sources.logs.scan import cpu
 
 cpu.platform.machine = lambda: "x86_64"
 cpu.flags = lambda: frozenset({"sse", "sse2", "pni", "cx16"})
+cpu._numpy_needs_x86_64_v2 = lambda: True
 sys.modules["numpy"] = sys.modules["pyarrow"] = None
 main()
 """
@@ -34,3 +39,26 @@ def test_a_command_that_needs_numpy_exits_with_one_line(tmp_path, command, lines
 
 def test_a_short_log_is_still_analyzed(tmp_path):
     assert run_on_kvm64(tmp_path, "analyze", 3).returncode == 0
+
+
+@pytest.fixture
+def kvm64(monkeypatch):
+    monkeypatch.setattr(cpu.platform, "machine", lambda: "x86_64")
+    monkeypatch.setattr(cpu, "flags", lambda: frozenset({"sse", "sse2", "pni", "cx16"}))
+    monkeypatch.setattr(cpu, "_numpy_needs_x86_64_v2", cpu._numpy_needs_x86_64_v2.__wrapped__)
+
+
+@pytest.mark.usefixtures("kvm64")
+def test_an_older_numpy_may_read_logs_but_does_not_allow_tables(monkeypatch):
+    monkeypatch.setattr(metadata, "version", lambda _: "2.3.5")
+    cpu.require_cpu_for_numpy()
+    with pytest.raises(UsageError, match="tables need a CPU with x86-64-v2"):
+        cpu.require_x86_64_v2()
+
+
+@pytest.mark.usefixtures("kvm64")
+@pytest.mark.parametrize("version", ["2.4.0", "2.10.1", "3.0.0rc1", "unknown"])
+def test_a_newer_numpy_is_refused_with_the_way_out(monkeypatch, version):
+    monkeypatch.setattr(metadata, "version", lambda _: version)
+    with pytest.raises(UsageError, match=r"numpy<2\.4"):
+        cpu.require_cpu_for_numpy()
