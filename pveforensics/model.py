@@ -490,6 +490,8 @@ class History(Struct, frozen=True):
     """What a limit of the analysis left out, one clause each."""
     containers: frozenset[str] = frozenset()
     """The guest numbers that the bundle shows to be containers."""
+    guest_nodes: Mapping[str, str] = NO_FIELDS
+    """The node that has the configuration of each guest."""
 
 
 class Facts(Struct, frozen=True):
@@ -913,7 +915,7 @@ class Phrase(Struct, frozen=True):
 class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
-    `topic` is `root_cause`, `recurrence`, `changes`, `confidence` or `missing_evidence`.
+    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence` or `scope`.
     """
 
     topic: str
@@ -978,6 +980,23 @@ class Summary(Struct, frozen=True):
     incidents: tuple[IncidentSummary, ...] = ()
 
 
+class Downtime(Struct, frozen=True):
+    """A period in which a guest was down. `planned` is None if the logs do not show whether its end was requested."""
+
+    start: Instant | None
+    end: Instant | None
+    planned: bool | None
+
+
+class GuestStory(Struct, frozen=True):
+    """The guest that a report is about, with the ids of the findings that name it or led to one of its downtimes."""
+
+    guest: str
+    name: str = ""
+    down: tuple[Downtime, ...] = ()
+    findings: tuple[str, ...] = ()
+
+
 class Options(Struct, frozen=True):
     """The options of a run that change the content of its case."""
 
@@ -1016,11 +1035,16 @@ class Case(Verdicts, frozen=True, kw_only=True):
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
+    guest_story: GuestStory | None = None
 
     @property
     def counted_findings(self) -> tuple[Finding, ...]:
         """The findings that count for the account, the steps and `--fail-on`."""
-        return tuple(finding for finding in self.findings if finding.accepted is None)
+        counted = (finding for finding in self.findings if finding.accepted is None)
+        if self.guest_story is None:
+            return tuple(counted)
+        in_story = set(self.guest_story.findings)
+        return tuple(finding for finding in counted if finding.id in in_story)
 
     @property
     def complete(self) -> bool:

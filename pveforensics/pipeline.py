@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from pveforensics.account.at_end import add_state_at_end
+from pveforensics.account.one_guest.account import restrict_to_guest
 from pveforensics.account.summary import add_account
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
@@ -103,7 +104,8 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options) -> Case:
     case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
     case = add_state_at_end(case)
     findings, steps = give_advice(case.findings, history, case.at_end)
-    return add_account(replace(case, findings=findings, steps=steps))
+    advised = add_account(replace(case, findings=findings, steps=steps))
+    return advised if options.guest is None else restrict_to_guest(advised, case, options.guest)
 
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import IncidentView
-from pveforensics.model import GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.model import Finding, GuestImpact, GuestState, ImpactRow, Interval
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import list_nodes
 
@@ -36,20 +36,26 @@ def has_kept_running(index: CaseIndex, hit: GuestImpact) -> bool:
 
 def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
     """Return the row for all downtimes of one guest in one incident."""
+    row = row_of_hits(index, view.findings, hits)
+    return replace(row, incident=view.incident.id, evidence=row.evidence or view.head.evidence[:1])
+
+
+def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[GuestImpact]) -> ImpactRow:
+    """Return the row for downtimes of one guest, without an incident. `findings` may show how its node went down."""
     downs = [downtime_interval(index, hit) or Interval("", "down", hit.down_from, hit.down_to) for hit in hits]
     row = ImpactRow(
         guest=hits[-1].guest,
-        incident=view.incident.id,
+        incident="",
         name=hits[-1].name,
         effect="down",
         data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
-        evidence=tuple(line for down in downs for line in down.evidence) or view.head.evidence[:1],
+        evidence=tuple(line for down in downs for line in down.evidence),
     )
     row = _with_end(index, row, downs[-1])
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
-    row = _with_bound(_with_start(index, view, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
-    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in view.findings)
+    row = _with_bound(_with_start(index, findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in findings)
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(downs[-1]))
     return replace(row, text=_describe_effect(row, hits, first, has_node_ended=has_node_ended))
@@ -77,7 +83,9 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
     return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
 
 
-def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
+def _with_start(
+    index: CaseIndex, findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool
+) -> ImpactRow:
     """Return the impact row with the start of the downtime, and with how exact that start is (`start_bound`).
 
     The start is exact if a line shows the guest itself stopping. Otherwise, `start_basis` is `node_end` (the time at
@@ -100,7 +108,7 @@ def _with_start(index: CaseIndex, view: IncidentView, row: ImpactRow, down: Inte
         return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
     if row.ongoing:
         return replace(row, start=down.start, start_bound="about")
-    if not has_gaps and _went_down_with_fenced_node(view, down):
+    if not has_gaps and _went_down_with_fenced_node(findings, down):
         # The watchdog may have fired up to a minute after the last line of the log.
         start_bound = "detected" if _is_dated_by_peers(index, down) else "about"
         return replace(row, start=down.start, start_bound=start_bound, bound="at_most")
@@ -126,9 +134,9 @@ def _is_dated_by_peers(index: CaseIndex, down: Interval) -> bool:
     )
 
 
-def _went_down_with_fenced_node(view: IncidentView, down: Interval) -> bool:
+def _went_down_with_fenced_node(findings: Sequence[Finding], down: Interval) -> bool:
     """Return whether a running guest went down with a fenced node. Any other end may have come much later."""
-    is_fenced = any(finding.class_ == "fencing" for finding in view.findings)
+    is_fenced = any(finding.class_ == "fencing" for finding in findings)
     return is_fenced and down.fields.get("presumed") != "yes"
 
 

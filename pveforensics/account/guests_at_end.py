@@ -30,6 +30,13 @@ def find_guests_at_end(
     )
 
 
+def find_state_of_guest(index: CaseIndex, guest: str) -> GuestAtEnd:
+    """Return the state of any guest in a case that has `at_end`, even if no incident affected it."""
+    at_end = index.case.at_end
+    affected = next((each for each in at_end.guests if each.guest == guest), None)
+    return affected or _state_of_guest(index, guest, {node.name: node for node in at_end.nodes}, None)
+
+
 def _states_of_paused_guests(index: CaseIndex, ongoing: Iterable[Finding]) -> dict[str, GuestAtEnd]:
     """Return the state `hung` for each guest that an ongoing storage failure has paused, by guest."""
     return {

@@ -32,8 +32,10 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
     naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
     backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
+    story = index.case.guest_story
+    guests = [guest for guest in sort_names([*downs, *naming]) if story is None or guest == story.guest]
     rows = []
-    for guest in sort_names([*downs, *naming]):
+    for guest in guests:
         if twice := _second_instances(index, guest, naming.get(guest, ())):
             row = _row_of_second_instance(index, view, guest, twice)
         elif guest in downs:
@@ -41,7 +43,7 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
         else:
             row = _row_of_named_guest(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
-    return [_with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
+    return [with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
 
 
 def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[tuple[Finding, Interval]]:
@@ -117,7 +119,7 @@ def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
     return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
 
 
-def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
+def with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
     """Return the row with its duration. For an ongoing effect, that is a lower bound up to `end_of_logs`."""
     if row.start is None:
         return row

@@ -1,6 +1,6 @@
 """Puts the account together: chooses what leads the report, and fills the first screen, the impact and the story."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -34,7 +34,7 @@ from pveforensics.timebase import Instant
 from pveforensics.wording import name_guests
 
 
-class _IncidentAccount:
+class IncidentAccount:
     """Everything that is worked out about one incident."""
 
     def __init__(self, index: CaseIndex, view: IncidentView) -> None:
@@ -46,15 +46,22 @@ class _IncidentAccount:
         self.story = write_story(index, view, self.root)
 
 
+ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAccount]], Opening]
+
+
 def add_account(case: Case) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    case = add_mechanisms(settle_causes(drop_proxmox_steps(case)))
+    return write_account(add_mechanisms(settle_causes(drop_proxmox_steps(case))), _choose_opening)
+
+
+def write_account(case: Case, choose_opening: ChooseOpening) -> Case:
+    """Return a case whose causes are settled with its account, led by the opening that `choose_opening` returns."""
     index = CaseIndex(case)
     times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
-    accounts = {view: _IncidentAccount(index, view) for view in view_incidents(index)}
-    opening = _choose_opening(index, times, accounts)
+    accounts = {view: IncidentAccount(index, view) for view in view_incidents(index)}
+    opening = choose_opening(index, times, accounts)
     if opening.view is not None and opening.view not in accounts:
-        accounts[opening.view] = _IncidentAccount(index, opening.view)
+        accounts[opening.view] = IncidentAccount(index, opening.view)
         accounts[opening.view].status = opening.status
     lead = accounts[opening.view] if opening.view else None
     status = overall_status(index, opening.status, [each.status for each in accounts.values()])
@@ -70,7 +77,7 @@ def add_account(case: Case) -> Case:
     )
 
 
-def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: dict[IncidentView, _IncidentAccount]) -> Opening:
+def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: Mapping[IncidentView, IncidentAccount]) -> Opening:
     """Return the headline of the leading incident, or one without a failure if there was at most planned work."""
     views = [view for view in accounts if not is_planned_work(view, index.case.at_end.ongoing)]
     view = choose_leading_incident(views)
@@ -81,7 +88,7 @@ def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: dict[Inciden
     return Opening(headline, lead.status, view)
 
 
-def _merge_stories(index: CaseIndex, opening: Opening, accounts: Sequence[_IncidentAccount]) -> tuple[StoryRow, ...]:
+def _merge_stories(index: CaseIndex, opening: Opening, accounts: Sequence[IncidentAccount]) -> tuple[StoryRow, ...]:
     """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
     rows = [*opening.story, *(row for each in accounts for row in each.story)]
     in_incidents = {finding.id for each in accounts for finding in each.view.findings}
@@ -95,8 +102,8 @@ def _summarize(
     times: TimePhrases,
     opening: Opening,
     status: Status,
-    lead: _IncidentAccount | None,
-    accounts: Sequence[_IncidentAccount],
+    lead: IncidentAccount | None,
+    accounts: Sequence[IncidentAccount],
 ) -> Summary:
     """Return the first screen. It names a root cause and an impact only if the leading incident is a failure."""
     findings = _findings_behind_headline(opening, lead)
@@ -126,7 +133,7 @@ def _summarize(
     )
 
 
-def _findings_behind_headline(opening: Opening, lead: _IncidentAccount | None) -> list[Finding]:
+def _findings_behind_headline(opening: Opening, lead: IncidentAccount | None) -> list[Finding]:
     """Return the findings that the headline rests on, each once: the main failure, its root, then the rest."""
     if lead is None:
         return list(opening.findings)
@@ -148,7 +155,7 @@ def _time_of_collection(index: CaseIndex) -> Instant | None:
     return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
 
 
-def _key_facts(index: CaseIndex, lead: _IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
+def _key_facts(index: CaseIndex, lead: IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
     """Yield the key facts in their order on the page. Only a failure has a root cause and a risk of recurrence."""
     if lead is None or is_risk(lead.view.head):
         if lead is None and (risk := key_facts.describe_configuration_risk(index)):

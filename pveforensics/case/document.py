@@ -91,6 +91,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         at_end=_for_document(case.at_end, cited),
         impact=_for_document(case.impact, cited),
         story=_for_document(case.story, cited),
+        guest_story=_for_document(case.guest_story, cited),
         benign=_for_document(case.benign, cited),
         unexplained=[_unexplained(line, cited) for line in case.unexplained],
         nodes=_for_document(case.nodes, cited),
@@ -354,6 +355,8 @@ def _generator(case: model.Case) -> schema.Generator:
     """Return the record of how the report was made: the version, the hash of the rules, and the options."""
     options = case.options
     chosen = {name: getattr(options, name) for name in ("since", "until", "timezone", "year", "redact")}
+    if options.guest is not None:
+        chosen["guest"] = options.guest
     # Only the directory name of a rule pack is recorded, because its path would identify the analyst's machine.
     rules = [re.split(r"[/\\]", path.rstrip("/\\"))[-1] for path in options.rules]
     return schema.Generator(

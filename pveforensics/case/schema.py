@@ -466,6 +466,21 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incidents: list[IncidentSummary] = []
 
 
+class Downtime(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    start: Time = None
+    end: Time = None
+    planned: bool | None = None
+
+
+class GuestStory(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The guest of --guest, its downtimes, and the ids of the findings that the summary covers."""
+
+    guest: str
+    name: str = ""
+    down: list[Downtime] = []
+    findings: list[str] = []
+
+
 class Redaction(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The limits of --redact: how many names are also ordinary words, and whether configuration files supplied names."""
 
@@ -481,6 +496,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []
     story: list[StoryRow] = []
+    guest_story: GuestStory | None = None
     bundles: list[BundleInfo] = []
     cluster: Cluster = Cluster()
     nodes: list[Node] = []

@@ -36,6 +36,7 @@ def analyze(
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
+    guest: arguments.Guest = None,
     fail_on: arguments.FailOn = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -73,7 +74,7 @@ def analyze(
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
     check_outputs([output, json, *texts, timeline, redaction.map_path], bundles, default=None if output else report)
     check_postmortem_output(texts.postmortem)
-    options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores())
+    options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest)
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)
     with redaction.reading(quiet=quiet) as progress:

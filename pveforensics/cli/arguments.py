@@ -154,6 +154,12 @@ Jira = Annotated[
     str | None, typer.Option("--jira", metavar="FILE", help="Write the ticket summary in Jira's wiki markup to FILE.")
 ]
 Open = Annotated[bool, typer.Option("--open", help="Open the report in a web browser.")]
+Guest = Annotated[
+    str | None,
+    typer.Option(
+        "--guest", metavar="GUEST", help="Show only the story of this guest, given as 105, vm:105, ct:200 or its name."
+    ),
+]
 RuleFolders = Annotated[
     list[str] | None,
     typer.Option("--rules", metavar="DIR", help="Load an additional rule pack. This option can be repeated."),

@@ -135,6 +135,7 @@ def timeline(
             show_default=False,
         ),
     ] = "",
+    guest: arguments.Guest = None,
     timezone: arguments.Timezone = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
@@ -165,7 +166,7 @@ def timeline(
     check_outputs([output, redaction.map_path], bundles)
     write_rows = writer_for(output) if output is not None else None
     request = TimelineRequest(every_line, since, until, tuple(node or ()), tuple(kind or ()), grep)
-    options = Options(timezone=timezone, year=year, rules=tuple(rules or ()))
+    options = Options(timezone=timezone, year=year, rules=tuple(rules or ()), guest=guest)
     pack = load_pack(options.rules, examples=False)
     _warn_about_unknown_kinds(request.kinds, pack)
     folder = str(Path(os.path.realpath(output)).parent) if output is not None else None

@@ -116,6 +116,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         changes=changed,
         backups=backups,
         guest_names=names,
+        guest_nodes={guest.sid: guest.landed or guest.node for guest in estate.guests.values()},
         limits=limits,
         containers=container_numbers(view),
     )

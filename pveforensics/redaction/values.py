@@ -83,7 +83,7 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         return
     if key in ("path", "rules") or isinstance(owner, model.BundleInfo):
         collector.read_path(text)
-    elif key == "name" and isinstance(owner, schema.ImpactRow | schema.GuestImpact):
+    elif key == "name" and isinstance(owner, schema.ImpactRow | schema.GuestImpact | schema.GuestStory):
         collector.add_guest(text, owner.guest)
     elif key in ("node", "nodes", "storages"):
         collector.read_field(key, text)

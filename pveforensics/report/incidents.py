@@ -44,13 +44,16 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
-        self.chain_title = record.title if record else ""
+        # The title describes the whole incident, of which the story of one guest may be only a part.
+        self.chain_title = record.title if record and report.doc.guest_story is None else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 
 def _causal_links(report: ReportContent, incident: schema.Incident) -> list[CausalLink]:
     """Return the links, with those that would read the same only once."""
-    pairs = ((report.look_up([link.cause, link.effect]), link.why) for link in incident.links)
+    story = report.doc.guest_story
+    shown = (link for link in incident.links if story is None or {link.cause, link.effect} <= set(story.findings))
+    pairs = ((report.look_up([link.cause, link.effect]), link.why) for link in shown)
     links = [CausalLink(pair[0], pair[1], why) for pair, why in pairs if len(pair) == 2]
     return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
 

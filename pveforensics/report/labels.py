@@ -13,6 +13,7 @@ TOPICS = {
     "changes": "Recent changes",
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
+    "scope": "Scope",
 }
 
 ROLES = {

@@ -12,9 +12,10 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from msgspec import Struct
 
+from pveforensics.account.one_guest.mentions import number_of, numbers_in_event, pattern_of_mentions
 from pveforensics.clocks.dating.window import parse_window
 from pveforensics.errors import UsageError
-from pveforensics.model import Event, Options
+from pveforensics.model import Case, Event, GuestStory, Options
 from pveforensics.timebase import Instant
 
 NEVER = 1 << 62
@@ -33,6 +34,34 @@ class TimelineRequest(NamedTuple):
     nodes: tuple[str, ...] = ()
     kinds: tuple[str, ...] = ()
     grep: str = ""
+
+
+class GuestRows(Struct, frozen=True):
+    """The rows about one guest: the messages that `pattern` finds, and the `lines`, each as its path and number."""
+
+    pattern: str
+    lines: frozenset[tuple[str, int]]
+
+    def has_event(self, event: Event) -> bool:
+        """Return whether an event was read from one of the lines."""
+        return any((line.path, line.line) in self.lines for line in event.evidence)
+
+    def matching(self, batch: pa.RecordBatch) -> pa.RecordBatch:
+        """Return the rows of log lines that are about the guest."""
+        wanted = pc.match_substring_regex(batch.column("message"), self.pattern).to_numpy(zero_copy_only=False)
+        numbers = batch.column("line").to_numpy()
+        paths = batch.column("path")
+        for row in np.flatnonzero(np.isin(numbers, [number for _, number in self.lines])).tolist():
+            wanted[row] |= (paths[row].as_py(), int(numbers[row])) in self.lines
+        return batch.filter(pa.array(wanted))
+
+
+def select_guest(case: Case, story: GuestStory) -> GuestRows:
+    """Return the filter for the events that name the guest of a story, and for those that its findings cite."""
+    number = number_of(story.guest)
+    lines = [line for event in case.events if number in numbers_in_event(event) for line in event.evidence]
+    lines += (line for finding in case.counted_findings for line in (*finding.evidence, *finding.proof))
+    return GuestRows(pattern_of_mentions(story.guest), frozenset((line.path, line.line) for line in lines))
 
 
 class RowSelection(Struct, frozen=True):

@@ -20,7 +20,7 @@ from pveforensics.timeline.line_times import LineCalendar
 from pveforensics.timeline.merging import SORTED_KEYS, LineMerger
 from pveforensics.timeline.plain_lines import WRITTEN_LINES
 from pveforensics.timeline.redacted import redact_rows
-from pveforensics.timeline.selection import TimelineRequest, make_selection
+from pveforensics.timeline.selection import GuestRows, TimelineRequest, make_selection, select_guest
 from pveforensics.timeline.sink import BatchSpool, LineCollector
 from pveforensics.timeline.tables import EVENTS, LINES, event_batches
 
@@ -75,17 +75,30 @@ def open_timeline(
         )
         chosen = make_selection(request, max(moments, default=None), names.nodes, zone_of_cluster(known.common.clocks))
         sources, clocks = known.common.sources, tuple(known.common.clocks.values())
+        guest = _rows_of_guest(intake, pack, options)
         if request.every_line:
             calendar = LineCalendar(known.clocks, names, known.shifts, known.own.events)
             merger = LineMerger(collector, keys, calendar, known.common.events, chosen)
-            stream = TimelineStream(LINES, merger.batches(), names.nodes, intake, sources, clocks)
+            batches = map(guest.matching, merger.batches()) if guest else merger.batches()
+            stream = TimelineStream(LINES, batches, names.nodes, intake, sources, clocks)
         else:
             events = [event for event in known.common.events if chosen.has_event(event)]
+            events = list(filter(guest.has_event, events)) if guest else events
             stream = TimelineStream(
                 EVENTS, map(chosen.matching, event_batches(events)), names.nodes, intake, sources, clocks
             )
         with _redacted(stream, redactor, folder) if redactor else nullcontext(stream) as shown:
             yield shown
+
+
+def _rows_of_guest(intake: Sources, pack: RulePack, options: Options) -> GuestRows | None:
+    """Return the filter for the guest of the options, or None without one. Its story takes a full analysis."""
+    if options.guest is None:
+        return None
+    from pveforensics.pipeline import make_case  # noqa: PLC0415 - No other timeline needs the rules.
+
+    case = make_case(intake, pack, options)
+    return select_guest(case, case.guest_story) if case.guest_story else None
 
 
 @contextmanager

@@ -36,7 +36,7 @@ def guests_hit(
             # The latest matching incident is chosen, because an earlier one is less likely to be the cause.
             nearest = next((area.incident for area in reversed(areas[first:last]) if _is_in_scope(down, area)), None)
             if nearest is not None:
-                hit[nearest.id].append(_impact_of_downtime(down, waited=_waited_for_quorum(down, nearest, by_id)))
+                hit[nearest.id].append(impact_of_downtime(down, waited=_waited_for_quorum(down, nearest, by_id)))
     return {
         name: tuple(sorted(guests, key=lambda guest: (guest.guest, guest.down_from.us if guest.down_from else 0)))
         for name, guests in hit.items()
@@ -88,7 +88,7 @@ def _waited_for_quorum(down: Interval, incident: Incident, by_id: Mapping[str, F
     return False
 
 
-def _impact_of_downtime(down: Interval, *, waited: bool) -> GuestImpact:
+def impact_of_downtime(down: Interval, *, waited: bool) -> GuestImpact:
     """Return a downtime as an impact. If the guest `waited` for quorum, even a requested stop counts as unplanned."""
     age = down.fields.get("data_age_s", "")
     return GuestImpact(

@@ -1,0 +1,127 @@
+"""The downtimes of one guest, and the findings that make up its story."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.downtime import has_kept_running
+from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.findings.incidents.impact import RECOVERY_S, impact_of_downtime
+from pveforensics.findings.incidents.links import reach
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Finding, GuestImpact, Incident, Interval
+
+_OWN_ENDS = ("killed", "crashed", "ended", "stopped")
+"""The states of a downtime that began with a line about the guest's process, so that its node was still running."""
+
+_DELAY_RECOVERY = ("ha_failure", "quorum_loss")
+_SAME_END_S = 60.0
+
+
+class GuestOutage(Struct, frozen=True):
+    """One downtime with its incident, if it has one, and the findings that took the guest down, the best first."""
+
+    hit: GuestImpact
+    interval: Interval
+    incident: Incident | None
+    causes: tuple[Finding, ...]
+
+
+def find_outages(index: CaseIndex, guest: str) -> list[GuestOutage]:
+    """Return every downtime of a guest in order of time, including those that are planned or in no incident."""
+    in_incidents = {
+        (hit.down_from, hit.down_to): (hit, incident)
+        for incident in index.case.incidents
+        for hit in incident.guests
+        if hit.guest == guest
+    }
+    outages = []
+    for down in index.intervals(f"guest:{guest}", "down"):
+        hit, incident = in_incidents.get((down.start, down.end)) or (impact_of_downtime(down, waited=False), None)
+        if not has_kept_running(index, hit):
+            causes = (*_node_ends(index, hit, down, incident), *_guest_ends(index, hit, down))
+            outages.append(GuestOutage(hit, down, incident, causes))
+    return outages
+
+
+def _node_ends(index: CaseIndex, hit: GuestImpact, down: Interval, incident: Incident | None) -> list[Finding]:
+    """Return the findings about the end of the node that took a guest with it.
+
+    A fence or crash says more than the loss that the peers report, and comes first.
+    """
+    classes = set() if down.fields.get("state") in _OWN_ENDS or hit.planned else set(NODE_ENDING_CLASSES)
+    if down.fields.get("state") not in ("killed", "crashed"):
+        classes.add("planned_shutdown")
+    members = incident.findings if incident else ()
+    ends = [each for each in index.case.findings if each.class_ in classes and _is_on_node(each, hit, members)]
+    ends = [each for each in ends if _coincides(each, hit)]
+    if not ends:
+        return []
+    nearest_s = min(_distance_s(each, hit) for each in ends)
+    # A node that went down twice within minutes has a finding for each time.
+    ends = [each for each in ends if _distance_s(each, hit) <= nearest_s + 2 * _SAME_END_S]
+    return sorted(ends, key=lambda each: (each.class_ == "node_lost", _distance_s(each, hit) > _SAME_END_S))
+
+
+def _is_on_node(finding: Finding, hit: GuestImpact, members: Sequence[str]) -> bool:
+    """Return whether a finding is about the guest's node. If that is unknown, the findings of its incident count."""
+    return hit.node_before in finding.nodes if hit.node_before else finding.id in members
+
+
+def _coincides(finding: Finding, hit: GuestImpact) -> bool:
+    """Return whether a downtime began during a finding or within the time that a fence or shutdown takes."""
+    begin, moment = finding.start or finding.end, hit.down_from or hit.down_to
+    if begin is None or moment is None or (hit.down_to and hit.down_to.us < begin.us):
+        return False
+    has_begun = begin.seconds_since(moment) <= RECOVERY_S
+    # A guest that went down after its node was back did not go down with it. HA may only notice the loss late.
+    slack_s = RECOVERY_S if hit.down_from is None else _SAME_END_S
+    return has_begun and (finding.end is None or moment.seconds_since(finding.end) <= slack_s)
+
+
+def _distance_s(finding: Finding, hit: GuestImpact) -> float:
+    begin, moment = finding.start or finding.end, hit.down_from or hit.down_to
+    return abs(begin.seconds_since(moment)) if begin and moment else 0.0
+
+
+def _guest_ends(index: CaseIndex, hit: GuestImpact, down: Interval) -> Iterator[Finding]:
+    """Yield the failures that name a guest and took it down at the start of this downtime."""
+    if hit.planned:
+        return
+    for finding in index.case.findings:
+        if hit.guest not in finding.guests or not is_failure(finding) or finding.impact.effect != "down":
+            continue
+        failed = failure_time(finding)
+        is_simultaneous = failed and hit.down_from and abs(failed.seconds_since(hit.down_from)) <= _SAME_END_S
+        # A start that failed after a requested stop kept the guest down, but did not take it down.
+        if is_simultaneous or not set(down.evidence[:1]).isdisjoint(finding.evidence):
+            yield finding
+
+
+def find_story_findings(index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> tuple[str, ...]:
+    """Return the ids of the findings that name a guest, and of all that led to a downtime or another effect on it."""
+    naming = [each for each in index.case.findings if guest in each.guests]
+    effects = [each for each in naming if is_failure(each) and each.impact.effect != "unknown"]
+    for outage in outages:
+        effects += (*outage.causes, *_delays_of_recovery(index, outage))
+    links = (link for incident in index.case.incidents for link in incident.links)
+    causes_of = group_by_key((link.effect, link.cause) for link in links)
+    ids = {each.id for each in naming}.union(*(reach(each.id, causes_of) for each in effects))
+    return tuple(each.id for each in index.case.findings if each.id in ids)
+
+
+def _delays_of_recovery(index: CaseIndex, outage: GuestOutage) -> Iterator[Finding]:
+    """Yield the failures of an incident that can have kept a guest down: those that name it, or of HA and quorum."""
+    hit = outage.hit
+    if outage.incident is None or hit.planned:
+        return
+    for finding in (index.findings[key] for key in outage.incident.findings if key in index.findings):
+        began_later = finding.start and hit.down_to and finding.start.us > hit.down_to.us
+        ended_earlier = finding.end and hit.down_from and finding.end.us < hit.down_from.us
+        if began_later or ended_earlier or not is_failure(finding):
+            continue
+        is_on_its_nodes = not {hit.node_before, hit.node_after}.isdisjoint(finding.nodes)
+        blocks_starts = finding.class_ in _DELAY_RECOVERY and not finding.guests and is_on_its_nodes
+        if blocks_starts or hit.guest in finding.guests:
+            yield finding

@@ -1,0 +1,169 @@
+"""The headline about one guest: how long it was down and why, or what the logs can say about a guest that was not."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import as_sentence, title_of, write_clause
+from pveforensics.account.failures import NODE_ENDING_CLASSES
+from pveforensics.account.headline import state_failure
+from pveforensics.account.impact import duration_of
+from pveforensics.account.incident_view import IncidentView
+from pveforensics.account.one_guest.chain import GuestOutage
+from pveforensics.account.root_cause import Explanation
+from pveforensics.account.times import Sentence, TimePhrases
+from pveforensics.model import Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
+from pveforensics.wording import count_words, guest_label
+
+_WORDS_BEFORE_START = {"exact": "at", "earliest": "at or after", "latest": "at or before"}
+
+_EFFECTS = {
+    "down": "was down",
+    "data_lost": "lost data",
+    "hung": "stopped responding",
+    "unreachable": "became unreachable",
+}
+
+
+class GuestHeadline:
+    """Writes the headline about one guest. `index` is that of the whole case, and `node` is empty if it is unknown."""
+
+    def __init__(self, index: CaseIndex, times: TimePhrases, state: GuestAtEnd, node: str) -> None:
+        self._index = index
+        self._times = times
+        self._state = state
+        self._node = node
+        self._guest = state.guest
+        self._label = guest_label(state.guest, index.case.history.guest_names.get(state.guest, ""))
+
+    def about_downtime(self, main: GuestOutage, row: ImpactRow, outages: Sequence[GuestOutage]) -> Sentence:
+        """Return the headline for the downtime `main`, whose impact row is `row`. The other downtimes are counted."""
+        first = (*self._downtime(main, row), Phrase(f"{self._reason(main)}."))
+        remarks = (self._unknown_reason(main), self._outcome(row), _count_others(main, outages))
+        return (*first, *(Phrase(f" {each}") for each in remarks if each))
+
+    def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
+        """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
+        is_only_lost = [each.class_ for each in outage.causes] == ["node_lost"] and self._state.node == ""
+        presumably = " presumably" if is_only_lost or outage.interval.fields.get("presumed") == "yes" else ""
+        if row.start is None:
+            return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
+        if row.ongoing:
+            since = self._times.since(row.start, is_latest=row.start_bound == "latest")
+            return (Phrase(f"{self._label} has{presumably} been down", strong=True), *since)
+        when = self._times.at(_WORDS_BEFORE_START.get(row.start_bound, "at about"), row.start)
+        if row.duration_s is None:
+            return (Phrase(f"{self._label}{presumably} went down", strong=True), *when)
+        statement = f"{self._label} was{presumably} down for {duration_of(row)}"
+        return (Phrase(statement, strong=True), Phrase(", starting"), *when, Phrase("," if outage.causes else ""))
+
+    def _until(self, row: ImpactRow) -> Sentence:
+        return self._times.before(row.end) if row.end else ()
+
+    def _reason(self, outage: GuestOutage) -> str:
+        """Return the end of the first sentence, such as ` because its node pve3 was reset by its watchdog`."""
+        if not outage.causes:
+            return " after a requested stop" if outage.hit.planned else ""
+        cause = outage.causes[0]
+        clause = self._clause(cause, outage.hit.node_before)
+        if not clause:
+            return f" after this event: {title_of(cause)}"
+        return f"{Explanation(clause, cause.confidence).conjunction} {clause}"
+
+    def _clause(self, finding: Finding, node: str) -> str:
+        """Return what a finding says about this guest and its node, even if it covers others too."""
+        guests = (self._guest,) if self._guest in finding.guests else finding.guests
+        nodes = (node,) if node in finding.nodes else finding.nodes
+        clause = write_clause([replace(finding, guests=guests, nodes=nodes)], "past", 0)
+        if clause and finding.headline.about == "nodes" and nodes == (node,):
+            return f"its node {clause}"
+        if clause and finding.headline.about == "guests" and guests == (self._guest,):
+            return f"it{clause.removeprefix(guest_label(self._guest))}"
+        return clause
+
+    def _unknown_reason(self, outage: GuestOutage) -> str:
+        if outage.causes or outage.hit.planned:
+            return ""
+        if outage.hit.planned is None:
+            return "The logs do not show whether it crashed or was shut down from inside."
+        return "The reason was not determined."
+
+    def _outcome(self, row: ImpactRow) -> str:
+        """Return a sentence on what became of the guest. One that is still down needs none."""
+        state = self._state
+        if row.data_age_s:
+            return "It was restarted with outdated data."
+        if state.state is GuestState.RUNNING:
+            return f"It is now running on {state.node}."
+        if state.state is GuestState.STOPPED:
+            return "It is now stopped."
+        if row.restart == "unknown":
+            return "It is unknown whether HA restarted it."
+        if row.recovered_to:
+            return f"HA recovered it to {row.recovered_to}, but its start is not in the logs."
+        return "The logs show no restart." if row.restart == "not_logged" else ""
+
+    def about_effect(self, row: ImpactRow, view: IncidentView) -> Sentence:
+        """Return the headline for a guest that a failure affected, although the logs do not show it going down."""
+        effect = "ran on two nodes at once" if row.restart == "doubled" else _EFFECTS[row.effect]
+        duration = f" for {duration_of(row)}" if row.duration_s else ""
+        first = Phrase(f"{self._label} {effect}{duration}.", strong=True)
+        return (first, *self._failure(view.group))
+
+    def without_downtime(self, group: Sequence[Finding]) -> Sentence:
+        """Return the headline for a guest without downtime. `group` is the main failure that names it, if any."""
+        first = Phrase(f"The logs show no downtime for {self._label}", strong=True)
+        doubt = self.doubt()
+        return (first, *doubt, Phrase("."), *(self._failure(group) if group else self._extent(has_doubt=bool(doubt))))
+
+    def doubt(self) -> Sentence:
+        """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""
+        if not self._node:
+            return (Phrase(", but the bundle does not show which node it runs on"),)
+        classes = NODE_ENDING_CLASSES | {"planned_shutdown"}
+        ends = [each for each in self._index.case.findings if each.class_ in classes and self._node in each.nodes]
+        for end in sorted(ends, key=lambda each: each.criticality.rank)[-1:]:
+            clause = self._clause(end, self._node) or f"its node {self._node} went down"
+            when = self._times.at("at about", end.start) if end.start else ()
+            return (Phrase(f", but {clause}"), *when, Phrase(". It is unknown whether the guest was running there"))
+        node = self._index.nodes.get(self._node)
+        if node is None or not node.coverage:
+            return (Phrase(f", but the bundle has no system log from its node {self._node}"),)
+        if node.logs and not any(log.whole and not log.is_kernel_only for log in node.logs):
+            return (Phrase(f", but the bundle has only partial logs from its node {self._node}"),)
+        if not self._index.has_current_log(self._node):
+            end_of_log = self._times.at("at", self._index.log_ends[self._node])
+            return (Phrase(f", but the log of its node {self._node} ends early,"), *end_of_log)
+        return ()
+
+    def _extent(self, *, has_doubt: bool) -> Sentence:
+        """Return a sentence on the period to which the absence of downtime applies."""
+        if has_doubt:
+            return ()
+        spans = self._index.nodes[self._node].coverage
+        period = self._times.between(min(start for start, _ in spans), self._index.log_ends[self._node])
+        gaps = ", with gaps" if len(spans) > 1 else ""
+        plain = (replace(each, strong=False) for each in period)
+        return (Phrase(f" The logs of its node {self._node} were written"), *plain, Phrase(f"{gaps}."))
+
+    def _failure(self, group: Sequence[Finding]) -> Sentence:
+        """Return a second sentence that states a failure."""
+        statement, *when = state_failure(self._index, group, self._times)
+        opening = Phrase(f" {as_sentence(statement.text).removesuffix('.')}")
+        return (opening, *(replace(each, strong=False) for each in when), Phrase("."))
+
+
+def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:
+    """Return a sentence on the downtimes other than `main`, which is planned only if all of them are."""
+    others = len(outages) - 1
+    if main.hit.planned:
+        more = f"{count_words(others, 'more planned stop')} and " if others else ""
+        return f"The logs show {more}no unplanned downtime."
+    if not others:
+        return ""
+    planned = sum(each.hit.planned is True for each in outages)
+    if planned == others:
+        return f"The logs also show {count_words(planned, 'planned stop')}."
+    stops = f", including {count_words(planned, 'planned stop')}" if planned else ""
+    return f"It was down {len(outages)} times in these logs{stops}."
