@@ -49,8 +49,8 @@ class ReportContent:
         self.lead_id = doc.summary.incident or ""
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        if doc.guest_story is not None:  # The first screen lists every downtime of the guest, in whichever incident.
-            self.impacts[self.lead_id] = list(doc.impact)
+        # The first screen about one guest lists all of its downtimes, in whichever incident.
+        self.lead_impact = self.impacts[self.lead_id] if doc.guest_story is None else doc.impact
         self.actions = [self._action(step) for step in doc.steps]
         self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
         self.cautions = [each for each in self.actions if each.is_immediate and each.is_caution]

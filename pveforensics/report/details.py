@@ -264,7 +264,7 @@ def postmortem_template(report: ReportContent) -> Fold:
     if lead is None or summary.root_cause is None:
         return fold
     causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
-    guests = [impact_sentence(row) for row in report.impacts[lead.incident][:_MOST_GUESTS]]
+    guests = [impact_sentence(row) for row in report.lead_impact[:_MOST_GUESTS]]
     nodes = sort_names(node for each in report.look_up(summary.findings) for node in each.nodes if node != UNKNOWN_NODE)
     rows = [
         Row("Date:", as_sentence(report.clock.day_line)),

@@ -37,8 +37,9 @@ class IncidentPart:
         other_rows = [row for row in story if not row.key]
         self.other_rows = other_rows[:_MOST_ROWS]
         self.rows_left_out = len(other_rows[_MOST_ROWS:])
-        self.impact = [impact_cells(row) for row in report.impacts[incident][:_MOST_GUESTS]]
-        self.guests_left_out = len(report.impacts[incident][_MOST_GUESTS:])
+        impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
+        self.impact = [impact_cells(row) for row in impact[:_MOST_GUESTS]]
+        self.guests_left_out = len(impact[_MOST_GUESTS:])
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]

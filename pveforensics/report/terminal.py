@@ -81,7 +81,7 @@ class _Screen:
         if not report.summary.impact:
             return
         yield self.wrap(report.summary.impact)
-        guests = report.impacts[report.lead_id]
+        guests = report.lead_impact
         yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
         if more := len(guests[_MOST_GUESTS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")

@@ -144,7 +144,7 @@ class _Ticket:
         report = self.report
         if not report.summary.impact:
             return ""
-        guests = report.impacts[report.lead_id]
+        guests = report.lead_impact
         items = [self._prose(impact_sentence(row)) for row in guests[:most]]
         if items and len(guests) > most:
             items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")

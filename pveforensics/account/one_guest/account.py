@@ -54,6 +54,7 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     impact = writer.merge_impact(written.impact)
     summary = replace(
         written.summary,
+        status=Status.ONGOING if writer.is_guest_down else written.summary.status,
         impact=writer.summarize_impact(impact),
         facts=(*written.summary.facts, _describe_scope(advised, story)),
     )
@@ -117,6 +118,7 @@ class _StoryWriter:
         self._rows = [self._row_of(each) for each in self._outages]
         self._state = find_state_of_guest(index, guest)
         self._node = self._find_node()
+        self.is_guest_down = self._state.state is GuestState.DOWN
 
     def _row_of(self, outage: GuestOutage) -> ImpactRow:
         """Return the impact row of one downtime."""

@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.downtime import has_kept_running
-from pveforensics.account.failures import NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.findings.incidents.impact import RECOVERY_S, impact_of_downtime
 from pveforensics.findings.incidents.links import reach
 from pveforensics.grouping import group_by_key
@@ -16,6 +16,7 @@ _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
 _DELAY_RECOVERY = ("ha_failure", "quorum_loss")
+_OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
 
 
@@ -50,8 +51,9 @@ def _node_ends(index: CaseIndex, hit: GuestImpact, down: Interval, incident: Inc
 
     A fence or crash says more than the loss that the peers report, and comes first.
     """
-    classes = set() if down.fields.get("state") in _OWN_ENDS or hit.planned else set(NODE_ENDING_CLASSES)
-    if down.fields.get("state") not in ("killed", "crashed"):
+    state = down.fields.get("state")
+    classes = set() if state in _OWN_ENDS or hit.planned else set(NODE_ENDING_CLASSES)
+    if state not in _OWN_ENDS or (state in ("ended", "stopped") and has_ended_boot(index, hit.node_before)):
         classes.add("planned_shutdown")
     members = incident.findings if incident else ()
     ends = [each for each in index.case.findings if each.class_ in classes and _is_on_node(each, hit, members)]
@@ -85,18 +87,21 @@ def _distance_s(finding: Finding, hit: GuestImpact) -> float:
     return abs(begin.seconds_since(moment)) if begin and moment else 0.0
 
 
-def _guest_ends(index: CaseIndex, hit: GuestImpact, down: Interval) -> Iterator[Finding]:
-    """Yield the failures that name a guest and took it down at the start of this downtime."""
+def _guest_ends(index: CaseIndex, hit: GuestImpact, down: Interval) -> list[Finding]:
+    """Return the failures that name a guest and took it down: those that cite its end, then those of that time."""
     if hit.planned:
-        return
-    for finding in index.case.findings:
-        if hit.guest not in finding.guests or not is_failure(finding) or finding.impact.effect != "down":
-            continue
-        failed = failure_time(finding)
-        is_simultaneous = failed and hit.down_from and abs(failed.seconds_since(hit.down_from)) <= _SAME_END_S
-        # A start that failed after a requested stop kept the guest down, but did not take it down.
-        if is_simultaneous or not set(down.evidence[:1]).isdisjoint(finding.evidence):
-            yield finding
+        return []
+    naming = [each for each in index.case.findings if hit.guest in each.guests and is_failure(each)]
+    is_killed = down.fields.get("state") == "killed"
+    fatal = [each for each in naming if each.impact.effect == "down" or (is_killed and each.class_ == _OUT_OF_MEMORY)]
+    citing = [each for each in fatal if not set(down.evidence[:1]).isdisjoint(each.evidence)]
+    simultaneous = [each for each in fatal if each.start and _distance_s(each, hit) <= _SAME_END_S]
+    return sorted(citing or simultaneous, key=lambda each: _distance_s(each, hit))
+
+
+def has_ended_boot(index: CaseIndex, node: str) -> bool:
+    """Return whether a node's own log shows it going down. A planned stop of corosync alone stops no guest."""
+    return node in index.nodes and any(boot.manner != "open" for boot in index.nodes[node].boots)
 
 
 def find_story_findings(index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> tuple[str, ...]:

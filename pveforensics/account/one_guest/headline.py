@@ -10,7 +10,8 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.headline import state_failure
 from pveforensics.account.impact import duration_of
 from pveforensics.account.incident_view import IncidentView
-from pveforensics.account.one_guest.chain import GuestOutage
+from pveforensics.account.one_guest.chain import GuestOutage, has_ended_boot
+from pveforensics.account.one_guest.mentions import number_of
 from pveforensics.account.root_cause import Explanation
 from pveforensics.account.times import Sentence, TimePhrases
 from pveforensics.model import Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
@@ -18,12 +19,13 @@ from pveforensics.wording import count_words, guest_label
 
 _WORDS_BEFORE_START = {"exact": "at", "earliest": "at or after", "latest": "at or before"}
 
-_EFFECTS = {
-    "down": "was down",
-    "data_lost": "lost data",
-    "hung": "stopped responding",
-    "unreachable": "became unreachable",
-}
+_LOGGED_REASONS = {"killed": " because the OOM killer terminated it", "crashed": " because its process crashed"}
+
+_PAST_EFFECTS = {"down": "was down", "hung": "stopped responding", "unreachable": "was unreachable"}
+_STATES = {"down": "down", "hung": "unresponsive", "unreachable": "unreachable"}
+
+_SPARE_RUNNING_GUESTS = ("replication_failure", "stuck_lock", "task_failure")
+"""The classes of failures that name a guest without suggesting that it was down."""
 
 
 class GuestHeadline:
@@ -39,13 +41,17 @@ class GuestHeadline:
 
     def about_downtime(self, main: GuestOutage, row: ImpactRow, outages: Sequence[GuestOutage]) -> Sentence:
         """Return the headline for the downtime `main`, whose impact row is `row`. The other downtimes are counted."""
-        first = (*self._downtime(main, row), Phrase(f"{self._reason(main)}."))
+        reason = self._reason(main)
+        has_inset_time = row.start is not None and row.duration_s is not None and not row.ongoing
+        if has_inset_time and reason.startswith(" "):
+            reason = f",{reason}"
+        first = (*self._downtime(main, row), Phrase(f"{reason}."))
         remarks = (self._unknown_reason(main), self._outcome(row), _count_others(main, outages))
         return (*first, *(Phrase(f" {each}") for each in remarks if each))
 
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
-        is_only_lost = [each.class_ for each in outage.causes] == ["node_lost"] and self._state.node == ""
+        is_only_lost = [each.class_ for each in outage.causes] == ["node_lost"] and row.end is None
         presumably = " presumably" if is_only_lost or outage.interval.fields.get("presumed") == "yes" else ""
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
@@ -56,7 +62,7 @@ class GuestHeadline:
         if row.duration_s is None:
             return (Phrase(f"{self._label}{presumably} went down", strong=True), *when)
         statement = f"{self._label} was{presumably} down for {duration_of(row)}"
-        return (Phrase(statement, strong=True), Phrase(", starting"), *when, Phrase("," if outage.causes else ""))
+        return (Phrase(statement, strong=True), Phrase(", starting"), *when)
 
     def _until(self, row: ImpactRow) -> Sentence:
         return self._times.before(row.end) if row.end else ()
@@ -64,7 +70,7 @@ class GuestHeadline:
     def _reason(self, outage: GuestOutage) -> str:
         """Return the end of the first sentence, such as ` because its node pve3 was reset by its watchdog`."""
         if not outage.causes:
-            return " after a requested stop" if outage.hit.planned else ""
+            return " because it was stopped on request" if outage.hit.planned else _logged_reason(outage)
         cause = outage.causes[0]
         clause = self._clause(cause, outage.hit.node_before)
         if not clause:
@@ -83,7 +89,7 @@ class GuestHeadline:
         return clause
 
     def _unknown_reason(self, outage: GuestOutage) -> str:
-        if outage.causes or outage.hit.planned:
+        if outage.causes or outage.hit.planned or _logged_reason(outage):
             return ""
         if outage.hit.planned is None:
             return "The logs do not show whether it crashed or was shut down from inside."
@@ -106,24 +112,29 @@ class GuestHeadline:
 
     def about_effect(self, row: ImpactRow, view: IncidentView) -> Sentence:
         """Return the headline for a guest that a failure affected, although the logs do not show it going down."""
-        effect = "ran on two nodes at once" if row.restart == "doubled" else _EFFECTS[row.effect]
-        duration = f" for {duration_of(row)}" if row.duration_s else ""
-        first = Phrase(f"{self._label} {effect}{duration}.", strong=True)
-        return (first, *self._failure(view.group))
+        return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(view.group))
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
         """Return the headline for a guest without downtime. `group` is the main failure that names it, if any."""
+        if group and (group[0].class_ not in _SPARE_RUNNING_GUESTS or self._has_failed_start()):
+            affected = Phrase(f"{self._label} was affected by a failure", strong=True)
+            return (affected, Phrase(", but the logs do not show whether it was down."), *self._failure(group))
         first = Phrase(f"The logs show no downtime for {self._label}", strong=True)
         doubt = self.doubt()
         return (first, *doubt, Phrase("."), *(self._failure(group) if group else self._extent(has_doubt=bool(doubt))))
+
+    def _has_failed_start(self) -> bool:
+        """Return whether a task failed to start the guest, which then was not running."""
+        tasks = (f"task:{kind}:{number_of(self._guest)}" for kind in ("qmstart", "vzstart", "hastart"))
+        return any(self._index.intervals(f"{task}@{node}", "failed") for task in tasks for node in self._index.nodes)
 
     def doubt(self) -> Sentence:
         """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""
         if not self._node:
             return (Phrase(", but the bundle does not show which node it runs on"),)
-        classes = NODE_ENDING_CLASSES | {"planned_shutdown"}
+        classes = NODE_ENDING_CLASSES | ({"planned_shutdown"} if has_ended_boot(self._index, self._node) else set())
         ends = [each for each in self._index.case.findings if each.class_ in classes and self._node in each.nodes]
-        for end in sorted(ends, key=lambda each: each.criticality.rank)[-1:]:
+        if end := max(reversed(ends), key=lambda each: each.criticality.rank, default=None):
             clause = self._clause(end, self._node) or f"its node {self._node} went down"
             when = self._times.at("at about", end.start) if end.start else ()
             return (Phrase(f", but {clause}"), *when, Phrase(". It is unknown whether the guest was running there"))
@@ -143,15 +154,32 @@ class GuestHeadline:
             return ()
         spans = self._index.nodes[self._node].coverage
         period = self._times.between(min(start for start, _ in spans), self._index.log_ends[self._node])
-        gaps = ", with gaps" if len(spans) > 1 else ""
+        gaps = ", which have gaps" if len(spans) > 1 else ""
         plain = (replace(each, strong=False) for each in period)
-        return (Phrase(f" The logs of its node {self._node} were written"), *plain, Phrase(f"{gaps}."))
+        return (Phrase(f" This covers the logs of its node {self._node}"), *plain, Phrase(f"{gaps}."))
 
     def _failure(self, group: Sequence[Finding]) -> Sentence:
         """Return a second sentence that states a failure."""
         statement, *when = state_failure(self._index, group, self._times)
         opening = Phrase(f" {as_sentence(statement.text).removesuffix('.')}")
         return (opening, *(replace(each, strong=False) for each in when), Phrase("."))
+
+
+def _describe_effect(row: ImpactRow) -> str:
+    """Return a verb phrase such as `stopped responding for at least 5 min`, in the tense that fits the row."""
+    if row.restart == "doubled":
+        return "ran on two nodes at once"
+    if row.effect not in _STATES:
+        return "lost data"
+    duration = f" for {duration_of(row)}" if row.duration_s else ""
+    if row.ongoing:
+        return f"{'has been' if duration else 'is'} {_STATES[row.effect]}{duration}"
+    return _PAST_EFFECTS[row.effect] + duration
+
+
+def _logged_reason(outage: GuestOutage) -> str:
+    """Return the reason that the line about a guest's end gives, for a downtime that no finding explains."""
+    return _LOGGED_REASONS.get(outage.interval.fields.get("state", ""), "")
 
 
 def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:

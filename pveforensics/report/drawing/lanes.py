@@ -160,8 +160,6 @@ def _flatten(bars: Iterable[Bar], window: tuple[int, int]) -> list[Bar]:
 def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
     """Yield a lane for each guest whose downtime is known well enough to draw. The rest of the lane stays empty."""
     for row in report.impacts[report.lead_id]:
-        if row.incident != report.lead_id:
-            continue
         start = time_us(row.start)
         end = report.end_of_logs if row.ongoing else time_us(row.end)
         # An upper bound may span several outages, or begin before the guest went down.
