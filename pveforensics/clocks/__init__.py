@@ -10,6 +10,7 @@ from pveforensics.clocks.align import Shifts, align_clocks, put_on_common_clock
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.dating.event_drafts import date_line
 from pveforensics.clocks.dating.file_clock import FileClock
+from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.model import Event, Options, Timeline
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.read import Sources
@@ -31,10 +32,11 @@ class DatedEvents(NamedTuple):
 
 def date_events(sources: Sources, names: NodeNames, options: Options = Options()) -> DatedEvents:
     """Date every line and snapshot that was read, first on its node's own clock and then on the common clock."""
+    options = resolve_clock_options(options, names)
     own, clocks = date_stamps(
         sources.logs, sources.documents, names, options, functools.partial(_add_everyday_lines, sources, names)
     )
-    common, shifts = align_clocks(own)
+    common, shifts = align_clocks(own, options)
     return DatedEvents(own, common, shifts, clocks)
 
 

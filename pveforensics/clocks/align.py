@@ -1,14 +1,17 @@
 """Puts all nodes on one common clock, by removing the offsets and steps of their own clocks from the timeline."""
 
+import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import zip_longest
 
 from msgspec.structs import replace
 
 from pveforensics.clocks.eras import ClockStep, eras_of, steps_of
+from pveforensics.clocks.manual_offsets import describe_manual_offsets, find_contradictions, manual_shifts
 from pveforensics.clocks.offsets import ClockError, find_common_clock, offset_at_line
+from pveforensics.errors import PveForensicsWarning
 from pveforensics.grouping import group_by_key
-from pveforensics.model import ClockOffset, Coverage, Event, Interval, NodeClock, Timeline
+from pveforensics.model import ClockOffset, Coverage, Event, Interval, NodeClock, Options, Timeline
 from pveforensics.timebase import (
     HOUR,
     QUARTER,
@@ -24,37 +27,60 @@ from pveforensics.timebase import (
 Shifts = Mapping[str, tuple[ClockError, ...]]
 
 
-def align_clocks(timeline: Timeline) -> tuple[Timeline, Shifts]:
+def align_clocks(timeline: Timeline, options: Options = Options()) -> tuple[Timeline, Shifts]:
     """Return the timeline on the common clock, and the offsets of each node whose clock differs from it.
 
-    The timestamps in the evidence remain as the node wrote them.
+    The timestamps in the evidence remain as the node wrote them. An offset in `options` replaces the measured one,
+    with a warning if the two differ.
     """
+    manual = options.clock_offsets
     in_written_order = sorted(timeline.events, key=lambda event: event.seq)
     by_node = group_by_key((event.node, event) for event in in_written_order if event.at is not None)
     steps = {node: steps_of(events) for node, events in by_node.items()}
     eras = {node: eras_of(events, steps[node]) for node, events in by_node.items()}
     zoned = {node for node in by_node if not _is_zone_assumed(timeline, node)}
-    common = find_common_clock(by_node, eras, zoned)
-    shifts: Shifts = {node: offsets for node, offsets in common.offsets.items() if any(map(_has_effect, offsets))}
+    common = find_common_clock(by_node, eras, zoned, manual)
+    contradictions = find_contradictions(manual, common)
+    for contradiction in contradictions.values():
+        warnings.warn(f"{contradiction}.", PveForensicsWarning, stacklevel=2)
+    offsets = {**common.offsets, **manual_shifts(manual)}
+    shifts = _with_effect(offsets)
     states = [
         _interval_stepped(node, step, shifts)
         for node, own_steps in steps.items()
         for step in (*own_steps, *common.steps.get(node, ()))
     ]
-    notes = []
-    for note, state in _describe_offsets(timeline, shifts, common.reference):
+    notes = [*describe_manual_offsets(manual), *contradictions.values()]
+    # A measurement that confirms a manual offset is still reported, because it is the evidence of a wrong clock.
+    measured = {node: own for node, own in common.offsets.items() if node not in contradictions}
+    for note, state in _describe_offsets(timeline, _with_effect(measured), common.reference):
         notes.append(note)
         if state is not None:
             states.append(state)
     states.sort(key=lambda state: (state.subject, state.start.us if state.start is not None else -1))
-    measured = {node: _node_clock(timeline, node, offsets) for node, offsets in common.offsets.items()}
-    aligned = replace(
-        _timeline_on_common_clock(timeline, shifts),
-        clocks={**timeline.clocks, **measured},
-        clock_states=tuple(states),
-        notes=(*timeline.notes, *notes, *common.notes),
+    aligned = _apply_offsets(timeline, offsets, (*notes, *common.notes))
+    return replace(aligned, clock_states=tuple(states)), shifts
+
+
+def apply_manual_offsets(timeline: Timeline, options: Options) -> Timeline:
+    """Return the timeline with only the offsets in `options` removed. The clocks are not compared."""
+    manual = options.clock_offsets
+    return _apply_offsets(timeline, manual_shifts(manual), describe_manual_offsets(manual)) if manual else timeline
+
+
+def _apply_offsets(timeline: Timeline, offsets: Shifts, notes: Sequence[str]) -> Timeline:
+    """Return the timeline on the common clock, with the offsets recorded in the clocks of the nodes."""
+    clocks = {node: _node_clock(timeline, node, own) for node, own in offsets.items()}
+    return replace(
+        _timeline_on_common_clock(timeline, _with_effect(offsets)),
+        clocks={**timeline.clocks, **clocks},
+        notes=(*timeline.notes, *notes),
     )
-    return aligned, shifts
+
+
+def _with_effect(offsets: Shifts) -> Shifts:
+    """Return the offsets of only those nodes whose times they change."""
+    return {node: own for node, own in offsets.items() if any(map(_has_effect, own))}
 
 
 def _has_effect(offset: ClockError) -> bool:
@@ -73,7 +99,7 @@ def _timeline_on_common_clock(timeline: Timeline, shifts: Shifts) -> Timeline:
 
 
 def _node_clock(timeline: Timeline, node: str, errors: tuple[ClockError, ...]) -> NodeClock:
-    """Return a node's clock with its measured offsets. The main offset is the one that covers the most events."""
+    """Return a node's clock with its offsets. The main offset is the one that covers the most events."""
     longest = max(errors, key=lambda offset: offset.events)
     return replace(
         timeline.clocks.get(node, NodeClock()),

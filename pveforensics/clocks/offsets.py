@@ -80,17 +80,22 @@ class AgreedDifference(NamedTuple):
 
 
 def find_common_clock(
-    by_node: Mapping[str, Sequence[Event]], eras: Mapping[str, tuple[ClockEra, ...]], zoned: Iterable[str]
+    by_node: Mapping[str, Sequence[Event]],
+    eras: Mapping[str, tuple[ClockEra, ...]],
+    zoned: Iterable[str],
+    manual: Mapping[str, float],
 ) -> CommonClock:
     """Return how far each node's clock is from that of a reference node, so that all logs can share one clock.
 
     An anchor is an event that several nodes logged at the same moment, such as a new corosync membership. Nodes are
     aligned one at a time, beginning with the one that shares the most anchors with the nodes already aligned. A
     constant drift is tried first, and then one offset for each era (a period without a boot or clock step). A node
-    whose anchors disagree widely gets a note instead. `zoned` are the nodes whose time zone is known.
+    whose anchors disagree widely gets a note instead. `zoned` are the nodes whose time zone is known. `manual`
+    has the offsets that the user set. Those nodes are measured too, so that the two values can be compared.
     """
     seen = {node: found for node, found in find_shared_lines(by_node).items() if found}
-    reference = _choose_reference(seen, frozenset(zoned), _nodes_without_steps(eras))
+    wrong = frozenset(node for node, seconds in manual.items() if seconds)
+    reference = _choose_reference(seen, frozenset(zoned), _nodes_without_steps(eras), wrong)
     offsets = {node: own for node, each in eras.items() if (own := _offsets_of_corrected_boots(each))}
     if not reference:
         return CommonClock(offsets, "", {}, ())
@@ -113,11 +118,17 @@ def find_common_clock(
             offsets[node] = node_offsets
             steps[node] = found
             _add_shared_lines(places, node, seen[node], node_offsets)
-        elif len(measured) >= 2 * AGREEING and (apart := _seconds_apart(measured)) > _STEP_S:
-            notes.append(
-                f"The clock offset of {node} is unknown, because events shared with other nodes differ by up to {apart:.0f} s"
-            )
+        elif node not in manual:
+            notes += _notes_on_unknown_offset(node, measured)
     return CommonClock(offsets, reference, steps, tuple(notes))
+
+
+def _notes_on_unknown_offset(node: str, measured: Sequence[ClockDifference]) -> list[str]:
+    """Return a note if a node without an agreed offset has enough measurements to show that they disagree widely."""
+    if len(measured) < 2 * AGREEING or (apart := _seconds_apart(measured)) <= _STEP_S:
+        return []
+    reason = f"events shared with other nodes differ by up to {apart:.0f} s"
+    return [f"The clock offset of {node} is unknown, because {reason}. Use `--clock-offset` to set it"]
 
 
 def _nodes_without_steps(eras: Mapping[str, tuple[ClockEra, ...]]) -> frozenset[str]:
@@ -125,11 +136,13 @@ def _nodes_without_steps(eras: Mapping[str, tuple[ClockEra, ...]]) -> frozenset[
     return frozenset(node for node, own_eras in eras.items() if all(era.step is None for era in own_eras))
 
 
-def _choose_reference(seen: Mapping[str, tuple[SharedLine, ...]], zoned: frozenset[str], steady: frozenset[str]) -> str:
+def _choose_reference(
+    seen: Mapping[str, tuple[SharedLine, ...]], zoned: frozenset[str], steady: frozenset[str], wrong: frozenset[str]
+) -> str:
     """Return the node whose clock agrees with the most other nodes, or an empty string if none can be compared.
 
     Ties go to a clock that never stepped (`steady`), then to a known time zone (`zoned`), the closest agreement, the
-    most anchors, and the first name.
+    most anchors, and the first name. A clock that the user declared `wrong` is chosen only if there is no other.
 
     An anchor is an event that several nodes logged at the same moment, such as a new corosync membership. `seen` has
     the anchor lines of each node.
@@ -150,6 +163,7 @@ def _choose_reference(seen: Mapping[str, tuple[SharedLine, ...]], zoned: frozens
                 total_difference_s[each] += abs(agreement.doubt)
     ranks = {
         each: (
+            each in wrong,
             -agreeing[each],
             each not in steady,
             each not in zoned,

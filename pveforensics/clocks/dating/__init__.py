@@ -60,14 +60,15 @@ def date_stamps(
 ) -> tuple[Timeline, dict[str, FileClock]]:
     """Date everything that was read, and return the timeline and the clock of each log by path.
 
-    `recall` can add records to the logs once their clocks are known.
+    `recall` can add records to the logs once their clocks are known. The nodes in `options` have the names that
+    `resolve_clock_options` returns.
     """
     checked = drop_wrong_hints(judge_rotation_sets(scans, naming.node_of_path))
     wrong_clocks = {scan.path: find_wrong_boot_clocks(scan) for scan in checked}
     checked = [right_boot_clocks(scan, wrong_clocks[scan.path]) for scan in checked]
     dates = collect_newest_dates(checked, documents, naming.node_of_path)
     years_by_path = infer_years(rotation_sets(checked), dates, naming.node_of_path, options.year)
-    zoned = find_zones(checked, documents, naming, years_by_path, options.timezone)
+    zoned = find_zones(checked, documents, naming, years_by_path, options)
     clocks = _file_clocks(checked, naming, years_by_path, zoned)
     scans = recall(checked, clocks)
     if scans is not checked:

@@ -19,8 +19,9 @@ from pveforensics.clocks.dating.same_messages import (
     rank_by_trust,
 )
 from pveforensics.clocks.dating.years import StampYears, nearest_year
-from pveforensics.errors import UsageError
+from pveforensics.clocks.manual import load_requested_zone
 from pveforensics.grouping import group_by_key
+from pveforensics.model import Options
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog, TimeHint
 from pveforensics.timebase import (
     DAY,
@@ -87,13 +88,14 @@ def find_zones(
     documents: Sequence[Document],
     naming: NodeNames,
     books: Mapping[str, StampYears],
-    timezone: str | None,
+    options: Options,
 ) -> ZonesByNode:
     """Return the time zone of every node, and of each file that differs from its node.
 
-    Raises UsageError if `--timezone` is not a valid time zone.
+    A zone that the options set for one node applies to all of its files, and is never assumed for other nodes. Raises
+    UsageError if `--timezone` is not a valid time zone.
     """
-    requested = _requested_zone(timezone)
+    requested = _requested_zone(options.timezone) if options.timezone else None
     proofs = {scan.path: _proven_offsets(scan.hints) for scan in scans}
     by_node = group_by_key((naming.node_of_path.get(scan.path, ""), scan) for scan in scans)
     documents_of = group_by_key((naming.node_of_path.get(document.path, ""), document) for document in documents)
@@ -111,9 +113,29 @@ def find_zones(
     fallback = requested or _zone_shared_by(of_node.values())
     for node in nodes:
         of_node.setdefault(node, fallback)
+    of_node.update({node: _requested_zone(name) for node, name in options.timezones.items()})
+    overridden = {scan.path for node in options.timezones for scan in by_node[node]}
+    return _with_zones_of_files(
+        of_node, _without_paths(by_node, overridden), _without_paths(central, overridden), proofs, messages
+    )
+
+
+def _without_paths(logs: Mapping[str, Sequence[ScannedLog]], paths: Collection[str]) -> dict[str, list[ScannedLog]]:
+    """Return the logs of each node except for those at the given paths."""
+    return {node: [scan for scan in scans if scan.path not in paths] for node, scans in logs.items()}
+
+
+def _with_zones_of_files(
+    of_node: Mapping[str, NodeZone],
+    by_node: Mapping[str, Sequence[ScannedLog]],
+    central: Mapping[str, Sequence[ScannedLog]],
+    proofs: Mapping[str, list[ObservedOffset]],
+    messages: MessagesOfPath,
+) -> ZonesByNode:
+    """Return the zones of the nodes together with those of the logs that were provably written in another zone."""
     of_path, notes = _files_in_other_zone(by_node, of_node, proofs)
-    for node in nodes:
-        logs = [*by_node[node], *central[node]]
+    for node in sorted(of_node):
+        logs = [*by_node.get(node, ()), *central.get(node, ())]
         if len(logs) < 2:
             continue
         for path, zone in _copies_in_other_zone(logs, messages, of_node[node], of_path):
@@ -124,14 +146,9 @@ def find_zones(
     return ZonesByNode(of_node, of_path, tuple(notes))
 
 
-def _requested_zone(timezone: str | None) -> NodeZone | None:
-    """Return the zone that `--timezone` names, or None without that option. Raises UsageError for an unknown name."""
-    if not timezone:
-        return None
-    rule = load_zone(timezone)
-    if rule is None:
-        raise UsageError(f"--timezone {timezone}: unknown time zone. Use an IANA name such as Europe/Berlin")
-    return NodeZone(timezone, "--timezone", rule)
+def _requested_zone(name: str) -> NodeZone:
+    """Return the zone that `--timezone` names. Raises UsageError for an unknown name."""
+    return NodeZone(name, "--timezone", load_requested_zone(name))
 
 
 def _zone_shared_by(known: Collection[NodeZone]) -> NodeZone:

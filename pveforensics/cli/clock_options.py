@@ -1,0 +1,59 @@
+"""Parses the values of --timezone and --clock-offset."""
+
+import re
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from pveforensics.cli.arguments import check_zone
+from pveforensics.errors import UsageError
+
+if TYPE_CHECKING:
+    from pveforensics.cli.redaction import Redaction
+    from pveforensics.model import Options
+
+_SECONDS_OF_UNIT = {"d": 86400, "h": 3600, "min": 60, "m": 60, "s": 1}
+_PART = re.compile(rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_SECONDS_OF_UNIT)}) ?")
+_OFFSET = re.compile(rf"[+-]?(?:{_PART.pattern})+")
+
+
+def add_clock_options(
+    options: "Options", zones: Sequence[str] | None, offsets: Sequence[str] | None, redaction: "Redaction"
+) -> "Options":
+    """Return the options with the time zones and clock offsets. Of two values for the same thing, the last one counts.
+
+    Raises UsageError for an invalid value. Whether the nodes exist is known only after the bundles have been read.
+    """
+    from msgspec.structs import replace
+
+    from pveforensics.clocks.manual import check_clock_values
+
+    fallbacks = [check_zone(value) for value in zones or () if "=" not in value]
+    timezones = dict(_split_at_node(value, "--timezone", "Europe/Berlin") for value in zones or () if "=" in value)
+    written_offsets = dict(_split_at_node(value, "--clock-offset", "+90s") for value in offsets or ())
+    options = replace(
+        options,
+        timezone=fallbacks[-1] if fallbacks else None,
+        timezones=timezones,
+        clock_offsets={node: parse_clock_offset(text) for node, text in written_offsets.items()},
+    )
+    check_clock_values(options)
+    redaction.hide_in_messages([*timezones, *written_offsets])
+    return options
+
+
+def parse_clock_offset(text: str) -> float:
+    """Return the seconds of an offset such as `+90s` or `-1h30m`. Raises UsageError if it has another form."""
+    if not _OFFSET.fullmatch(text):
+        raise UsageError(
+            f"--clock-offset {text}: The offset is not valid. Use a number with a unit, such as +90s, -2m or +1h30m."
+        )
+    seconds = sum(float(number) * _SECONDS_OF_UNIT[unit] for number, unit in _PART.findall(text))
+    return -seconds if seconds and text.startswith("-") else seconds
+
+
+def _split_at_node(value: str, option: str, example: str) -> tuple[str, str]:
+    """Return the two sides of `NODE=VALUE`. Raises UsageError if one is missing."""
+    node, _, setting = (part.strip() for part in value.partition("="))
+    if not node or not setting:
+        raise UsageError(f"{option}: Specify both a node and a value, as in {option} NODE={example}.")
+    return node, setting
