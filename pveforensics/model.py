@@ -1017,6 +1017,11 @@ class Options(Struct, frozen=True):
     clock_offsets: Mapping[str, float] = {}
     """The seconds by which the clock of a node was ahead, by node name. They replace the measured offset."""
 
+    def manual_clocks(self) -> dict[str, dict[str, object]]:
+        """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
+        settings: dict[str, Mapping[str, object]] = {"timezones": self.timezones, "clock_offsets": self.clock_offsets}
+        return {name: dict(by_node) for name, by_node in settings.items() if by_node}
+
 
 class Case(Verdicts, frozen=True, kw_only=True):
     """The complete result of a run, from which all outputs are produced."""

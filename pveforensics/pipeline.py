@@ -20,7 +20,9 @@ from pveforensics.case.compile import compile_case
 from pveforensics.case.document import make_document
 from pveforensics.case.schema import Document
 from pveforensics.clocks import date_alarming_lines, date_events
+from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
+from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.idle_rules import report_unknown_names
@@ -85,6 +87,7 @@ def make_case(sources: Sources, pack: RulePack, options: Options = Options()) ->
 def _run_stages(sources: Sources, pack: RulePack, options: Options) -> Case:
     """Return the finished case. Each stage works on the results of the earlier ones."""
     names = name_nodes(sources.logs, sources.documents)
+    options = resolve_clock_options(options, names)
     dated = date_events(sources, names, options)
     timeline = dated.common
     history = reconstruct(timeline, names)
@@ -136,15 +139,18 @@ def make_inventory_of(
 
     with open_bundles(paths, limits, show_bytes=show_bytes) as bundle:
         sources = read_sources(bundle, tuple(_signatures_for_inventory(pack.signatures)), progress)
+    if redactor:  # An error about an unknown node lists the nodes.
+        redactor.learn_sources(sources)
     names = name_nodes(sources.logs, sources.documents)
+    options = resolve_clock_options(options, names)
     timeline, _ = date_stamps(sources.logs, sources.documents, names, options)
+    timeline = apply_manual_offsets(timeline, options)
     history = reconstruct_boots(timeline, names)
     with collect_secrets() as found:
         masked = mask_texts(make_inventory(sources, names, timeline, history, options, pack.sha256))
     inventory: Inventory = KnownSecrets(found).remove_everywhere(masked)
     if redactor is None:
         return inventory
-    redactor.learn_sources(sources)
     redactor.learn(inventory)
     return redactor.redact(replace(inventory, options=replace(options, redact=True)))
 

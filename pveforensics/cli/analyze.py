@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
 from pveforensics.outputs import STDOUT, OutputSet, check_outputs, check_postmortem_output
@@ -33,7 +34,8 @@ def analyze(
     ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
-    timezone: arguments.Timezone = None,
+    timezone: arguments.Timezones = None,
+    clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     guest: arguments.Guest = None,
@@ -74,7 +76,8 @@ def analyze(
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
     check_outputs([output, json, *texts, timeline, redaction.map_path], bundles, default=None if output else report)
     check_postmortem_output(texts.postmortem)
-    options = Options(since, until, timezone, year, tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest)
+    options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest)
+    options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)
     with redaction.reading(quiet=quiet) as progress:

@@ -77,6 +77,24 @@ Timezone = Annotated[
         callback=check_zone,
     ),
 ]
+Timezones = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--timezone",
+        metavar="NAME",
+        help="Time zone for timestamps without one, used if it cannot be detected from the bundle (default: UTC). "
+        "Use NODE=ZONE to override the bundle for one node. This option can be repeated.",
+    ),
+]
+ClockOffsets = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--clock-offset",
+        metavar="NODE=OFFSET",
+        help="How far the clock of a node was ahead, for example pve2=+90s, pve2=-2m or pve2=+1h30m. "
+        "This replaces the measured offset. This option can be repeated.",
+    ),
+]
 Jobs = Annotated[
     int | None,
     typer.Option(

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import arguments, notices, outputs
+from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.outputs import STDOUT, check_outputs, write_file
 
@@ -21,7 +22,8 @@ def inventory(
     json: Annotated[
         str | None, typer.Option("--json", metavar="FILE", help="Write the inventory to FILE as JSON.")
     ] = None,
-    timezone: arguments.Timezone = None,
+    timezone: arguments.Timezones = None,
+    clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     redact: Redact = False,
@@ -47,7 +49,8 @@ def inventory(
     json = outputs.home_of(json)
     redaction = Redaction(bundles, redact_map, json, redact=redact, verbose=verbose)
     check_outputs([json, redaction.map_path], bundles)
-    options = Options(timezone=timezone, year=year, rules=tuple(rules or ()), now=now)
+    options = Options(year=year, rules=tuple(rules or ()), now=now)
+    options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     with redaction.reading(quiet=quiet) as progress:
         found = run(
@@ -136,7 +139,8 @@ def timeline(
         ),
     ] = "",
     guest: arguments.Guest = None,
-    timezone: arguments.Timezone = None,
+    timezone: arguments.Timezones = None,
+    clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     redact: Redact = False,
@@ -166,7 +170,8 @@ def timeline(
     check_outputs([output, redaction.map_path], bundles)
     write_rows = writer_for(output) if output is not None else None
     request = TimelineRequest(every_line, since, until, tuple(node or ()), tuple(kind or ()), grep)
-    options = Options(timezone=timezone, year=year, rules=tuple(rules or ()), guest=guest)
+    options = Options(year=year, rules=tuple(rules or ()), guest=guest)
+    options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     _warn_about_unknown_kinds(request.kinds, pack)
     folder = str(Path(os.path.realpath(output)).parent) if output is not None else None

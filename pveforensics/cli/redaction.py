@@ -1,6 +1,7 @@
 """Implements the options --redact and --redact-map for all commands that have them."""
 
 import os
+import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
@@ -8,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from pveforensics.cli import outputs
+from pveforensics.cli import notices, outputs
 from pveforensics.cli.progress import ProgressCallbacks, show_progress
 from pveforensics.errors import InputError, LeakError, UsageError
 from pveforensics.outputs import STDOUT, OutputSet, StagedOutput, write_outputs
@@ -65,6 +66,8 @@ class Redaction:
         self, inputs: Sequence[str], map_path: str | None, output: str | None, *, redact: bool, verbose: bool = False
     ) -> None:
         self._inputs = inputs
+        self._given_nodes: Sequence[str] = ()
+        self._held_warnings: list[warnings.WarningMessage] = []
         self.map_path: str | None = None
         self.redactor: Redactor | None = None
         if not redact and map_path is None:
@@ -81,15 +84,37 @@ class Redaction:
         """Return a block whose masked secrets the outputs are checked for."""
         return self.redactor.learning_secrets() if self.redactor else nullcontext()
 
+    def hide_in_messages(self, nodes: Sequence[str]) -> None:
+        """Remember the node names in options. A misspelled one is not in the bundle, but reveals as much."""
+        self._given_nodes = nodes
+
     def error_text(self, message: str) -> str:
         """Return an error message without the paths of the inputs and without the names that are known."""
-        return self.redactor.redact_message(message, self._inputs) if self.redactor else message
+        if not self.redactor:
+            return message
+        for node in self._given_nodes:
+            if node.lower() not in self.redactor.collector.nodes:
+                self.redactor.collector.read_field("host", node)
+        return self.redactor.redact_message(message, self._inputs)
 
     @contextmanager
     def reading(self, *, quiet: bool) -> Iterator[ProgressCallbacks]:
         """Provide the functions that show the progress. With --redact, they show no file names."""
-        with show_progress(quiet=quiet, shows_paths=not self.redactor) as progress, self.learning_secrets():
+        with (
+            self._holding_warnings(),
+            show_progress(quiet=quiet, shows_paths=not self.redactor) as progress,
+            self.learning_secrets(),
+        ):
             yield progress
+
+    @contextmanager
+    def _holding_warnings(self) -> Iterator[None]:
+        """With --redact, keep warnings for `writing` to print, because the pseudonyms are not fixed before then."""
+        if not self.redactor:
+            yield
+            return
+        with warnings.catch_warnings(record=True) as self._held_warnings:
+            yield
 
     @contextmanager
     def writing(self, table: str | None = None) -> Iterator[OutputSet]:
@@ -107,6 +132,8 @@ class Redaction:
             yield files
             if self.redactor and self.map_path:
                 files.write(self.map_path, self.redactor.name_map.to_json())
+        for held in self._held_warnings:
+            notices.warn(self.error_text(str(held.message)))
 
     def checked(self, text: str) -> str:
         """Return a text for the terminal. Raises UsageError if it contains an original."""

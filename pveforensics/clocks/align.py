@@ -63,9 +63,20 @@ def align_clocks(timeline: Timeline, options: Options = Options()) -> tuple[Time
 
 
 def apply_manual_offsets(timeline: Timeline, options: Options) -> Timeline:
-    """Return the timeline with only the offsets in `options` removed. The clocks are not compared."""
+    """Return the timeline of an inventory with the offsets in `options` removed. The clocks are not compared."""
     manual = options.clock_offsets
-    return _apply_offsets(timeline, manual_shifts(manual), describe_manual_offsets(manual)) if manual else timeline
+    if not manual:
+        return timeline
+    shifts = manual_shifts(manual)
+    sources = tuple(
+        replace(
+            source,
+            first=_on_common_clock(source.first, source.node, shifts),
+            last=_on_common_clock(source.last, source.node, shifts),
+        )
+        for source in timeline.sources
+    )
+    return _apply_offsets(replace(timeline, sources=sources), shifts, describe_manual_offsets(manual))
 
 
 def _apply_offsets(timeline: Timeline, offsets: Shifts, notes: Sequence[str]) -> Timeline:

@@ -76,7 +76,7 @@ class NodeInventory(Struct, frozen=True):
 
 
 class Inventory(Struct, frozen=True):
-    """What the bundles contain. Times are on each node's own clock, because the clocks are not compared."""
+    """What the bundles contain. The clocks are not compared, so only offsets that the user set are corrected."""
 
     version: str
     rules_sha256: str
@@ -275,6 +275,7 @@ def inventory_document(inventory: Inventory) -> dict[str, Any]:
     # machine.
     chosen = {
         "timezone": options.timezone,
+        **options.manual_clocks(),
         "year": options.year,
         "redact": options.redact,
         "rules": [Path(path).resolve().name for path in options.rules],
@@ -324,6 +325,7 @@ def _document_of_node(node: NodeInventory) -> dict[str, Any]:
         "in_bundle": node.has_log,
         "files": node.files,
         **_fields(node.clock, "timezone timezone_basis year_basis"),
+        "clock_offset_s": node.clock.offset_s,
         "coverage": [{"start": start.iso(), "end": end.iso()} for start, end in node.coverage],
         "whole": [{"start": start.iso(), "end": end.iso()} for start, end in node.whole],
         "gaps": [

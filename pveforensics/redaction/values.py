@@ -157,11 +157,13 @@ class Rewriter:
         return key not in _WORD_FIELDS and all(item in hosts for item in items)
 
     def _mapping(self, mapping: Mapping[str, Any], owner: Any, key: str) -> dict[str, Any]:
-        """Return a redacted mapping. Its keys change only in `fields`, and in `evidence`, where they are ids."""
+        """Return a redacted mapping. Its keys change only in `fields`, and where they are ids or nodes."""
         if key == "fields":
             return self.fields(mapping)
         if key == "evidence":  # The order of the old ids would tell something about them.
             return dict(sorted((self.text(name, None, ""), self.value(each)) for name, each in mapping.items()))
+        if key in ("timezones", "clock_offsets"):
+            return dict(sorted((self.text(node, None, "node"), each) for node, each in mapping.items()))
         return {name: self.value(each, owner, name) for name, each in mapping.items()}
 
     def _struct(self, value: Struct) -> Struct:

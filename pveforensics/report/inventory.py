@@ -122,7 +122,9 @@ def _period(nodes: Sequence[NodeInventory]) -> list[str]:
     if not edges:
         return []
     first, last = stamp_words(min(edges).us), stamp_words(max(edges).us)
-    return wrap_lines(f"{first} to {last} UTC (clock offsets not corrected)", WIDTH)
+    has_manual_offset = any(node.clock.offset_s for node in nodes)
+    correction = "only manual clock offsets corrected" if has_manual_offset else "clock offsets not corrected"
+    return wrap_lines(f"{first} to {last} UTC ({correction})", WIDTH)
 
 
 def _node_table(nodes: Sequence[NodeInventory]) -> list[str]:

@@ -27,7 +27,14 @@ from pveforensics.clocks.dating.rotated_logs import (
     judge_rotation_sets,
     rotation_sets,
 )
-from pveforensics.clocks.dating.window import clip_coverage, is_in_window, parse_window, window_note, zone_of_cluster
+from pveforensics.clocks.dating.window import (
+    clip_coverage,
+    is_in_window,
+    parse_window,
+    shift_window,
+    window_note,
+    zone_of_cluster,
+)
 from pveforensics.clocks.dating.years import STATED, StampYears, infer_years
 from pveforensics.clocks.dating.zones import NodeZone, ZonesByNode, find_zones
 from pveforensics.model import (
@@ -120,19 +127,43 @@ class _Selection(NamedTuple):
 def _select_window(
     drafts: Sequence[EventDraft], coverage: Sequence[Coverage], options: Options, zone: dt.tzinfo
 ) -> _Selection:
-    """Limit the events and the coverage to the window that `--since` and `--until` select."""
-    times = [span.end for span in coverage]
-    times += [draft.at for draft in drafts if draft.at is not None]
-    since, until = parse_window(options, max(times, default=None), zone)
+    """Limit the events and the coverage to the window that `--since` and `--until` select.
+
+    The times are still on the nodes' own clocks, so the window is moved for a node whose offset was set manually.
+    """
+    offsets = options.clock_offsets
+    times = [(span.node, span.end) for span in coverage]
+    times += [(draft.node, draft.at) for draft in drafts if draft.at is not None]
+    last = max((at.plus(-offsets[node]) if node in offsets else at for node, at in times), default=None)
+    since, until = parse_window(options, last, zone)
     notes: tuple[str, ...] = ()
     if since is not None or until is not None:
-        drafts = [
-            draft for draft in drafts if is_in_window(draft.at.us if draft.at else draft.key, since, until, draft.last)
+        windows = {node: shift_window(since, until, offsets.get(node, 0.0)) for node in _nodes_of(drafts, coverage)}
+        drafts = [draft for draft in drafts if _is_draft_in_window(draft, *windows[draft.node])]
+        coverage = [
+            span for node, window in windows.items() for span in _spans_in_window(node, coverage, drafts, *window)
         ]
-        coverage = last_lines_in_window(coverage, drafts, until)
         notes = (window_note(since, until, zone),)
-    clipped = sorted(clip_coverage(coverage, since, until), key=lambda span: (span.start, span.node, span.path))
-    return _Selection(since, until, drafts, tuple(clipped), notes)
+    in_order = sorted(coverage, key=lambda span: (span.start, span.node, span.path))
+    return _Selection(since, until, drafts, tuple(in_order), notes)
+
+
+def _nodes_of(drafts: Sequence[EventDraft], coverage: Sequence[Coverage]) -> set[str]:
+    """Return the nodes that have an event or a covered span."""
+    return {draft.node for draft in drafts} | {span.node for span in coverage}
+
+
+def _is_draft_in_window(draft: EventDraft, since: Instant | None, until: Instant | None) -> bool:
+    """Return whether an event overlaps the window. An undated one is judged by the time at which it is sorted."""
+    return is_in_window(draft.at.us if draft.at else draft.key, since, until, draft.last)
+
+
+def _spans_in_window(
+    node: str, coverage: Sequence[Coverage], drafts: Sequence[EventDraft], since: Instant | None, until: Instant | None
+) -> tuple[Coverage, ...]:
+    """Return the parts of a node's coverage that are within the window."""
+    own = [span for span in coverage if span.node == node]
+    return clip_coverage(last_lines_in_window(own, drafts, until), since, until)
 
 
 def _clusters_newest_first(documents: Sequence[Document]) -> tuple[Cluster, ...]:
@@ -325,7 +356,7 @@ def _notes(
             if zone.assumed:
                 assumed.add(node)
             if "weak" in zone.basis:
-                yield f"The time zone of {scan.path} is unknown. The time zone of the other nodes ({zone.name}) is assumed"
+                yield f"The time zone of {scan.path} is unknown. The time zone of the other nodes ({zone.name}) is assumed. Use `--timezone` to set it"
         elif stamps and all(map(_is_uptime_only, stamps)):
             yield f"The timestamps in {scan.path} are seconds since boot. They are dated only if the boot time is known"
         elif scan.format.startswith("time-only"):

@@ -111,6 +111,11 @@ def _parse(text: str, default: dt.datetime) -> dt.datetime:
     return moment
 
 
+def shift_window(since: Instant | None, until: Instant | None, seconds: float) -> tuple[Instant | None, Instant | None]:
+    """Return the window as a clock shows it that is ahead by the given seconds."""
+    return since.plus(seconds) if since else None, until.plus(seconds) if until else None
+
+
 def is_in_window(us: int | None, since: Instant | None, until: Instant | None, last: Instant | None = None) -> bool:
     """Return whether an event from `us` to `last` overlaps the window. An undated event is always kept."""
     if us is None:
