@@ -99,7 +99,9 @@ class _Postmortem:
     def _summary(self) -> Iterator[str]:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
-        yield "" if outline.has_outage else self._no_outage()
+        # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
+        yield "" if outline.has_outage or report.doc.guest_story else self._no_outage()
+        yield from self._facts("scope")
         if not report.doc.complete:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         yield from self._facts("confidence")
@@ -135,7 +137,12 @@ class _Postmortem:
             yield self._subheading(chapter)
             yield self._prose(chapter.summary.impact, time_us(chapter.summary.start))
             yield _bullets(self._prose(impact_sentence(row)) for row in chapter.impact)
-        if not any(each.impact or each.summary.impact for each in affected):
+        if self.outline.loose_impact:
+            yield "The following downtime is not part of an incident."
+            yield _bullets(self._prose(impact_sentence(row)) for row in self.outline.loose_impact)
+        elif self.report.doc.guest_story and not affected:
+            yield "No effect on this guest was identified in the logs."
+        elif not any(each.impact or each.summary.impact for each in affected):
             yield "No affected guest was identified in the logs."
         elif len(affected) < len(self.outline.chapters):
             yield "No affected guest was identified for the other incidents."
@@ -160,7 +167,8 @@ class _Postmortem:
     def _root_cause(self) -> Iterator[str]:
         outline = self.outline
         if not outline.failures:
-            yield "No failure was identified, so there is no root cause to report."
+            scope = " for this guest" if self.report.doc.guest_story else ""
+            yield f"No failure was identified{scope}, so there is no root cause to report."
             yield from self._facts("root_cause", "changes", "missing_evidence")
         for chapter in outline.failures:
             yield self._subheading(chapter)

@@ -54,6 +54,7 @@ class Outline:
         self.has_outage = any(each.is_outage for each in self.chapters)
         self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
         self.loose_story = [row for row in self.story if row.incident not in self.numbers]
+        self.loose_impact = [row for row in report.doc.impact if row.incident not in self.numbers]
         self.other_cards = self._find_other_cards()
         times = known_times(*(row.at for row in self.story), *(each.start for each in incidents))
         self.needs_dates = any(report.clock.date_if_different(us) for us in times)
@@ -62,6 +63,8 @@ class Outline:
         """Return the findings that are not part of a failure, grouped by rule."""
         placed = {key for chapter in self.failures for card in chapter.cards for key in card.ids}
         others = (each for each in self._report.doc.findings if each.id not in placed)
+        if story := self._report.doc.guest_story:
+            others = (each for each in others if each.id in story.findings)
         groups = group_by_key((each.rule or each.id, each) for each in others)
         return [Card(self._report, "", group, _LINES_PER_FINDING) for group in groups.values()]
 
