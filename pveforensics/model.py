@@ -681,6 +681,8 @@ class Finding(Struct, frozen=True, dict=True):
     """True if it was merged over guests that were first affected at different times."""
     subject: str = ""
     """What the finding is about, such as `disk:sda@pve1`. It stays the same when the fault recurs."""
+    member_subjects: tuple[str, ...] = ()
+    """The subjects of the findings that were merged into this one, or of the guests that a risk lists."""
     accepted: Acceptance | None = None
 
     @functools.cached_property

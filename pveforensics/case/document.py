@@ -17,6 +17,7 @@ from pveforensics.case import schema
 from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.errors import UsageError
+from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.known_secrets import secrets_near
 from pveforensics.masking import collect_secrets, mask_lines, mask_secrets, mask_texts
 from pveforensics.model import content_id
@@ -218,11 +219,14 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "T
     if isinstance(document, schema.Document):
         return document
     try:
-        return msgspec.convert(document, schema.Document)
+        parsed = msgspec.convert(document, schema.Document)
     except (msgspec.ValidationError, RecursionError) as error:
         # Times are the only strings that the schema checks with a pattern.
         problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))
         raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
+    # The findings of an earlier release have no subject.
+    findings = [each if each.subject else replace(each, subject=subject_from_lists(each)) for each in parsed.findings]
+    return replace(parsed, findings=findings)
 
 
 def _no_constant(word: str) -> None:
@@ -330,6 +334,8 @@ def _differing_fields(value: object) -> dict[str, Any]:
                 "end_error_s": _error_s(value.end),
                 "fields": dict(sorted(value.fields.items())),
             }
+        case model.Finding():
+            return {"subject": value.subject or subject_from_lists(value)}
         case model.Placement():
             return {"row": value.row or None}
         case model.Cause():

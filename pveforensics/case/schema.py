@@ -11,6 +11,7 @@ from typing import Annotated, Any
 import msgspec
 
 from pveforensics.model import (
+    Acceptance,
     BundleInfo,
     FindingRole,
     Group,
@@ -266,6 +267,8 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()
     proof: list[str] = []
+    subject: str = ""
+    accepted: Acceptance | None = None
 
     @property
     def claim(self) -> str:

@@ -12,6 +12,7 @@ from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.rule_run import RuleRun
+from pveforensics.findings.subjects import guests_in_state, subject_of_match
 from pveforensics.model import Cause, Criticality, Finding, RuledOut
 from pveforensics.rulepack.clauses import Rule, RuleStep, ThresholdClause, VerdictClause
 
@@ -110,6 +111,8 @@ def _draft_finding(
         causes=causes,
         ruled_out=ruled_out,
     )
+    subject = subject_of_match(rule, finding, bound, context.facts.containers)
+    finding = replace(finding, subject=subject, member_subjects=guests_in_state(primary) or (subject,))
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 
 

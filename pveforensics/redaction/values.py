@@ -35,8 +35,9 @@ _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
 _ID = re.compile(r"(e|ev|f|i)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
+_WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding)
 _STANDARD_PATH = re.compile(r"(?:^|(?<=/))(?:etc|var|proc|sys|run|usr)/|UPID")
-_SUBJECT = re.compile(r"(?:node|ha|crm|qdevice|clock|link|storage|pool):(.*)|setting:([^/]*)|.*@(.*)")
+_SUBJECT = re.compile(r"(?:node|ha|crm|qdevice|clock|link|storage|pool|address):(.*)|setting:([^/]*)|.*@(.*)")
 
 
 def _fields_of(value: Any) -> Iterator[tuple[str, Any]]:
@@ -87,7 +88,7 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.add_guest(text, owner.guest)
     elif key in ("node", "nodes", "storages"):
         collector.read_field(key, text)
-    elif key != "subject":
+    elif key != "subject" or isinstance(owner, schema.Finding):
         collector.read_text(text, is_quoted=_context(owner, key) is Context.QUOTE)
 
 
@@ -129,7 +130,7 @@ class Rewriter:
             return self._map.names.get("cluster", {}).get(text.lower()) or self._replacer.replace(text, Context.NAME)
         if key == "path":
             return self._path(text)
-        if key == "subject" and isinstance(owner, schema.Interval | model.Interval):
+        if key == "subject" and isinstance(owner, _WITH_SUBJECT):
             return self._subject(text)
         return self._replacer.replace(text, _context(owner, key))
 

@@ -1,0 +1,95 @@
+"""Marks the findings that the user accepts. They stay in the case, but no longer count. An outage always counts."""
+
+import re
+import warnings
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.errors import PveForensicsWarning
+from pveforensics.findings.accept_file import AcceptEntry
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Acceptance, Case, Finding
+from pveforensics.wording import count_words
+
+_OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
+
+
+def accept_findings(case: Case, entries: Sequence[AcceptEntry]) -> Case:
+    """Return the case with `accepted` set on the findings that the entries cover. Warns about those of an outage."""
+    if not entries:
+        return case
+    by_rule = group_by_key((entry.rule, entry) for entry in entries)
+    in_outage = findings_of_outages(case)
+    findings: list[Finding] = []
+    refused: list[AcceptEntry] = []
+    for finding in case.findings:
+        covering = _covering_entries(finding, by_rule.get(finding.rule, ()))
+        if covering and finding.id in in_outage and finding.class_ != "misconfiguration":
+            refused.append(covering[0])
+            covering = []
+        findings.append(replace(finding, accepted=_join_acceptances(covering)) if covering else finding)
+    for entry in dict.fromkeys(refused):
+        count = count_words(refused.count(entry), "finding")
+        message = (
+            f"{entry.origin}: An outage cannot be accepted, so the entry for {entry.rule} was ignored for {count}."
+        )
+        warnings.warn(message, PveForensicsWarning, stacklevel=2)
+    return replace(case, findings=tuple(findings))
+
+
+def findings_of_outages(case: Case) -> set[str]:
+    """Return the ids of all findings in incidents in which a node failed or a guest was down without a plan."""
+    outages = {finding.id for finding in case.findings if _is_outage(finding)}
+    ids = set(outages)
+    for incident in case.incidents:
+        has_downtime = any(guest.planned is not True for guest in incident.guests)
+        if has_downtime or not outages.isdisjoint(incident.findings):
+            ids.update(incident.findings)
+    return ids
+
+
+def _is_outage(finding: Finding) -> bool:
+    """Return whether a finding shows an outage by itself. No other line may show the downtime of a killed guest."""
+    has_happened = finding.start is not None and finding.class_ not in ("misconfiguration", "planned_shutdown")
+    took_guests_down = has_happened and bool(finding.guests) and finding.impact.effect == "down"
+    return took_guests_down or finding.class_ in _OUTAGE_CLASSES
+
+
+def _covering_entries(finding: Finding, entries: Sequence[AcceptEntry]) -> list[AcceptEntry]:
+    """Return the entries that together cover a finding, or none. Entries that name its subjects are preferred."""
+    for subjects in _complete_descriptions(finding):
+        naming = [next((entry for entry in entries if _names(entry, subject)), None) for subject in subjects]
+        if subjects and all(naming):
+            return list(dict.fromkeys(filter(None, naming)))
+    return [entry for entry in entries if not entry.subjects][:1]
+
+
+def _complete_descriptions(finding: Finding) -> Iterator[Sequence[str]]:
+    """Yield each list of subjects that describes the whole finding, such as all of its guests or all of its nodes."""
+    yield [f"guest:{guest}" for guest in finding.guests]
+    yield [f"job:{job}" for job in finding.jobs]
+    yield [f"storage:{storage}" for storage in finding.storages]
+    yield [f"node:{node}" for node in finding.nodes]
+    # A subject can be one of several nodes or guests, and naming that one must not cover the others.
+    listed = ("node:", "guest:") if finding.guests else ("node:",)
+    for subjects in ((finding.subject,), finding.member_subjects):
+        if not any(subject.startswith(listed) for subject in subjects):
+            yield subjects
+
+
+def _names(entry: AcceptEntry, subject: str) -> bool:
+    """Return whether an entry names a subject, with or without its kind and its node, in any letter case."""
+    full = subject.lower()
+    thing = full.partition("@")[0]
+    spellings = {full, thing, full.partition(":")[2], thing.partition(":")[2]}
+    if guest := re.fullmatch(r"guest:(?P<type>vm|ct):(?P<vmid>\d+)", thing):
+        spellings |= {guest["vmid"], f"{guest['type']} {guest['vmid']}"}
+    return any(name.strip().lower() in spellings for name in entry.subjects)
+
+
+def _join_acceptances(entries: Sequence[AcceptEntry]) -> Acceptance:
+    """Return the reasons of all entries, and the first day after which one of them expires."""
+    reasons = dict.fromkeys(entry.acceptance.reason for entry in entries)
+    expires = min(filter(None, (entry.acceptance.expires for entry in entries)), default=None)
+    return Acceptance("; ".join(reasons), expires)

@@ -1,0 +1,172 @@
+"""Names the one thing that a finding is about, in the grammar of interval subjects: `kind:name` or `kind:name@node`.
+
+A subject has no time, PID or count, so it is the same when a fault recurs in a later bundle.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Protocol
+
+from pveforensics.findings.index import FactMatch
+from pveforensics.model import Finding
+from pveforensics.rulepack.clauses import Rule
+
+CLUSTER = "cluster:all"
+"""The subject of a finding about several nodes that have no other thing in common."""
+
+_THINGS_OF_A_NODE = frozenset(
+    {"card", "certificate", "controller", "device", "disk", "filesystem", "hub", "link", "package", "pool"}
+    | {"processor", "service", "storage", "volume"}
+)
+"""The kinds of states whose subject is a thing. The others, such as `ha` and `config`, are aspects of a node."""
+
+_THINGS_OF_THE_CLUSTER = frozenset({"address", "ceph", "guest", "job", "osd"})
+"""These keep their identity on any node, so their subjects name none."""
+
+_UNNAMED = frozenset({"", "several", "unknown"})
+
+_KIND_OF_FIELD = {
+    "jobid": "job",
+    "guest": "guest",
+    "sid": "guest",
+    "vmid": "guest",
+    "dev": "disk",
+    "nic": "card",
+    "slave": "card",
+    "slave2": "card",
+    "iface": "card",
+    "ifname": "card",
+    "bond": "card",
+    "bridge": "card",
+    "osd": "osd",
+    "volume": "volume",
+    "dataset": "volume",
+    "storage": "storage",
+    "pool": "pool",
+    "unit": "service",
+    "process": "service",
+    "address": "address",
+    "host": "address",
+    "client": "address",
+}
+"""The fields that name a thing, the most specific first."""
+
+_TITLE_FIELD = re.compile(r"\{(?P<step>\w+)\.fields\.(?P<field>\w+)")
+_GUEST = re.compile(r"(?:(?:vm|ct):)?(?P<vmid>\d+)", re.IGNORECASE)
+
+
+class NamedObjects(Protocol):
+    """The lists of a finding, in the model or in a JSON report."""
+
+    @property
+    def nodes(self) -> Sequence[str]: ...  # noqa: D102
+    @property
+    def guests(self) -> Sequence[str]: ...  # noqa: D102
+    @property
+    def storages(self) -> Sequence[str]: ...  # noqa: D102
+    @property
+    def jobs(self) -> Sequence[str]: ...  # noqa: D102
+
+
+def subject_of_match(rule: Rule, finding: Finding, bound: Mapping[str, FactMatch], containers: frozenset[str]) -> str:
+    """Return the subject of a finding before it is merged. `containers` has the VMIDs that belong to containers.
+
+    It is the thing whose state the first step matched, or else a thing that the title names, or else the finding's only
+    job, guest or storage, or else its node.
+    """
+    primary = bound[rule.find[0].name]
+    things = (*_thing_in_state(primary), *_things_in_title(rule, bound), *_things_in_lists(finding, primary))
+    # Such a finding is the same whichever nodes sent their configuration.
+    is_cluster_wide = rule.class_ == "misconfiguration" and rule.merge is not None and rule.merge.on != "same"
+    node = "" if is_cluster_wide else primary.node
+    for thing in things:
+        if subject := _complete_subject(thing, node, containers):
+            return subject
+    return f"node:{node}" if node else CLUSTER
+
+
+def subject_of_group(members: Sequence[Finding]) -> str:
+    """Return what merged findings have in common: their subject, the same thing on several nodes, or their node."""
+    subjects = {member.subject for member in members}
+    things = {subject.partition("@")[0] for subject in subjects}
+    if len(subjects) == 1 or len(things) == 1:
+        return min(subjects if len(subjects) == 1 else things)
+    nodes = {node for member in members for node in member.nodes[:1]}
+    return f"node:{min(nodes)}" if len(nodes) == 1 else CLUSTER
+
+
+def subject_from_lists(finding: NamedObjects) -> str:
+    """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
+    node = finding.nodes[0] if len(finding.nodes) == 1 else ""
+    if len(finding.jobs) == 1:
+        return f"job:{finding.jobs[0]}"
+    if len(finding.storages) == 1:
+        return _on_node(f"storage:{finding.storages[0]}", node)
+    if len(finding.guests) == 1:
+        return f"guest:{finding.guests[0]}"
+    return f"node:{node}" if node else CLUSTER
+
+
+def guests_in_state(primary: FactMatch) -> tuple[str, ...]:
+    """Return the subjects of the guests that a configuration risk lists, such as those without a backup."""
+    listed = primary.fields.get("guests", "") if primary.subject.startswith("config:") else ""
+    return tuple(f"guest:{guest}" for guest in re.findall(r"\b(?:vm|ct):\d+", listed))
+
+
+def _thing_in_state(primary: FactMatch) -> Iterator[str]:
+    """Yield the thing whose state a match is. The network trouble of a node can be that of a single link."""
+    thing = primary.subject.partition("@")[0]
+    kind, _, name = thing.partition(":")
+    fields = primary.fields
+    if kind in _THINGS_OF_A_NODE | _THINGS_OF_THE_CLUSTER:
+        yield thing
+    elif kind == "lock":
+        yield f"guest:{name}"
+    elif fields.get("shape") in ("flapping", "link") and len(fields.get("links", "").split()) == 1:
+        yield f"link:{primary.node}/{fields.get('peers', '')}/{fields.get('numbers', '')}"
+
+
+def _things_in_title(rule: Rule, bound: Mapping[str, FactMatch]) -> Iterator[str]:
+    """Yield the things that the title names. Other fields, such as the process that noticed a fault, are incidental."""
+    placeholders = [found for found in _TITLE_FIELD.finditer(rule.title) if found["step"] in bound]
+    values = {found["field"]: bound[found["step"]].fields.get(found["field"], "") for found in placeholders}
+    for field, kind in _KIND_OF_FIELD.items():
+        if field in values:
+            yield f"{kind}:{values[field]}"
+
+
+def _things_in_lists(finding: Finding, primary: FactMatch) -> Iterator[str]:
+    """Yield the only job, guest or storage of a finding. Where a node is at fault, these are only its victims."""
+    if primary.subject.startswith(("node:", "memory:node@")):
+        return
+    for kind, names in (("job", finding.jobs), ("guest", finding.guests), ("storage", finding.storages)):
+        if len(names) == 1:
+            yield f"{kind}:{names[0]}"
+
+
+def _complete_subject(thing: str, node: str, containers: frozenset[str]) -> str:
+    """Return the subject for `kind:name` on a node, or an empty string if the name is not that of one thing."""
+    kind, _, name = thing.partition(":")
+    if name in _UNNAMED or len(name.split()) > 1:
+        return ""
+    if kind == "guest":
+        return _guest_subject(name, containers)
+    if kind == "link":  # Both ends log the same link.
+        *ends, number = name.split("/")
+        return f"link:{'/'.join(sorted(ends))}/{number}"
+    if kind == "service":
+        thing = thing.removesuffix(".service")
+    return thing if kind in _THINGS_OF_THE_CLUSTER else _on_node(thing, node)
+
+
+def _guest_subject(name: str, containers: frozenset[str]) -> str:
+    """Return `guest:vm:100` or `guest:ct:100`. Many messages call a container a VM, or give only its VMID."""
+    guest = _GUEST.fullmatch(name)
+    if guest is None:
+        return ""
+    is_container = guest["vmid"] in containers or name.lower().startswith("ct")
+    return f"guest:{'ct' if is_container else 'vm'}:{guest['vmid']}"
+
+
+def _on_node(thing: str, node: str) -> str:
+    return f"{thing}@{node}" if node else thing
