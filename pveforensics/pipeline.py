@@ -23,6 +23,8 @@ from pveforensics.clocks import date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.manual import resolve_clock_options
+from pveforensics.findings.accept_file import AcceptEntry, load_entries
+from pveforensics.findings.accepted import accept_findings
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.idle_rules import report_unknown_names
@@ -61,6 +63,7 @@ def analyze(
     A `redactor` learns the names in the bundles. They are replaced by `finish_case`. `progress` receives each path
     that is read, and `show_bytes` the amount of input read so far.
     """
+    entries = load_entries(options, pack)  # A mistake in the file must not wait for a long analysis.
     with (
         using_errors(pack.added_errors),
         open_bundles(paths, limits, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle,
@@ -70,7 +73,7 @@ def analyze(
         )
     if redactor:
         redactor.learn_sources(sources)
-    return make_case(sources, pack, options)
+    return make_case(sources, pack, options, entries)
 
 
 def finish_case(case: Case, redactor: Redactor | None) -> tuple[Case, Document]:
@@ -78,13 +81,15 @@ def finish_case(case: Case, redactor: Redactor | None) -> tuple[Case, Document]:
     return redactor.redact_case(case) if redactor else (case, make_document(case))
 
 
-def make_case(sources: Sources, pack: RulePack, options: Options = Options()) -> Case:
+def make_case(
+    sources: Sources, pack: RulePack, options: Options = Options(), entries: Sequence[AcceptEntry] = ()
+) -> Case:
     """Run the stages after reading: node names, times, states, findings, incidents and the summary."""
     with using_errors(pack.added_errors):
-        return _run_stages(sources, pack, options)
+        return _run_stages(sources, pack, options, entries)
 
 
-def _run_stages(sources: Sources, pack: RulePack, options: Options) -> Case:
+def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
     """Return the finished case. Each stage works on the results of the earlier ones."""
     names = name_nodes(sources.logs, sources.documents)
     options = resolve_clock_options(options, names)
@@ -106,6 +111,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options) -> Case:
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
     case = add_state_at_end(case)
+    case = accept_findings(case, entries)
     findings, steps = give_advice(case.findings, history, case.at_end)
     advised = add_account(replace(case, findings=findings, steps=steps))
     return advised if options.guest is None else restrict_to_guest(advised, case, options.guest)

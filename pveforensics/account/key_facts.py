@@ -136,7 +136,8 @@ def describe_recurrence(risks: Sequence[Finding], status: Status, repeats: int) 
 
 def describe_configuration_risk(index: CaseIndex) -> KeyFact | None:
     """Return the worst configuration risk of a cluster that had no failure."""
-    risks = [each for each in index.case.findings if is_risk(each) and each.criticality.rank >= Criticality.MEDIUM.rank]
+    findings = index.case.counted_findings
+    risks = [each for each in findings if is_risk(each) and each.criticality.rank >= Criticality.MEDIUM.rank]
     worst = max(risks, key=lambda each: each.criticality.rank, default=None)
     if worst is None:
         return None

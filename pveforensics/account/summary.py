@@ -5,6 +5,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.account import key_facts
+from pveforensics.account.accepted_findings import (
+    accepted_failures,
+    describe_accepted,
+    describe_ongoing_accepted,
+    without_accepted,
+)
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.certainty import settle_causes
 from pveforensics.account.failures import failure_time, is_risk
@@ -26,7 +32,7 @@ from pveforensics.account.status import overall_status, status_of_incident
 from pveforensics.account.status_line import write_status_line
 from pveforensics.account.story import write_story
 from pveforensics.account.times import TimePhrases, find_wall_clock
-from pveforensics.account.without_failure import Opening, open_without_failure
+from pveforensics.account.without_failure import Opening, admit_accepted_failures, open_without_failure
 from pveforensics.findings.actions import order_actions
 from pveforensics.findings.pacemaker import drop_proxmox_steps
 from pveforensics.model import Case, Criticality, Finding, KeyFact, Status, StoryRow, Summary
@@ -56,10 +62,12 @@ def add_account(case: Case) -> Case:
 
 def write_account(case: Case, choose_opening: ChooseOpening) -> Case:
     """Return a case whose causes are settled with its account, led by the opening that `choose_opening` returns."""
-    index = CaseIndex(case)
+    index = CaseIndex(without_accepted(case))
     times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
     accounts = {view: IncidentAccount(index, view) for view in view_incidents(index)}
     opening = choose_opening(index, times, accounts)
+    if accepted_failures(case):
+        opening = admit_accepted_failures(opening)
     if opening.view is not None and opening.view not in accounts:
         accounts[opening.view] = IncidentAccount(index, opening.view)
         accounts[opening.view].status = opening.status
@@ -67,10 +75,12 @@ def write_account(case: Case, choose_opening: ChooseOpening) -> Case:
     status = overall_status(index, opening.status, [each.status for each in accounts.values()])
     leading = list(opening.view.findings if opening.view else opening.findings)
     statement, detail = write_status_line(index, status, leading)
+    detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
+    summary = _summarize(index, times, opening, status, lead, list(accounts.values()))
     return replace(
         case,
-        summary=_summarize(index, times, opening, status, lead, list(accounts.values())),
-        at_end=replace(case.at_end, statement=statement, detail=detail),
+        summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
+        at_end=replace(index.case.at_end, statement=statement, detail=detail),
         impact=tuple(row for each in accounts.values() for row in each.impact),
         story=_merge_stories(index, opening, list(accounts.values())),
         steps=order_actions(case.steps, case.findings, {each.id for each in leading}, case.at_end),

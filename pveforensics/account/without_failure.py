@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.headline import (
@@ -35,6 +36,7 @@ _LONGEST_WAIT_S = 900
 """A CRM that waits longer without any other sign of trouble is most likely idle."""
 
 _NO_FAILURE = Phrase("No failure was found", strong=True)
+_NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
 
 
 class Opening(Struct, frozen=True):
@@ -56,6 +58,13 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, *, has_side_effec
         or _planned_work(index, times, has_side_effects=has_side_effects)
         or _nothing_to_judge(index.case)
         or _healthy_logs(index, times)
+    )
+
+
+def admit_accepted_failures(opening: Opening) -> Opening:
+    """Return an opening that does not deny the failures that were accepted."""
+    return replace(
+        opening, headline=tuple(_NO_OTHER_FAILURE if part == _NO_FAILURE else part for part in opening.headline)
     )
 
 
@@ -131,7 +140,7 @@ def _recognized_error(
 
 def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return an opening for the worst risk, near miss or irregular shutdown, or None. Dated findings come first."""
-    notable = [each for each in index.case.findings if _is_notable(each)]
+    notable = [each for each in index.case.counted_findings if _is_notable(each)]
     worst = max(notable, key=lambda each: (each.start is not None, each.criticality.rank), default=None)
     if worst is None:
         return None

@@ -67,14 +67,13 @@ def _covering_entries(finding: Finding, entries: Sequence[AcceptEntry]) -> list[
 
 def _complete_descriptions(finding: Finding) -> Iterator[Sequence[str]]:
     """Yield each list of subjects that describes the whole finding, such as all of its guests or all of its nodes."""
-    yield [f"guest:{guest}" for guest in finding.guests]
-    yield [f"job:{job}" for job in finding.jobs]
-    yield [f"storage:{storage}" for storage in finding.storages]
-    yield [f"node:{node}" for node in finding.nodes]
+    lists = {"guest": finding.guests, "job": finding.jobs, "storage": finding.storages, "node": finding.nodes}
+    for kind, names in lists.items():
+        yield [f"{kind}:{name}" for name in names]
     # A subject can be one of several nodes or guests, and naming that one must not cover the others.
-    listed = ("node:", "guest:") if finding.guests else ("node:",)
+    plural = tuple(f"{kind}:" for kind, names in lists.items() if len(names) > 1)
     for subjects in ((finding.subject,), finding.member_subjects):
-        if not any(subject.startswith(listed) for subject in subjects):
+        if not any(subject.startswith(plural) for subject in subjects):
             yield subjects
 
 

@@ -28,17 +28,19 @@ def give_advice(
     """Return the findings with the remedies that still apply, and the steps that can be taken now, by haste.
 
     Only identical steps are merged here. `order_actions` merges the others, because it knows the leading incident.
+    An accepted finding asks for no step, but what it forbids stays forbidden.
     """
     adviser = _Adviser(findings, history, at_end)
     advised = tuple(replace(finding, remedies=tuple(adviser.adapt_remedies(finding))) for finding in findings)
     steps: list[AdvisedStep] = []
     waiting: dict[str, list[Finding]] = defaultdict(list)
-    for finding, remedy, haste in adviser.requests(findings):
+    for finding, remedy, haste in adviser.requests(each for each in findings if not each.accepted):
         for node in adviser.unavailable_for(remedy):
             waiting[node].append(finding)
         if (possible := adviser.on_available_nodes(remedy)) is not None:
             steps.append(AdvisedStep(possible, haste, (finding.id,)))
-    recovery = write_recovery_steps(advised, steps, waiting, history.cluster, at_end)
+    counted = [finding for finding in advised if not finding.accepted]
+    recovery = write_recovery_steps(counted, steps, waiting, history.cluster, at_end)
     allowed = (step for step in recovery if not adviser.is_forbidden(step.remedy, ""))
     return advised, _merge_identical([*allowed, *steps])
 

@@ -109,8 +109,10 @@ def subject_from_lists(finding: NamedObjects) -> str:
 
 def guests_in_state(primary: FactMatch) -> tuple[str, ...]:
     """Return the subjects of the guests that a configuration risk lists, such as those without a backup."""
-    listed = primary.fields.get("guests", "") if primary.subject.startswith("config:") else ""
-    return tuple(f"guest:{guest}" for guest in re.findall(r"\b(?:vm|ct):\d+", listed))
+    guests = re.findall(r"\b(?:vm|ct):\d+", primary.fields.get("guests", ""))
+    # A long list is cut short, and then it no longer describes the whole finding.
+    is_complete = primary.subject.startswith("config:") and primary.fields.get("count") == str(len(guests))
+    return tuple(f"guest:{guest}" for guest in guests) if is_complete else ()
 
 
 def _thing_in_state(primary: FactMatch) -> Iterator[str]:
@@ -122,8 +124,13 @@ def _thing_in_state(primary: FactMatch) -> Iterator[str]:
         yield thing
     elif kind == "lock":
         yield f"guest:{name}"
-    elif fields.get("shape") in ("flapping", "link") and len(fields.get("links", "").split()) == 1:
+    elif _is_trouble_of_one_link(fields):
         yield f"link:{primary.node}/{fields.get('peers', '')}/{fields.get('numbers', '')}"
+
+
+def _is_trouble_of_one_link(fields: Mapping[str, str]) -> bool:
+    has_one_link = len(fields.get("links", "").split()) == 1
+    return has_one_link and fields.get("shape") in ("flapping", "link") and not fields.get("explained_by")
 
 
 def _things_in_title(rule: Rule, bound: Mapping[str, FactMatch]) -> Iterator[str]:
@@ -137,7 +144,8 @@ def _things_in_title(rule: Rule, bound: Mapping[str, FactMatch]) -> Iterator[str
 
 def _things_in_lists(finding: Finding, primary: FactMatch) -> Iterator[str]:
     """Yield the only job, guest or storage of a finding. Where a node is at fault, these are only its victims."""
-    if primary.subject.startswith(("node:", "memory:node@")):
+    is_host_memory = primary.subject.startswith("memory:") and primary.fields.get("scope") != "group"
+    if is_host_memory or primary.subject.startswith("node:"):
         return
     for kind, names in (("job", finding.jobs), ("guest", finding.guests), ("storage", finding.storages)):
         if len(names) == 1:

@@ -99,7 +99,7 @@ class Redactor:
         document = self.redact_document(plain)
         field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
-        parts["options"] = replace(parts["options"], redact=True)
+        parts["options"] = replace(parts["options"], accept=None, redact=True)
         return replace(restore_case(document), events=self.redact(events), **parts), document
 
     def redact_message(self, message: str, inputs: Sequence[str]) -> str:

@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.stopwatch import is_on_time
 from pveforensics.grouping import group_by_key
-from pveforensics.model import REMARK, NotRead, join_names
+from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.clock_bases import describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
@@ -66,6 +66,22 @@ def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bo
         text = f"Measured {duration_words(step.measured_s)} (expected: {expected}).{verdict}"
     node = f" ({join_names(finding.nodes)})" if names_node and finding.nodes else ""
     return Row(f"{step.step}{node}:", f"{text} {as_sentence(step.note)}".strip(), near=time_us(finding.start))
+
+
+def accepted_findings(report: ReportContent) -> Fold:
+    """Return the findings that the user accepts, each with its reason and its proof."""
+    rows = [_accepted_row(report, each, each.accepted) for each in report.doc.findings if each.accepted]
+    return Fold("accepted-findings", "Accepted findings", count_words(len(rows), "finding"), rows)
+
+
+def _accepted_row(report: ReportContent, finding: schema.Finding, acceptance: Acceptance) -> Row:
+    """Return an accepted finding. Its reason is the user's text, so it is shown verbatim."""
+    start = f" Start: {timestamp(finding.start)}." if finding.start else ""
+    until = f" through {acceptance.expires}" if acceptance.expires else ""
+    text = f"Severity: {finding.criticality}.{start} Accepted{until} for this reason:"
+    return Row(
+        as_sentence(finding.title), text, acceptance.reason, report.proof_of(finding), near=time_us(finding.start)
+    )
 
 
 def unrecognized_errors(report: ReportContent) -> Fold:
@@ -343,6 +359,7 @@ def _clock_row(node: schema.Node) -> Row:
 
 
 AFTER_OTHER_FINDINGS = (
+    accepted_findings,
     unrecognized_errors,
     benign_messages,
     causes_ruled_out,

@@ -14,6 +14,7 @@ TOPICS = {
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
     "scope": "Scope",
+    "accepted": "Accepted findings",
 }
 
 ROLES = {
