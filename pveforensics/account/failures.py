@@ -10,12 +10,12 @@ NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "nod
 DETECTED_LATE = frozenset({"storage_failure", "hardware_error", "replication_divergence", "stuck_lock"})
 """These failures are logged only after a timeout or a later check, so they can be older than their first line."""
 
-_HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
+HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
 
 
 def is_problem(finding: Finding) -> bool:
     """Return whether a finding can lead an incident: it is a failure, or a guest that HA could not recover."""
-    return finding.class_ not in _HARMLESS_CLASSES and finding.criticality is not Criticality.INFO
+    return finding.class_ not in HARMLESS_CLASSES and finding.criticality is not Criticality.INFO
 
 
 def is_risk(finding: Finding) -> bool:

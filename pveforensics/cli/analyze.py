@@ -40,6 +40,7 @@ def analyze(
     rules: arguments.RuleFolders = None,
     guest: arguments.Guest = None,
     fail_on: arguments.FailOn = None,
+    accept: arguments.Accept = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
     jobs: arguments.Jobs = None,
@@ -74,9 +75,12 @@ def analyze(
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
     reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
-    check_outputs([output, json, *texts, timeline, redaction.map_path], bundles, default=None if output else report)
+    inputs = [*bundles, accept] if accept else bundles
+    check_outputs([output, json, *texts, timeline, redaction.map_path], inputs, default=None if output else report)
     check_postmortem_output(texts.postmortem)
-    options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest)
+    options = Options(
+        since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest, accept=accept
+    )
     options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)

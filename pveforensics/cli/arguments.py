@@ -178,6 +178,14 @@ Guest = Annotated[
         "--guest", metavar="GUEST", help="Show only the story of this guest, given as 105, vm:105, ct:200 or its name."
     ),
 ]
+Accept = Annotated[
+    str | None,
+    typer.Option(
+        "--accept",
+        metavar="FILE",
+        help="Accept the known findings that FILE lists. They stay in the report, but do not count for --fail-on.",
+    ),
+]
 RuleFolders = Annotated[
     list[str] | None,
     typer.Option("--rules", metavar="DIR", help="Load an additional rule pack. This option can be repeated."),

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from pveforensics.account.failures import HARMLESS_CLASSES
 from pveforensics.account.migration import complete_document
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
@@ -87,7 +88,10 @@ class ReportContent:
 
     @property
     def status(self) -> str:
-        """Return the display name of the status."""
+        """Return the display name of the status. It does not deny a failure that was accepted."""
+        accepted = (each for each in self.doc.findings if each.accepted)
+        if self.summary.status == "no_failure" and any(each.class_ not in HARMLESS_CLASSES for each in accepted):
+            return "No other failure"
         return label_of(STATUSES, self.summary.status)
 
     @property

@@ -75,13 +75,11 @@ def accepted_findings(report: ReportContent) -> Fold:
 
 
 def _accepted_row(report: ReportContent, finding: schema.Finding, acceptance: Acceptance) -> Row:
-    """Return an accepted finding. Its reason is the user's text, so it is shown verbatim."""
+    """Return the title of an accepted finding, with what the file says about it."""
     start = f" Start: {timestamp(finding.start)}." if finding.start else ""
-    until = f" through {acceptance.expires}" if acceptance.expires else ""
-    text = f"Severity: {finding.criticality}.{start} Accepted{until} for this reason:"
-    return Row(
-        as_sentence(finding.title), text, acceptance.reason, report.proof_of(finding), near=time_us(finding.start)
-    )
+    until = f" Accepted through {acceptance.expires}." if acceptance.expires else ""
+    text = f"Severity: {finding.criticality}.{start}{until} Reason: {acceptance.reason}"
+    return Row(as_sentence(finding.title), text, lines=report.proof_of(finding), near=time_us(finding.start))
 
 
 def unrecognized_errors(report: ReportContent) -> Fold:

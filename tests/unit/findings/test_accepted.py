@@ -1,0 +1,153 @@
+"""Accepted findings: the file, what an entry covers, and what the outputs say."""
+
+import functools
+
+import pytest
+from facts import at
+
+from pveforensics import pipeline
+from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.errors import PveForensicsWarning, UsageError
+from pveforensics.findings.accept_file import AcceptEntry, load_entries
+from pveforensics.findings.accepted import accept_findings
+from pveforensics.model import Acceptance, Case, Criticality, Finding, GuestImpact, History, Incident, Options, Cluster
+from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.redactor import Redactor
+from pveforensics.report.html import report_html
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+
+ENTRY = "- rule: disk-errors\n  reason: ordered\n"
+DISK_LOG = "".join(
+    f"2026-03-14T02:00:0{second}+00:00 kestrel kernel: critical medium error, dev sdb, sector 81{second} op 0x0:(READ)\n"
+    for second in range(4)
+)
+
+
+@functools.cache
+def pack():
+    return load_pack((), examples=False)
+
+
+def options(folder, text, now=None):
+    (folder / "ok.yaml").write_text(text)
+    return Options(accept=str(folder / "ok.yaml"), now=now)
+
+
+def entry(*subjects, rule="a-rule", reason="known", expires=None):
+    return AcceptEntry(rule, subjects, Acceptance(reason, expires), "ok.yaml:1")
+
+
+def finding(class_="misconfiguration", rule="a-rule", **fields):
+    return Finding(rule, class_, Criticality.HIGH, 0.9, "Title", "Summary", start=at(0), **fields)
+
+
+def acceptances(findings, entries, guests=()):
+    incident = Incident("Title", findings[0].id, tuple(each.id for each in findings), guests=guests)
+    parts = {"version": "", "rules_sha256": "", "options": Options(), "bundles": (), "nodes": ()}
+    case = Case(findings=tuple(findings), incidents=(incident,), history=History(Cluster()), **parts)
+    return [each.accepted for each in accept_findings(case, entries).findings]
+
+
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        (ENTRY + "- rule: disk-erors\n  reason: x\n", r"ok.yaml:3: .*did you mean 'disk-errors'"),
+        (ENTRY + "  expire: 2027-01-01\n", r"ok.yaml:1: expire: unknown key.*'expires'.*ok.yaml:3"),
+        (ENTRY + "- rule: disk-errors\n", "ok.yaml:3: reason"),
+        ("- rule: disk-errors\n  reason: ' '\n", "ok.yaml:1: reason"),
+        (ENTRY + "  expires: 2027-02-30\n", "ok.yaml:1: expires"),
+        (ENTRY + "  subject: []\n", "ok.yaml:1: subject"),
+        (ENTRY + "  subject:\n", "ok.yaml:1: subject"),
+        ("rule: disk-errors\n", "ok.yaml:1: expected a list"),
+        ("- [\n", r"ok.yaml:\d: "),
+    ],
+)
+def test_a_mistake_is_reported_with_the_line_of_its_entry(tmp_path, text, message):
+    with pytest.raises(UsageError, match=message):
+        load_entries(options(tmp_path, text), pack())
+
+
+def test_a_missing_file_is_an_error_and_an_empty_one_is_not(tmp_path):
+    assert load_entries(options(tmp_path, "# Nothing yet.\n"), pack()) == ()
+    with pytest.raises(UsageError, match="cannot be read"):
+        load_entries(Options(accept=str(tmp_path / "none.yaml")), pack())
+
+
+def test_an_entry_holds_through_its_last_day(tmp_path):
+    text = ENTRY + "  expires: 2026-11-30\n"
+    assert len(load_entries(options(tmp_path, text, "2026-11-30T23:59:59.000Z"), pack())) == 1
+    with pytest.warns(PveForensicsWarning, match="disk-errors expired on 2026-11-30"):
+        assert load_entries(options(tmp_path, text, "2026-12-01T00:00:00.000Z"), pack()) == ()
+
+
+TWO_GUESTS = finding(guests=("vm:110", "ct:200"), nodes=("alpha", "beta"), subject="guest:vm:110")
+DISK = finding(nodes=("alpha",), subject="disk:sda@alpha")
+MERGED = finding(nodes=("alpha",), subject="node:alpha", member_subjects=("guest:vm:1", "guest:vm:2"))
+
+
+@pytest.mark.parametrize(
+    ("found", "names", "is_accepted"),
+    [
+        (TWO_GUESTS, (), True),
+        (TWO_GUESTS, ("vm:110",), False),
+        (TWO_GUESTS, ("VM:110", "200"), True),
+        (TWO_GUESTS, ("vm:1100", "ct:200"), False),
+        (TWO_GUESTS, ("alpha",), False),
+        (TWO_GUESTS, ("alpha", "beta"), True),
+        (DISK, ("disk:sda",), True),
+        (DISK, ("disk:sda@beta",), False),
+        (MERGED, ("vm:1",), False),
+        (MERGED, ("vm:1", "vm:2"), True),
+    ],
+)
+def test_the_subjects_must_cover_the_whole_finding(found, names, is_accepted):
+    assert acceptances([found], [entry(*names)]) == [Acceptance("known") if is_accepted else None]
+
+
+def test_several_entries_cover_a_finding_until_the_first_expires():
+    entries = [entry("vm:110", reason="test", expires="2027-05-01"), entry("ct:200", expires="2027-01-01")]
+    assert acceptances([TWO_GUESTS], entries) == [Acceptance("test; known", "2027-01-01")]
+
+
+def test_of_an_outage_only_a_misconfiguration_is_accepted():
+    findings = [finding("fencing", "fence"), finding("network_failure", "nic"), finding()]
+    with pytest.warns(PveForensicsWarning, match="outage cannot be accepted.* nic "):
+        assert acceptances(findings, [entry(rule="nic"), entry()]) == [None, None, Acceptance("known")]
+
+
+def test_only_unplanned_downtime_makes_an_outage():
+    findings = [finding("storage_failure")]
+    assert acceptances(findings, [entry()], (GuestImpact("vm:1", planned=True),)) == [Acceptance("known")]
+    with pytest.warns(PveForensicsWarning, match="a-rule"):
+        assert acceptances(findings, [entry()], (GuestImpact("vm:1", planned=False),)) == [None]
+
+
+def analyze_failing_disk(folder, text, redactor=None):
+    (folder / "syslog").write_text(DISK_LOG)
+    return pipeline.analyze([str(folder / "syslog")], pack(), options(folder, text), redactor=redactor)
+
+
+def test_an_accepted_failure_is_counted_and_listed_but_never_denied(tmp_path):
+    case = analyze_failing_disk(tmp_path, ENTRY.replace("ordered", "<b>on order"))
+    document = load_document(document_json(make_document(case)))
+    screen = " ".join(terminal_summary(document).split())
+    assert screen.startswith("Apart from accepted findings, no failure was found")
+    assert "Status: No other failure." in screen
+    assert "1 finding is accepted" in screen
+    assert "sdb" not in screen
+    assert not case.steps
+    assert not case.counted_findings
+    assert [check.outcome for check in case.checks if check.rule == "disk-errors"] == ["found"]
+    assert "Reason: &lt;b&gt;on order" in report_html(document)
+
+
+def test_subjects_and_reasons_are_redacted(tmp_path):
+    redactor = Redactor(NameMap())
+    case = analyze_failing_disk(tmp_path, ENTRY.replace("ordered", "kestrel at 10.9.8.7 gets a disk"), redactor)
+    _, document = pipeline.finish_case(case, redactor)
+    (found,) = document.findings
+    assert found.subject == f"disk:sdb@{found.nodes[0]}"
+    assert found.accepted.reason.endswith("gets a disk")
+    assert b"kestrel" not in document_json(document)
+    assert b"10.9.8.7" not in document_json(document)
