@@ -10,7 +10,7 @@ from pveforensics.case.document import document_json, load_document, make_docume
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.findings.accept_file import AcceptEntry, load_entries
 from pveforensics.findings.accepted import accept_findings
-from pveforensics.model import Acceptance, Case, Criticality, Finding, GuestImpact, History, Incident, Options, Cluster
+from pveforensics.model import Acceptance, Case, Cluster, Criticality, Finding, GuestImpact, History, Incident, Options
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.html import report_html
