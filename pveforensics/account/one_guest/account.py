@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.account.accepted_findings import describe_accepted
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.downtime import row_of_hits
 from pveforensics.account.failures import is_failure
@@ -56,7 +57,7 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
         written.summary,
         status=Status.ONGOING if writer.is_guest_down else written.summary.status,
         impact=writer.summarize_impact(impact),
-        facts=(*written.summary.facts, _describe_scope(advised, story)),
+        facts=(*written.summary.facts, *describe_accepted(advised), _describe_scope(advised, story)),
     )
     return replace(
         advised,
@@ -89,7 +90,8 @@ def _steps_of_story(case: Case, findings: Sequence[Finding], guest: str) -> tupl
 
 def _describe_scope(case: Case, story: GuestStory) -> KeyFact:
     """Return the key fact that keeps a reader from taking the story for the state of the cluster."""
-    others = [each for each in case.findings if is_failure(each) and each.id not in story.findings]
+    failures = (each for each in case.findings if is_failure(each) and not each.accepted)
+    others = [each for each in failures if each.id not in story.findings]
     answer = f"This summary covers only {guest_label(story.guest)}."
     if not others:
         return KeyFact("scope", answer)

@@ -11,7 +11,7 @@ from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.findings.accept_file import AcceptEntry, load_entries
 from pveforensics.findings.accepted import accept_findings
 from pveforensics.model import Acceptance, Case, Cluster, Criticality, Finding, GuestImpact, History, Incident, Options
-from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.html import report_html
 from pveforensics.report.terminal import terminal_summary
@@ -143,7 +143,7 @@ def test_an_accepted_failure_is_counted_and_listed_but_never_denied(tmp_path):
 
 
 def test_subjects_and_reasons_are_redacted(tmp_path):
-    redactor = Redactor(NameMap())
+    redactor = Redactor(read_map(None))
     case = analyze_failing_disk(tmp_path, ENTRY.replace("ordered", "kestrel at 10.9.8.7 gets a disk"), redactor)
     _, document = pipeline.finish_case(case, redactor)
     (found,) = document.findings
