@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.inventory import wanted
 from pveforensics.model import Boot, BundleInfo, Cluster, History, NodeClock, NotRead, Options, SourceInfo, Timeline
-from pveforensics.sources.host_names import short_host_name
+from pveforensics.sources.host_names import machine_name, short_host_name
 from pveforensics.sources.read import Sources, distinct_not_read
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import MINUTE, Instant, merge_spans
@@ -22,6 +22,9 @@ from pveforensics.version import __version__
 
 _FAILED_OUTCOMES = ("failed", "limit", "hangs", "skipped")
 """The outcomes in the collector's manifest that mean that a file is missing (see docs/collect.md)."""
+
+_MISSING_NODE = "missing"
+"""The outcome with which `collect --cluster` records a node that it could not collect."""
 
 _NEAR_US = 10 * MINUTE
 """A boot that begins within this time after a gap is considered the end of that gap."""
@@ -47,7 +50,7 @@ class LogGap(Struct, frozen=True):
 
 
 class CollectFailure(Struct, frozen=True):
-    """A file that the collector could not get, with the outcome (such as `failed`) and the reason that it gave."""
+    """A file or node that the collector could not get, with the outcome (such as `failed`) and the reason that it gave."""
 
     what: str
     outcome: str
@@ -138,7 +141,7 @@ def _inventory_of_node(
         gaps=tuple(_gaps_between(whole, starts)),
         boots=starts,
         holdings=tuple(_holdings(sources)),
-        failed=tuple(_collect_failures(name, timeline)),
+        failed=(*_collect_failures(name, timeline), *_failures_to_reach(name, timeline)),
     )
 
 
@@ -157,6 +160,17 @@ def _collect_failures(name: str, timeline: Timeline) -> Iterator[CollectFailure]
         for row in dump.rows:
             if row.get("outcome") in _FAILED_OUTCOMES:
                 yield CollectFailure(row.get("what", ""), row["outcome"], row.get("why", ""))
+
+
+def _failures_to_reach(name: str, timeline: Timeline) -> Iterator[CollectFailure]:
+    """Yield the reasons why `collect --cluster` missed a node, unless another bundle has its collection."""
+    manifests = [dump for dump in timeline.snapshots if dump.kind == "collect_manifest"]
+    if any(dump.node == name for dump in manifests):
+        return
+    for dump in manifests:
+        for row in dump.rows:
+            if row.get("outcome") == _MISSING_NODE and machine_name(row["what"]) == machine_name(name):
+                yield CollectFailure(name, _MISSING_NODE, row["why"])
 
 
 def _boot_times(name: str, timeline: Timeline, boots: Sequence[Boot]) -> tuple[Instant, ...]:

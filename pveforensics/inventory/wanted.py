@@ -57,12 +57,31 @@ def missing_evidence(
 
 
 def collect_command(node: str) -> str:
-    """Return the command that collects all evidence from a node. An invalid host name is replaced with `NODE`."""
-    name = node if _HOST.fullmatch(node) and node != "unknown" else "NODE"
+    """Return the command that collects all evidence from a node."""
+    name = _ssh_host(node)
     return f"pveforensics collect | ssh root@{name} sh -s -- -o - > {name}.tgz"
 
 
+def collect_cluster_command(node: str) -> str:
+    """Return the command that collects all evidence from every node of a cluster, by way of one of them."""
+    return f"pveforensics collect | ssh root@{_ssh_host(node)} sh -s -- --cluster -o - > cluster.tgz"
+
+
+def _ssh_host(node: str) -> str:
+    """Return the name of a node for use in a command, or `NODE` if it is not a valid host name."""
+    return node if _HOST.fullmatch(node) and node != "unknown" else "NODE"
+
+
+def collect_program() -> str:
+    """Return the shell code that runs on each node, with the version and the secret patterns filled in."""
+    program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in ("node", "cluster", "main"))
+    return program.replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
+
+
 def collect_script() -> bytes:
-    """Return the POSIX shell script of `pveforensics collect`, with the version and the secret patterns filled in."""
-    script = Path(__file__).with_name("collect.sh").read_text(encoding="utf-8")
-    return script.replace("@VERSION@", __version__).replace("@SECRET_FORMS@", "\n".join(forms_for_grep())).encode()
+    """Return the POSIX shell script of `pveforensics collect`, which holds the program as text and runs it."""
+    return _shell_source("collect.sh").replace("@PROGRAM@\n", collect_program()).encode()
+
+
+def _shell_source(path: str) -> str:
+    return (Path(__file__).parent / path).read_text(encoding="utf-8").replace("@VERSION@", __version__)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 
 from pveforensics.inventory.stock import Inventory, NodeInventory
-from pveforensics.inventory.wanted import ALL_OF_A_NODE, WantedEvidence, collect_command
+from pveforensics.inventory.wanted import ALL_OF_A_NODE, WantedEvidence, collect_cluster_command, collect_command
 from pveforensics.model import REMARK, NotRead, SourceInfo, join_names
 from pveforensics.report.phrases import stamp_words
 from pveforensics.report.safe_text import as_one_line, wrap_lines
@@ -210,10 +210,19 @@ def _missing_evidence(inventory: Inventory) -> list[str]:
             lines.append(_bold(heading))
         for item in items.values():
             lines += _request(item, inventory.asked, present)
-    if any(each.id != ALL_OF_A_NODE.id for each in inventory.asked):
-        everything = collect_command(present[0] if len(present) == 1 else "NODE")
-        lines += [_bold("To collect all of this from a node in one read-only step, run:"), *_command(everything)]
-    return lines
+    return lines + _one_step(inventory, present)
+
+
+def _one_step(inventory: Inventory, present: Sequence[str]) -> list[str]:
+    """Return the command that collects everything, unless the requests already show that command."""
+    nodes = {each.node for each in inventory.asked if each.node}
+    if len(nodes) > 1 and len(inventory.cluster.members) > 1:
+        command = collect_cluster_command(present[0] if present else "NODE")
+        return [_bold("To collect all of this from the whole cluster in one read-only step, run:"), *_command(command)]
+    if all(each.id == ALL_OF_A_NODE.id for each in inventory.asked):
+        return []
+    command = collect_command(present[0] if len(present) == 1 else "NODE")
+    return [_bold("To collect all of this from a node in one read-only step, run:"), *_command(command)]
 
 
 def _request(item: WantedEvidence, missing: Sequence[WantedEvidence], present: Sequence[str]) -> list[str]:

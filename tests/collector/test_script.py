@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from fake_node import FILES, QUORUM, SECRET, SHELL, tree
 
-from pveforensics.inventory.wanted import collect_script
+from pveforensics.inventory.wanted import collect_program, collect_script
 
 
 def members(bundle):
@@ -31,11 +31,12 @@ def manifest(files, node="alpha"):
     return {what: (outcome, why) for outcome, what, why in rows}
 
 
-def test_shellcheck_finds_nothing():
+@pytest.mark.parametrize("code", [collect_script(), collect_program().encode()], ids=["script", "program"])
+def test_shellcheck_finds_nothing(code):
     found = shutil.which("shellcheck", path=f"{Path(sys.executable).parent}:{os.environ['PATH']}")
     if found is None and os.environ.get("CI") != "true":
         pytest.skip("SKIPPED ALOUD: shellcheck is missing; pip install -r requirements-dev.txt brings it")
-    done = subprocess.run([found, "--shell", "sh", "-"], input=collect_script(), capture_output=True, check=False)
+    done = subprocess.run([found, "--shell", "sh", "-"], input=code, capture_output=True, check=False)
     assert done.returncode == 0, done.stdout
 
 

@@ -1,0 +1,158 @@
+# --- main ----------------------------------------------------------------------------------------
+
+usage() {
+    cat <<'END'
+Usage: sh collect.sh [-o FILE] [--since WHEN] [--access-logs]
+                     [--limit SECONDS] [--command-limit SECONDS] [--max-size MIB]
+                     [--cluster [--nodes A,B] [--jobs N] [--node-limit SECONDS]]
+
+Collect the evidence of this Proxmox VE node, or of its whole cluster, into a
+.tgz archive for `pveforensics analyze`.
+
+  -o, --output FILE    Write the archive to FILE, or to standard output if FILE
+                       is '-' (default: ./<node>-evidence-<time>.tgz).
+      --since WHEN     Collect logs from this time onward, in any format that
+                       `date -d` accepts (default: '14 days ago').
+      --access-logs    Include the web access log and auth.log, which contain
+                       IP addresses and user names.
+      --limit SECONDS  Total time limit for all commands (default: 300).
+      --command-limit SECONDS
+                       Time limit for each command (default: 60). Many commands
+                       have a shorter built-in limit.
+      --max-size MIB   Maximum size of the uncompressed logs (default: 2048).
+                       The size is also limited to half of the free space in
+                       the output directory.
+      --cluster        Collect all nodes in corosync.conf over ssh into one
+                       archive (default: ./<cluster>-evidence-<time>.tgz).
+                       The options above apply to each node.
+      --nodes A,B      Collect only these nodes.
+      --jobs N         Number of nodes to collect at once (default: 8).
+      --node-limit SECONDS
+                       Time limit for each node (default: 1800).
+  -h, --help           Show this help and exit.
+
+Exit status: 0 on success, 1 if no archive was written, 2 for a usage error,
+4 if the archive lacks a node, and 130 if the script was interrupted.
+
+To collect a cluster from another machine, run:
+  pveforensics collect | ssh root@NODE sh -s -- --cluster -o - > cluster.tgz
+END
+}
+
+options() {
+    output='' since='14 days ago' access='' total=300 longest=60 most=2048
+    cluster='' chosen='' at_once=8 node_limit=1800 cluster_option='' as_part=''
+    while [ $# -gt 0 ]; do
+        case $1 in
+        -h | --help)
+            usage
+            exit 0
+            ;;
+        --access-logs) access=yes ;;
+        --cluster) cluster=yes ;;
+        --as-part) as_part=yes ;; # This is how --cluster runs the program on each node.
+        --*=*)
+            value=${1#*=} option=${1%%=*}
+            shift
+            set -- '' "$option" "$value" "$@"
+            ;;
+        -o | --output | --since | --limit | --command-limit | --max-size | --nodes | --jobs | --node-limit)
+            [ $# -ge 2 ] || fail 2 "The option $1 requires a value. See --help."
+            case $1 in
+            --since) since=$2 ;;
+            --limit) total=$2 ;;
+            --command-limit) longest=$2 ;;
+            --max-size) most=$2 ;;
+            --nodes) chosen=${2:-,} cluster_option=$1 ;;
+            --jobs) at_once=$2 cluster_option=$1 ;;
+            --node-limit) node_limit=$2 cluster_option=$1 ;;
+            *) output=$2 ;;
+            esac
+            shift
+            ;;
+        *) fail 2 "Unknown option $1. See --help." ;;
+        esac
+        shift
+    done
+    since=$(date -d "$since" +%s 2>/dev/null) || fail 2 "The option --since requires a time such as '2 days ago' or 2026-11-22."
+    for number in "$total" "$longest" "$most"; do
+        case $number in
+        '' | *[!0-9]* | ???????*) fail 2 "The options --limit, --command-limit and --max-size require an integer from 0 to 999999." ;;
+        esac
+    done
+    [ -n "$cluster" ] || [ -z "$cluster_option" ] || fail 2 "The option $cluster_option requires --cluster."
+    for number in "$at_once" "$node_limit"; do
+        case $number in
+        '' | 0* | *[!0-9]* | ???????*) fail 2 "The options --jobs and --node-limit require an integer from 1 to 999999." ;;
+        esac
+    done
+}
+
+# on_signal COMMANDS: Run the commands once when the script is interrupted or loses its connection.
+on_signal() {
+    # shellcheck disable=SC2064  # the commands are inserted now
+    trap "trap '' HUP INT PIPE TERM; $1" HUP INT PIPE TERM
+}
+
+# Stop the background processes in $child and wait for them. Otherwise they could write to the removed directory.
+stop_children() {
+    for pid in $child; do kill "$pid" 2>/dev/null; done
+    for pid in $child; do wait "$pid"; done
+}
+
+tidy() {
+    trap '' HUP INT PIPE TERM
+    stop_children
+    [ -n "$part" ] && rm -f "$part"
+    [ -n "$work" ] && rm -rf "$work"
+}
+
+# open_output NAME: Settle the path of the archive, by default after NAME, and create $part, which is renamed to it at the end.
+open_output() {
+    [ -n "$output" ] || output=$1-evidence-$(date -u +%Y%m%dT%H%M%SZ).tgz
+    case $output in
+    -) return ;;
+    /*) ;;
+    *) output=$PWD/$output ;;
+    esac
+    [ ! -d "$output" ] || fail 2 "$output is a directory. Specify a file name."
+    [ ! -s "$output" ] || fail 2 "$output already exists and may be evidence. Choose a different file name."
+    part=$(mktemp "${output%/*}/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
+}
+
+# fit_logs PATH NODES: Lower the size limit so that the logs of that many nodes take at most half of the free space at PATH.
+fit_logs() {
+    free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
+    [ -n "$free" ] && [ $((free / 2 / $2)) -lt "$most" ] && most=$((free / 2 / $2))
+}
+
+# write_archive COMMAND: Write the output of the command to the archive, which appears only if it is complete.
+write_archive() {
+    if [ "$output" = - ]; then
+        "$1" || fail 1 'Cannot write the archive.'
+        return
+    fi
+    "$1" >"$part" || fail 1 "Cannot write $output."
+    mv -f "$part" "$output" || fail 1 "Cannot write $output."
+    part=''
+    say "Created $output with sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
+}
+
+main() {
+    work='' part='' child='' round=0 taken=0
+    options "$@"
+    root=${PVEFORENSICS_ROOT:-/}
+    [ "$root" = / ] && PATH=$PATH:/usr/sbin:/usr/bin:/sbin:/bin
+    [ "$root" != / ] || [ "$(id -u)" = 0 ] || say 'Warning: The script is not running as root, so many files cannot be read.'
+    node=$(uname -n)
+    node=$(printf %s "${node%%.*}" | tr -cd 'A-Za-z0-9-')
+    [ -n "$node" ] || node=node
+    most=$((most * 1024))
+    trap tidy EXIT
+    on_signal 'exit 130'
+    work=$(mktemp -d "${TMPDIR:-/tmp}/pveforensics.XXXXXX") || fail 1 'Cannot create a temporary directory.'
+    deadline=$(($(now) + total))
+    if [ -n "$cluster" ]; then collect_cluster; else collect_node; fi
+}
+
+main "$@"

@@ -1,0 +1,479 @@
+set -u
+umask 077
+LC_ALL=C
+export LC_ALL
+
+# --- messages ------------------------------------------------------------------------------------
+
+say() { printf 'collect: %s\n' "$*" >&2; }
+
+fail() {
+    say "$2"
+    exit "$1"
+}
+
+stamp() { date '+%Y-%m-%dT%H:%M:%S%z'; }
+
+# Print the seconds of a monotonic clock, because the wall clock may jump during an outage.
+now() {
+    if read -r uptime _ </proc/uptime; then echo "${uptime%%.*}"; else date +%s; fi
+}
+
+# note OUTCOME WHAT WHY: Add a row to the manifest. Names with control characters have already been filtered out.
+note() { printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$base/collect/manifest.tsv"; }
+
+# --- limits --------------------------------------------------------------------------------------
+
+# bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output to a new file and stop it at its time limit.
+# A command that hangs in the kernel (state D) is left running, because timeout would wait for it indefinitely.
+# $code is set to the exit status: 124 or 137 after a timeout, or `none` if the command was left running.
+bounded() {
+    seconds=$1 out=$2 errors=$3
+    shift 3
+    [ -z "$as_part" ] || echo >&2 # If the ssh connection is gone, this raises SIGPIPE, which ends the script.
+    [ "$out" = /dev/null ] || rm -f "$out" # A hung command may still have the previous file open.
+    left=$((deadline - $(now)))
+    [ "$left" -lt "$seconds" ] && seconds=$left
+    [ "$seconds" -lt 1 ] && seconds=1
+    round=$((round + 1))
+    result=$work/result.$round
+    (
+        # A hung command must not keep our descriptors open, or ssh would wait for it.
+        exec </dev/null >>"$out" 2>>"$errors"
+        trap 'kill "$job"; exit 143' TERM
+        timeout -k 2 "$seconds" "$@" &
+        job=$!
+        wait "$job"
+        echo "$?" >"$result"
+    ) &
+    child=$!
+    ticks=0
+    while [ ! -s "$result" ] && [ "$ticks" -lt $(((seconds + 4) * 20)) ]; do
+        sleep 0.05
+        ticks=$((ticks + 1))
+    done
+    code=none
+    [ -s "$result" ] && read -r code <"$result" && wait "$child"
+    child=
+}
+
+# run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
+run() {
+    name=commands/$1.txt
+    limit=$2
+    [ "$limit" -le "$longest" ] || limit=$longest
+    shift 2
+    if ! command -v "$1" >/dev/null 2>&1; then
+        note absent "$name" "$1 is not installed"
+        return
+    fi
+    if [ "$(now)" -ge "$deadline" ]; then
+        note skipped "$name" "$*: skipped because the total time limit was reached"
+        return
+    fi
+    file=$gathered/$name
+    printf '%s\n' "$name" >>"$work/gathered.list"
+    printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$*" "$(stamp)" "$limit" >"$file"
+    began=$(now)
+    bounded "$limit" "$work/output" "$work/output" "$@"
+    tr -d '\0' <"$work/output" >>"$file"
+    took=$(($(now) - began))
+    case $code in
+    0) outcome=ok why=$* ;;
+    124 | 137) outcome=limit why="$*: timed out after $took s" ;;
+    none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
+    *) outcome=failed why="$*: failed with exit status $code" ;;
+    esac
+    [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
+    printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
+    note "$outcome" "$name" "$why"
+}
+
+# --- secrets -------------------------------------------------------------------------------------
+
+# Print the forms that secrets take, one expression for `grep -P` per line. They are the forms that pveforensics masks in its reports.
+secret_forms() {
+    cat <<'END'
+@SECRET_FORMS@
+END
+}
+
+# Print "FILE NUL OFFSET:SECRET" for each secret in the files that were gathered.
+find_secrets() {
+    secret_forms | while IFS= read -r form; do
+        grep -r -a -b -o -H -Z -P -e "$form" .
+        [ $? -le 1 ] || exit 1
+    done
+}
+
+# Copy each gathered file to $work/masked without the secrets that were found in it. A secret that is not an ordinary word, number
+# or path is also removed from all other places, as it is and as URLs and the audit log encode it.
+replace_secrets() {
+    tr '\0' '\t' <"$work/secrets" | awk -F '\t' '
+        function encoded(text, format, kept,    i, c, result) {
+            for (i = 1; i <= length(text); i++) { c = substr(text, i, 1); result = result (c ~ kept ? c : sprintf(format, code[c])) }
+            return result
+        }
+        function without(text, secret,    at, result) {
+            while ((at = index(text, secret)) > 0) { result = result substr(text, 1, at - 1) "(masked)"; text = substr(text, at + length(secret)) }
+            return result text
+        }
+        function by_offset(file, line, offset,    i, last, result) {
+            for (i = 1; i <= length(line); i++) {
+                if ((file, offset + i - 1) in size) {
+                    if (i > last) result = result "(masked)"
+                    if (i - 1 + size[file, offset + i - 1] > last) last = i - 1 + size[file, offset + i - 1]
+                }
+                if (i > last) result = result substr(line, i, 1)
+            }
+            return result
+        }
+        function copy(file,    target, line, offset, bytes, in_key, secret) {
+            target = ENVIRON["masked"] "/" file
+            printf "" >target
+            while ((getline line <file) > 0) {
+                bytes = length(line) + 1
+                if (file in has_secret) line = by_offset(file, line, offset)
+                offset += bytes
+                for (secret in known) line = without(line, secret)
+                if (line ~ /-----END/) in_key = 0
+                print (in_key ? "(masked)" : line) >target
+                if (line ~ /-----BEGIN [A-Za-z0-9 ]*(PRIVATE|Static|CERTIFICATE)[A-Za-z0-9 ]*-----\r?$/) in_key = 1
+            }
+            close(file)
+            close(target)
+        }
+        BEGIN { for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i }
+        {
+            secret = substr($0, length($1) + 2)
+            offset = secret + 0
+            sub(/^[0-9]+:/, "", secret)
+            if (match(secret, /^\\*["\047`]/)) { offset += RLENGTH; secret = substr(secret, RLENGTH + 1) }
+            if (secret == "") next
+            has_secret[$1]
+            if (length(secret) > size[$1, offset]) size[$1, offset] = length(secret)
+            if (length(secret) < 6 || secret ~ /^([A-Z]?[a-z]+|[A-Z]+|[^A-Za-z]+|\/[a-z]+\/.*)$/ || secret == ENVIRON["name"]) next
+            known[secret]; known[encoded(secret, "%%%02X", "[A-Za-z0-9._~-]")]; known[encoded(secret, "%02X", "^$")]
+        }
+        END { while ((getline file <ENVIRON["list"]) > 0) copy("./" file) }'
+}
+
+# Leave out whole settings that the analysis does not need and that can hold a secret of no known form: those named like one,
+# comments, and the arguments of QEMU and of hook commands other than the network tools.
+mask_settings() {
+    sed -E \
+        -e 's/^([[:space:]]*[A-Za-z0-9_.-]*(pass|secret|token|credential|chap|sshkeys|psk|keyring|lxc\.environment)[A-Za-z0-9_.-]*[[:space:]:=]+).*/\1(masked)/I' \
+        -e 's/^([[:space:]]*(env|args|[A-Za-z0-9_.-]*key)[[:space:]:=]+).*/\1(masked)/I' \
+        -e 's/^([[:space:]]*(comment|notes-template)[[:space:]:=]+).*/\1(notes left out)/I' \
+        -e 's/#.*(pass|secret|token|credential|key).*/#(notes left out)/I' \
+        -e '/^[[:space:]]*[a-z-]+[[:space:]]+([a-z/]*\/)?(ip|ip6?tables|ebtables|nft|bridge|brctl|ethtool|ifconfig|route|sysctl|tc|sleep|echo|ovs-vsctl)[[:space:]]/b' \
+        -e 's/^([[:space:]]*((pre-|post-)?(up|down)|(hook)?script|lxc\.hook\.[a-z-]+|lxc\.init\.cmd|entrypoint)[[:space:]:=]+[^[:space:]:=]+[[:space:]]+)[^[:space:]].*/\1(masked)/'
+}
+
+# Mask corosync.conf. Its only secret is `key`, whereas `token` is a timeout.
+mask_corosync() { sed -E 's/^([[:space:]]*key[[:space:]]*:[[:space:]]*).*/\1(masked)/I'; }
+
+# In addition to mask_settings, remove the notes from a guest or datacenter configuration.
+mask_notes() { sed -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space:]]*:[[:space:]]*).*/\1(notes left out)/' | mask_settings; }
+
+# keep FILE PATH: Set a small text file aside for masking and preserve its modification time.
+keep() {
+    mkdir -p "$gathered/${2%/*}" "$work/masked/${2%/*}"
+    tr -d '\0' <"$1" >"$gathered/$2" || return
+    touch -r "$1" "$gathered/$2"
+    printf '%s\n' "$2" >>"$work/gathered.list"
+}
+
+# Move the gathered files and command output into the archive, masked. Nothing else leads there, so a failure leaves them out.
+mask_gathered() {
+    if ! (cd "$gathered" && find_secrets >"$work/secrets" && masked=$work/masked list=$work/gathered.list name=$node replace_secrets); then
+        note failed 'etc, proc, commands' 'these were left out because masking failed (it requires awk and grep -P)'
+        return
+    fi
+    while IFS= read -r path; do
+        case $path in
+        commands/*) filter='cat' ;;
+        *corosync.conf*) filter=mask_corosync ;;
+        etc/pve/nodes/*/qemu-server/*.conf | etc/pve/nodes/*/lxc/*.conf | etc/pve/datacenter.cfg) filter=mask_notes ;;
+        *) filter=mask_settings ;;
+        esac
+        mkdir -p "$base/${path%/*}"
+        "$filter" <"$work/masked/$path" >"$base/$path"
+        # awk ends the last line, which is no change.
+        awk 1 "$gathered/$path" | cmp -s - "$base/$path" && cp "$gathered/$path" "$base/$path"
+        touch -r "$gathered/$path" "$base/$path"
+        [ "$filter" != cat ] || continue
+        if cmp -s "$gathered/$path" "$base/$path"; then note taken "$path" ''; else note masked "$path" 'passwords, keys, tokens or notes were masked'; fi
+    done <"$work/gathered.list"
+}
+
+# take PATH...: Copy small local files if they exist.
+take() {
+    for path in "$@"; do
+        case $path in *[[:cntrl:]]*) continue ;; esac
+        if [ -L "$path" ]; then
+            mkdir -p "$base/${path%/*}" && cp -P "$path" "$base/$path" && note taken "$path" 'link'
+        elif [ -f "$path" ] && [ -r "$path" ]; then
+            bounded 5 "$work/small" /dev/null cat "$path"
+            # Files of the kernel show the present, whatever their modification time says.
+            case $path in proc/* | sys/*) ;; *) touch -r "$path" "$work/small" ;; esac
+            if [ "$code" = 0 ]; then keep "$work/small" "$path"; else note failed "$path" "$path could not be read (exit status $code)"; fi
+        fi
+    done
+}
+
+# --- /etc/pve ------------------------------------------------------------------------------------
+
+# Check whether a file in /etc/pve is useful and free of secrets after masking. Unknown files stay on the node.
+wanted() {
+    case $1 in
+    *..* | */priv/* | priv/* | *.key | *.pem | *.pw) return 1 ;;
+    corosync.conf | datacenter.cfg | storage.cfg | replication.cfg | jobs.cfg | status.cfg | vzdump.cron | ceph.conf) ;;
+    .members | .vmlist | .version | .clusterlog | .rrd) ;;
+    ha/*.cfg | ha/manager_status | ha/crm_commands | mapping/*.cfg | firewall/*.fw) ;;
+    sdn/zones.cfg | sdn/vnets.cfg | sdn/subnets.cfg | virtual-guest/*.cfg) ;;
+    nodes/*/qemu-server/*.conf | nodes/*/lxc/*.conf | nodes/*/lrm_status | nodes/*/host.fw) ;;
+    *) return 1 ;;
+    esac
+}
+
+etc_pve() {
+    mkdir "$work/raw"
+    limit=15
+    [ "$limit" -le "$longest" ] || limit=$longest
+    bounded "$limit" "$work/listed" /dev/null find etc/pve -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%P\n'
+    if [ "$code" != 0 ] || ! [ -s "$work/listed" ]; then
+        note failed etc/pve "/etc/pve could not be read (find exit status $code), so the script fell back to config.db"
+        from_database
+        return
+    fi
+    while IFS= read -r path; do
+        if wanted "$path"; then
+            printf '%s\0' "$path"
+        else
+            note 'left out' "etc/pve/$path" 'the file is not known to be free of secrets'
+        fi
+    done <"$work/listed" >"$work/wanted"
+    (cd "$work/raw" && mkdir -p etc/pve)
+    # shellcheck disable=SC2016  # the inner shell expands them
+    bounded 30 /dev/null /dev/null xargs -0 -r -a "$work/wanted" \
+        sh -c 'cd etc/pve && exec cp --parents --preserve=timestamps -t "$0" -- "$@"' "$work/raw/etc/pve"
+    [ "$code" = 0 ] || note failed etc/pve "some files in /etc/pve could not be read (exit status $code)"
+    keep_raw
+}
+
+keep_raw() {
+    (cd "$work/raw" && find etc -type f) >"$work/copied"
+    while IFS= read -r path; do keep "$work/raw/$path" "$path"; done <"$work/copied"
+    rm -rf "$work/raw"
+}
+
+# If pmxcfs does not respond, read /etc/pve from a copy of its database. The database itself never leaves the node.
+from_database() {
+    if ! command -v sqlite3 >/dev/null 2>&1; then
+        note failed etc/pve 'sqlite3 is not installed, so config.db could not be read'
+        return
+    fi
+    mkdir -p "$work/database" "$work/raw/etc/pve"
+    if ! [ -f var/lib/pve-cluster/config.db ]; then
+        note failed etc/pve 'config.db does not exist'
+        return
+    fi
+    for piece in config.db config.db-wal; do
+        [ -f "var/lib/pve-cluster/$piece" ] && bounded 20 "$work/database/$piece" /dev/null cat "var/lib/pve-cluster/$piece"
+    done
+    tree="WITH RECURSIVE files(inode, path, type, data, mtime) AS (
+        SELECT inode, name, type, data, mtime FROM tree WHERE parent = 0 AND inode > 0
+        UNION ALL SELECT t.inode, f.path || '/' || t.name, t.type, t.data, t.mtime FROM tree t JOIN files f ON t.parent = f.inode)"
+    bounded 20 "$work/listed" /dev/null sqlite3 "$work/database/config.db" "$tree SELECT path FROM files WHERE type = 8"
+    while IFS= read -r path; do
+        wanted "$path" || continue
+        quoted=$(printf %s "$path" | sed "s/'/''/g")
+        bounded 10 "$work/row" /dev/null sqlite3 "$work/database/config.db" "$tree
+            SELECT mtime || char(10) || CAST(data AS TEXT) FROM files WHERE type = 8 AND path = '$quoted'"
+        read -r mtime <"$work/row" || continue
+        mkdir -p "$work/raw/etc/pve/$(dirname "$path")"
+        tail -n +2 "$work/row" >"$work/raw/etc/pve/$path"
+        touch -d "@$mtime" "$work/raw/etc/pve/$path"
+    done <"$work/listed"
+    rm -rf "$work/database"
+    keep_raw
+}
+
+# --- logs ----------------------------------------------------------------------------------------
+
+# choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
+# The logs are not copied, because tar reads them in place.
+choose() {
+    bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
+    sort -rn "$work/found" >"$work/sorted"
+    while read -r _ size path; do
+        if [ $((taken + size / 1024)) -gt "$most" ]; then
+            note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
+        else
+            taken=$((taken + size / 1024))
+            printf '%s\0' "$path" >>"$work/logs"
+            note taken "${path#./}" "$size bytes"
+        fi
+    done <"$work/sorted"
+}
+
+logs() {
+    : >"$work/logs"
+    choose sys/fs/pstore var/lib/systemd/pstore -size -1024k
+    choose var/log/pve/tasks -maxdepth 1 \( -name index -o -name index.1 -o -name active \)
+    choose var/log/pve/replicate var/log/corosync
+    choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
+    choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)
+    choose var/lib/wtmpdb -name wtmp.db # In newer versions of wtmpdb, this is a link to var/log/wtmp.db.
+    choose var/lib/rrdcached/db/pve2-node var/lib/rrdcached/db/pve-node-* -maxdepth 1 -name "$node" -newermt "@$since"
+    choose var/log/pve/tasks -mindepth 2 -newermt "@$since"
+    choose var/log/vzdump -name '*.log' -newermt "@$since"
+    choose var/crash -name 'dmesg.*' -size -10240k
+    choose run/log/journal var/log/journal \( -name '*.journal' -o -name '*.journal~' \) -newermt "@$since"
+    choose var/log -maxdepth 1 \( -name 'syslog*' -o -name 'messages*' -o -name 'daemon.log*' -o -name 'kern.log*' \
+        -o -name 'user.log*' -o -name 'pve-firewall.log*' \) -newermt "@$since"
+    # Ceph monitors log health changes here, not in the journal. ceph.audit.log stays on the node, because it can contain keys.
+    choose var/log/ceph -maxdepth 1 -name 'ceph.log*' -newermt "@$since"
+    if [ -n "$access" ]; then
+        choose var/log/pveproxy var/log -maxdepth 1 \( -name 'access.log*' -o -name 'auth.log*' \) -newermt "@$since"
+    else
+        note 'left out' 'var/log/pveproxy/access.log, var/log/auth.log' 'these logs contain IP addresses and user names (use --access-logs to include them)'
+    fi
+}
+
+# --- the node ------------------------------------------------------------------------------------
+
+files() {
+    take etc/hostname etc/hosts etc/timezone etc/localtime etc/os-release etc/debian_version etc/fstab etc/resolv.conf \
+        etc/corosync/corosync.conf etc/network/interfaces etc/network/interfaces.d/* etc/default/pve-ha-manager etc/modprobe.d/*.conf \
+        etc/systemd/journald.conf etc/systemd/journald.conf.d/*.conf etc/systemd/timesyncd.conf etc/chrony/chrony.conf \
+        etc/cron.d/pve-zsync etc/vzdump.conf etc/multipath.conf var/lib/pve-zsync/sync_state \
+        var/lib/pve-manager/pve-replication-state.json proc/cmdline proc/loadavg proc/mdstat proc/meminfo proc/pressure/* \
+        proc/self/mounts proc/net/bonding/* sys/class/watchdog/watchdog*/identity sys/class/watchdog/watchdog*/timeout
+    note 'left out' 'etc/pve/priv, etc/corosync/authkey, *.key, user.cfg' 'these files contain secrets'
+    note 'left out' 'var/lib/pve-cluster/config.db' 'the database contains the secrets of /etc/pve'
+}
+
+# Every node has the ceph command, but only a node with a Ceph configuration has a cluster to query.
+ceph_commands() {
+    if ! [ -L etc/ceph/ceph.conf ] && ! [ -f etc/ceph/ceph.conf ]; then
+        note absent commands/ceph-status.txt 'Ceph is not configured'
+        return
+    fi
+    run ceph-status 20 ceph --connect-timeout 10 status
+    run ceph-health-detail 20 ceph --connect-timeout 10 health detail
+    run ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
+}
+
+# Disks behind a RAID controller share one device, and only their type (such as megaraid,3) tells them apart.
+# Other types are not passed on, because the scan lists SATA disks as scsi, which would hide their attributes.
+disk_commands() {
+    run smartctl-scan 20 smartctl --scan
+    sed -n -E 's|^(/dev/[A-Za-z0-9/_-]+) (-d ([a-z0-9+]+,[0-9,/]+) )?.*|\1 \3|p' "$gathered/commands/smartctl-scan.txt" 2>/dev/null |
+        head -n 64 >"$work/disks"
+    while read -r disk type; do
+        run "smartctl-$(printf %s "${disk#/dev/}${type:+-$type}" | tr /, '[-*]')" 10 \
+            smartctl -n standby -H -i -A -l error ${type:+-d "$type"} "$disk"
+    done <"$work/disks"
+}
+
+# The cluster commands are the most important, so they run first, before the total time limit is reached.
+# Do not add wdctl, because opening the watchdog device arms it.
+# Do not add pvesm, because it activates every enabled storage: it mounts shares and imports pools.
+commands() {
+    run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
+    run pvecm-status 10 pvecm status
+    run corosync-quorumtool 10 corosync-quorumtool -siH
+    run corosync-cfgtool-s 10 corosync-cfgtool -s
+    run corosync-cfgtool-n 10 corosync-cfgtool -n
+    run pvecm-nodes 10 pvecm nodes
+    run ha-manager-status 15 ha-manager status -v
+    run journal-boots 30 journalctl --list-boots --no-pager
+    run last 15 last -xFw
+    run timedatectl 10 timedatectl
+    run chronyc-tracking 10 chronyc -n tracking
+    run chronyc-sources 10 chronyc -n sources
+    run systemctl-status 20 systemctl status corosync pve-cluster pve-ha-lrm pve-ha-crm watchdog-mux pvestatd pveproxy \
+        pvedaemon pvescheduler pve-firewall --no-pager --full -n 20
+    run systemctl-failed 15 systemctl list-units --failed --no-pager
+    run dmesg 10 dmesg
+    run pveversion 20 pveversion -v
+    run pvesr-list 20 pvesr list
+    run pvesr-status 20 pvesr status
+    run storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
+    run qm-list 20 qm list
+    run pct-list 20 pct list
+    run zpool-status 20 zpool status
+    run zpool-list 20 zpool list
+    run zfs-list 20 zfs list -p -t filesystem,volume -o name,used,avail,refer,written,guid,origin
+    run zfs-snapshots 60 zfs list -p -t snapshot -o name,guid,creation,used,refer
+    run df-local 10 df -lT
+    run lvs 20 lvs
+    run pvs 20 pvs
+    run lsblk 10 lsblk --ascii -o NAME,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
+    run multipath 20 multipath -ll
+    run iscsi-sessions 10 iscsiadm -m session -P 1
+    ceph_commands
+    run cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
+    # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.
+    run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
+    run certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
+    run ip-address 10 ip -details -statistics address
+    run ip-route 10 ip route
+    run lspci 10 lspci -nn
+    run ipmitool-sel 60 ipmitool sel elist
+    run ipmitool-time 20 ipmitool sel time get
+    for card in sys/class/net/*/device; do
+        [ -e "$card" ] || continue
+        card=${card%/device}
+        run "ethtool-${card##*/}" 10 ethtool "${card##*/}"
+        run "ethtool-${card##*/}-counters" 10 ethtool -S "${card##*/}"
+    done
+    disk_commands
+}
+
+# Compress a tar stream that has blocks of 512 bytes, without its end marker. Such parts can be concatenated into one archive.
+COMPRESS_PART='head -c -1024 | gzip'
+
+# Write the archive to standard output. It contains the collected files and the logs in a directory named after the node.
+pack() {
+    if [ -n "$as_part" ]; then set -- -b 1 -I "$COMPRESS_PART"; else set -- -z; fi
+    exec timeout -k 5 1800 tar -c "$@" --owner=0 --group=0 --numeric-owner --ignore-failed-read --warning=no-file-changed \
+        --transform "s,^\\./,$node/,S" -C "$work/archive" "$node" -C "$root" --no-recursion --null -T "$work/logs"
+}
+
+# Run pack and wait for it. tar exits with status 1 if a log grew while it was being read, which is not an error.
+packed() {
+    pack &
+    child=$!
+    wait "$child"
+    code=$?
+    child=
+    [ "$code" -le 1 ]
+}
+
+collect_node() {
+    open_output "$node"
+    [ -z "$part" ] || fit_logs "$part" 1
+    base=$work/archive/$node
+    gathered=$work/gathered
+    readonly work root node base gathered output since access most total longest
+    mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
+    : >"$work/gathered.list"
+    cd "$root" || fail 1 "Cannot change to the directory $root."
+    {
+        printf '# pveforensics collect @VERSION@ on %s\n# began %s\n' "$node" "$(stamp)"
+        printf 'outcome\twhat\twhy\n'
+    } >"$base/collect/manifest.tsv"
+    say "Collecting evidence from $node. The commands take up to $total seconds."
+    files
+    etc_pve
+    commands
+    mask_gathered
+    deadline=$(($(now) + 120))
+    logs
+    printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
+    write_archive packed
+    say "Items that could not be collected: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"). See collect/manifest.tsv in the archive for details."
+}

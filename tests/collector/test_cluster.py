@@ -1,0 +1,174 @@
+"""`collect --cluster` on fake nodes, which reach each other through a stand-in for ssh."""
+
+import io
+import signal
+import subprocess
+import tarfile
+import time
+from pathlib import Path
+
+import pytest
+from fake_node import SECRET, SHELL, STUBS, build
+
+from pveforensics.inventory.wanted import collect_script
+from pveforensics.pipeline import make_inventory_of
+from pveforensics.report.inventory import inventory_text
+from pveforensics.rulepack import load_pack
+
+SSH = """
+for argument; do case $argument in root@*) address=${argument#root@} ;; esac; command=$argument; done
+echo "$$ $*" >>HOME/calls
+on() { PATH=HOME/$1/path PVEFORENSICS_ROOT=HOME/$1/root TMPDIR=HOME/$1/tmp sh -c "$command"; }
+case $address in
+ANSWERS
+*) printf 'ssh: connect to host %s port 22: No route to host\\r\\n' "$address" >&2; exit 255 ;;
+esac
+"""
+QUIET = {name: None for name in STUBS if name != "uname"}
+MEMBERS = (
+    '{\n"nodelist": {\n  "beta": { "id": 2, "online": 0, "ip": "198.51.100.12"},\n  "gamma": { "id": 3 }\n  }\n}\n'
+)
+
+
+def make_cluster(home, answers, files=None):
+    """Return the node alpha of a cluster with beta and gamma. `answers` has what ssh does for each address."""
+    cases = "\n".join(f"{address}) {action} ;;" for address, action in answers.items())
+    ssh = SSH.replace("ANSWERS", cases).replace("HOME", str(home))
+    for name in ("beta", "gamma"):
+        build(home / name, name, stubs=QUIET).environment()
+    files = {"etc/pve/.members": MEMBERS, "etc/pve/nodes/beta/ssh_known_hosts": "beta key", **(files or {})}
+    return build(home / "alpha", files=files, stubs={**QUIET, "ssh": ssh})
+
+
+def calls(home):
+    return (home / "calls").read_text().splitlines()
+
+
+def leftovers(home):
+    """Return the temporary files on all nodes and the ssh processes that still run."""
+    processes = [Path("/proc", call.split()[0]) for call in calls(home)]
+    return [*home.glob("*/tmp/*"), *home.glob("*/.pveforensics*"), *filter(Path.exists, processes)]
+
+
+@pytest.fixture(scope="module")
+def without_gamma(tmp_path_factory):
+    """A run in which beta answers only at its ring address, after a greeting, and gamma is down."""
+    home = tmp_path_factory.mktemp("cluster")
+    alpha = make_cluster(home, {"192.0.2.12": "printf Welcome; on beta"})
+    done = alpha.collect("--cluster")
+    (archive,) = alpha.home.glob("demo-evidence-*.tgz")
+    return home, done, archive
+
+
+def test_the_archive_is_one_ordinary_tgz_with_a_directory_for_each_node(without_gamma):
+    home, _, archive = without_gamma
+    listed = subprocess.run(["tar", "-tzf", archive], capture_output=True, check=True, text=True)
+    assert listed.stderr == ""
+    assert {name.partition("/")[0] for name in listed.stdout.splitlines()} == {"alpha", "beta"}
+    with tarfile.open(archive, "r:gz") as files:
+        assert files.extractfile("beta/var/log/syslog").read() == (home / "beta/root/var/log/syslog").read_bytes()
+        assert not any(SECRET.encode() in files.extractfile(each).read() for each in files if each.isfile())
+    assert archive.stat().st_mode & 0o777 == 0o600
+    assert leftovers(home) == []
+
+
+def test_addresses_are_tried_in_order_with_the_host_keys_of_the_cluster(without_gamma):
+    home, _, _ = without_gamma
+    to_beta = [call for call in calls(home) if "HostKeyAlias=beta " in call]
+    assert [call.partition("root@")[2].split()[0] for call in to_beta] == ["198.51.100.12", "beta", "192.0.2.12"]
+    keys = f"UserKnownHostsFile={home}/alpha/root/etc/pve/nodes/beta/ssh_known_hosts -o GlobalKnownHostsFile=none"
+    for call in calls(home):
+        assert "-e none -o BatchMode=yes" in call
+        assert "StrictHostKeyChecking" not in call
+        assert "HostKeyAlias=alpha" not in call
+        assert (keys in call) if call in to_beta else ("KnownHostsFile" not in call)
+
+
+def test_a_missing_node_is_named_on_stderr_and_by_the_inventory(without_gamma):
+    _, done, archive = without_gamma
+    reason = "ssh: connect to host gamma port 22: No route to host"
+    assert done.returncode == 4
+    assert f"collect: gamma: missing: {reason}\n" in done.stderr.decode()
+    assert b"2 of 3 nodes" in done.stderr
+    inventory = make_inventory_of([str(archive)], load_pack((), examples=False))
+    assert inventory.complete
+    assert [(node.name, node.has_log) for node in inventory.nodes] == [
+        ("alpha", True),
+        ("beta", True),
+        ("gamma", False),
+    ]
+    assert f"gamma: {reason}" in inventory_text(inventory)
+
+
+def test_a_node_that_was_collected_later_is_no_longer_reported_as_missing(without_gamma, tmp_path):
+    later = build(tmp_path / "gamma", "gamma", stubs=QUIET).bundle("gamma.tgz")
+    inventory = make_inventory_of([str(without_gamma[2]), str(later)], load_pack((), examples=False))
+    assert "No route" not in inventory_text(inventory)
+
+
+def test_only_the_chosen_nodes_are_collected_and_the_options_reach_them(tmp_path):
+    alpha = make_cluster(tmp_path, {"198.51.100.12": "on beta"})
+    done = alpha.collect("--cluster", "--nodes=BETA", "--access-logs", "-o", "-")
+    assert done.returncode == 0, done.stderr
+    with tarfile.open(fileobj=io.BytesIO(done.stdout)) as files:
+        assert {name.partition("/")[0] for name in files.getnames()} == {"beta"}
+        assert "beta/var/log/auth.log" in files.getnames()
+
+
+@pytest.mark.parametrize(
+    ("action", "expected"),
+    [
+        ("echo 'root@beta: Permission denied (publickey).' >&2; exit 255", "Run sh collect.sh on its console"),
+        ("echo 'Host key verification failed.' >&2; exit 255", "beta: missing: Host key verification failed."),
+        ("echo pveforensics-part-begins; echo 'Connection closed.' >&2; exit 255", "missing: Connection closed."),
+        ("echo pveforensics-part-begins; echo text | gzip | head -c 15", "not a complete archive"),
+        ("exec sleep 60", "beta: missing: timed out at the limit of 2 s"),
+    ],
+)
+def test_a_failure_is_explained_and_without_any_node_there_is_no_archive(tmp_path, action, expected):
+    alpha = make_cluster(tmp_path, {"beta": action})
+    done = alpha.collect("--cluster", "--nodes", "beta", "--node-limit", "2", "-o", "all.tgz")
+    assert done.returncode == 1
+    assert expected in done.stderr.decode()
+    assert not (alpha.home / "all.tgz").exists()
+    assert leftovers(tmp_path) == []
+
+
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        (("--cluster", "--nodes", "beta,delta"), "no node named delta. Its members are alpha, beta, gamma."),
+        (("--cluster", "--nodes", ""), "requires node names"),
+        (("--cluster", "--jobs", "0"), "from 1 to 999999"),
+        (("--nodes", "beta"), "--nodes requires --cluster"),
+    ],
+)
+def test_wrong_usage_is_refused_before_any_connection(tmp_path, arguments, expected):
+    alpha = make_cluster(tmp_path, {})
+    done = alpha.collect(*arguments)
+    assert done.returncode == 2
+    assert expected in done.stderr.decode()
+    assert not (tmp_path / "calls").exists()
+    assert not list(alpha.home.glob("*.tgz"))
+
+
+def test_without_a_cluster_this_node_is_collected(tmp_path):
+    alpha = make_cluster(tmp_path, {}, {"etc/corosync/corosync.conf": None})
+    done = alpha.collect("--cluster")
+    assert done.returncode == 0
+    assert b"only alpha is collected" in done.stderr
+    assert len(list(alpha.home.glob("alpha-evidence-*.tgz"))) == 1
+
+
+def test_nodes_run_at_once_and_an_interrupt_ends_every_ssh(tmp_path):
+    alpha = make_cluster(tmp_path, {"198.51.100.12 | gamma": "exec sleep 60"})
+    (tmp_path / "collect.sh").write_bytes(collect_script())
+    (tmp_path / "calls").touch()
+    command = [SHELL, tmp_path / "collect.sh", "--cluster", "--node-limit", "50"]
+    with subprocess.Popen(command, cwd=alpha.home, env=alpha.environment(), stderr=subprocess.DEVNULL) as script:
+        while len(calls(tmp_path)) < 2 and script.poll() is None:
+            time.sleep(0.05)
+        script.send_signal(signal.SIGTERM)
+    assert script.returncode == 130
+    assert leftovers(tmp_path) == []
+    assert not list(alpha.home.glob("*.tgz"))
