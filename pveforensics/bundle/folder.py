@@ -64,8 +64,8 @@ def _describe_change(size_now: int, tally: SizeAndHash) -> str:
 
 
 @contextlib.contextmanager
-def open_file_stream(path: Path, budget: Budget, tally: SizeAndHash) -> Iterator[StreamReader]:
-    """Open a regular file as a stream, and count it to its end on exit. Raises OSError.
+def open_regular_file(path: Path) -> Iterator[BinaryIO]:
+    """Open a regular file without buffering. Raises OSError.
 
     This does not block if the file has been replaced with a pipe.
     """
@@ -74,6 +74,13 @@ def open_file_stream(path: Path, budget: Budget, tally: SizeAndHash) -> Iterator
     with os.fdopen(os.open(path, os.O_RDONLY | safe_flags), "rb", buffering=0) as file:
         if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
             raise OSError(errno.EINVAL, "not a regular file")
+        yield file
+
+
+@contextlib.contextmanager
+def open_file_stream(path: Path, budget: Budget, tally: SizeAndHash) -> Iterator[StreamReader]:
+    """Open a regular file as a stream, and count it to its end on exit. Raises OSError."""
+    with open_regular_file(path) as file:
         reader = stream_of_file(file, budget, tally, path=path)
         yield reader
         if not tally.is_left and not budget.exhausted:

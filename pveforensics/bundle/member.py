@@ -27,14 +27,25 @@ class StreamPlace(Struct, frozen=True):
     depth: int = 0
 
 
+class FileSection(Struct, frozen=True):
+    """The bytes of a file from offset `start` up to, but not including, `end`."""
+
+    start: int
+    end: int
+
+
 class ReadJob(Struct, frozen=True):
-    """A file on disk to be read later, with its real path, its place in the bundle and its current size."""
+    """A file on disk to be read later, with its real path, its place in the bundle and its current size.
+
+    If `part` is set, the job covers only that node's part of an archive from `collect --cluster`.
+    """
 
     file: str
     origin: StreamPlace
     limits: Limits
     size: int
     progress: InputProgress
+    part: FileSection | None = None
 
 
 def defer_file(origin: StreamPlace, tally: SizeAndHash, budget: Budget) -> ReadJob:

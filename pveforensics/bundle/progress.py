@@ -45,7 +45,8 @@ class InputProgress:
         if gained > 0:
             self._positions[reached.file] = reached.position
             self._done += gained
-            self._show(self._done, self._total)
+            # The first bytes of a file that is then read in parts can count twice.
+            self._show(min(self._done, self._total or self._done), self._total)
 
 
 def size_on_disk(path: str) -> int | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import hashlib
 import tempfile
 from collections import Counter
 from collections.abc import Callable, Generator, Iterator
@@ -15,9 +16,10 @@ from msgspec.structs import replace
 
 from pveforensics.bundle import tar
 from pveforensics.bundle import zip as zip_
+from pveforensics.bundle.cluster_parts import has_parts, open_part, stated_parts
 from pveforensics.bundle.compression import PIECE, codec_of, decompressed
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry
-from pveforensics.bundle.folder import open_file_stream
+from pveforensics.bundle.folder import open_file_stream, open_regular_file
 from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits
 from pveforensics.bundle.mail import begins_mail, walk_mails
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
@@ -52,6 +54,8 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
     layers = [first]
     expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
+    if _defer_parts(ledger, origin, stored, head):
+        return
     with contextlib.ExitStack() as opened:
         while (codec := codec_of(head)) and len(layers) <= ledger.limits.depth:
             by_thread = ledger.by_thread and _gains_from_thread(origin, layers[-1])
@@ -93,11 +97,35 @@ def _defer_archive(ledger: ReadingRecord, origin: StreamPlace, stored: SizeAndHa
     return True
 
 
+def _defer_parts(ledger: ReadingRecord, origin: StreamPlace, stored: SizeAndHash, head: bytes) -> bool:
+    """Hand over each node of a large, complete archive from `collect --cluster` separately. Return whether it did."""
+    if ledger.defer_archive is None or not stored.file or stored.stated < LARGE_ARCHIVE:
+        return False
+    parts = stated_parts(head)
+    if len(parts) < 2:
+        return False
+    with open_regular_file(Path(stored.file)) as file:
+        if not has_parts(file, parts):
+            return False
+        # No reader of a part sees the whole file, so it is hashed here.
+        file.seek(0)
+        digest = hashlib.file_digest(file, "sha256")  # type: ignore[arg-type]
+        stored.tell(file.tell(), digest.hexdigest())
+    job = defer_file(origin, stored, ledger.budget)
+    for part in parts:
+        ledger.defer_archive(replace(job, part=part), SizeAndHash())
+    return True
+
+
 def unpack_deferred_archive(
     ledger: ReadingRecord, job: ReadJob, tally: SizeAndHash
 ) -> Generator[BundleMember, None, None]:
     """Yield the members of a deferred archive, and count its bytes in `tally`. The ledger records what is not read."""
     try:
+        if job.part is not None:
+            with open_part(job.file, job.part, ledger.budget) as reader:
+                yield from unpack(ledger, job.origin, reader)
+            return
         with open_file_stream(Path(job.file), ledger.budget, tally) as reader:
             yield from unpack(ledger, job.origin, reader)
             if job.origin.depth == 0:

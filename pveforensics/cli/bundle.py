@@ -87,13 +87,16 @@ def collect(
         ),
     ] = None,
 ) -> None:
-    """Print a shell script that collects a bundle from a node.
+    """Print a shell script that collects a node or a whole cluster.
 
     Run the script as root on Proxmox VE 6 to 9. It does not change the node and needs no additional packages.
     Secrets in configuration files are masked or omitted. Logs are copied unchanged.
+    With --cluster, the script collects all nodes over the cluster's own ssh, even without quorum.
+    Run `sh collect.sh --help` for its other options.
 
     \b
-    Example:
+    Examples:
+      pveforensics collect | ssh root@NODE sh -s -- --cluster -o - > cluster.tgz
       pveforensics collect | ssh root@NODE sh -s -- -o - > NODE.tgz
     """  # noqa: D301 - the backspace character keeps typer from wrapping the example
     from pveforensics.inventory.wanted import collect_script

@@ -1,5 +1,6 @@
 """`collect --cluster` on fake nodes, which reach each other through a stand-in for ssh."""
 
+import hashlib
 import io
 import signal
 import subprocess
@@ -10,10 +11,13 @@ from pathlib import Path
 import pytest
 from fake_node import SECRET, SHELL, STUBS, build
 
+from pveforensics.bundle import unpack
+from pveforensics.bundle.inputs import open_bundles
 from pveforensics.inventory.wanted import collect_script
 from pveforensics.pipeline import make_inventory_of
 from pveforensics.report.inventory import inventory_text
 from pveforensics.rulepack import load_pack
+from pveforensics.sources.read import read_sources
 
 SSH = """
 for argument; do case $argument in root@*) address=${argument#root@} ;; esac; command=$argument; done
@@ -104,6 +108,40 @@ def test_a_node_that_was_collected_later_is_no_longer_reported_as_missing(withou
     later = build(tmp_path / "gamma", "gamma", stubs=QUIET).bundle("gamma.tgz")
     inventory = make_inventory_of([str(without_gamma[2]), str(later)], load_pack((), examples=False))
     assert "No route" not in inventory_text(inventory)
+
+
+def read(archive, workers=1):
+    with open_bundles([str(archive)]) as bundle:
+        # The search index is prepared only for workers and is no part of the result.
+        return read_sources(bundle, (), workers=workers)._replace(signatures=None)
+
+
+def deferred_parts(archive):
+    jobs = []
+    with open_bundles([str(archive)]) as bundle:
+        bundle.ledger.defer_archive = lambda job, _: jobs.append(job)
+        list(bundle.members())
+    return [job.part for job in jobs if job.part]
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_the_nodes_are_read_separately_with_the_same_result(without_gamma, monkeypatch, workers):
+    archive = without_gamma[2]
+    in_one_pass = read(archive)
+    monkeypatch.setattr(unpack, "LARGE_ARCHIVE", 0)
+    assert len(deferred_parts(archive)) == 2
+    assert read(archive, workers) == in_one_pass
+    assert in_one_pass.infos[0].sha256 == hashlib.sha256(archive.read_bytes()).hexdigest()
+
+
+@pytest.mark.parametrize("change", [lambda data: data[:-2000], lambda data: data + data], ids=["cut", "appended"])
+def test_an_archive_that_differs_from_its_manifest_is_read_in_one_pass(without_gamma, monkeypatch, tmp_path, change):
+    changed = tmp_path / "changed.tgz"
+    changed.write_bytes(change(without_gamma[2].read_bytes()))
+    in_one_pass = read(changed)
+    monkeypatch.setattr(unpack, "LARGE_ARCHIVE", 0)
+    assert deferred_parts(changed) == []
+    assert read(changed) == in_one_pass
 
 
 def test_only_the_chosen_nodes_are_collected_and_the_options_reach_them(tmp_path):
