@@ -31,7 +31,9 @@ from pveforensics.history.tracker_runs import STRICT
 from pveforensics.model import BundleInfo
 from pveforensics.pipeline import make_case
 from pveforensics.report.html import report_html
+from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources import member_reader, read
@@ -157,6 +159,8 @@ def analysis(data: bytes) -> None:
         return  # Damage can make the files look like those of two clusters.
     document_json(report)
     markdown_summary(report)
+    jira_summary(report)
+    postmortem_markdown(report)
     report_html(report)
 
 

@@ -1,0 +1,118 @@
+"""The post-mortem and the Jira ticket: their content, and text from the evidence as mere text."""
+
+import re
+
+import cases
+import pytest
+from markdown_it import MarkdownIt
+from msgspec.structs import replace
+
+from pveforensics.case.document import case_document, document_json, load_document, make_document
+from pveforensics.report.content import read_report
+from pveforensics.report.jira import JiraMarkup, jira_summary
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.sources.saved_text.own_outputs import is_own_output
+from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
+
+RENDERER = MarkdownIt("commonmark").enable(["table", "strikethrough"])
+BREAKOUTS = ("a | b `c | d` e", "\n```\n## Summary\n<b>", "{noformat}[x|http://a.example] !a.png! {color:red}")
+
+
+def sections_of(case):
+    parts = re.split(r"(?m)^## (.+)\n", postmortem_markdown(case_document(case)))
+    return dict(zip(parts[1::2], parts[2::2], strict=True))
+
+
+@pytest.mark.parametrize("name", cases.ALL)
+def test_every_postmortem_has_all_sections_and_its_blanks(name):
+    sections = sections_of(cases.ALL[name]())
+    assert tuple(sections) == SECTIONS
+    assert all("TODO" in sections[each] for each in ("Impact", "Detection", "Action items", "Lessons learned"))
+
+
+def test_an_outage_is_filled_in_from_the_logs():
+    document = make_document(cases.fenced())
+    sections = sections_of(cases.fenced())
+    assert document.summary.headline in sections["Summary"]
+    assert "No outage" not in sections["Summary"]
+    assert "VM 100 (files): Down, restarted on beta." in sections["Impact"]
+    times = re.findall(r"(?m)^\| (\d\d:\d\d:\d\d) \|", sections["Timeline"])
+    assert (times, len(times)) == (sorted(times), len(document.story))
+    tasks = re.findall(r"(?m)^- \[ \] .*", sections["Action items"])
+    assert tasks
+    assert all(task.endswith("Owner: _TODO_. Due: _TODO_.") and not task.startswith("- [ ] Do not") for task in tasks)
+    for source in re.findall(r"\| (\S+, line \d+) \|", sections["Timeline"]):
+        assert f"\n{source}: " in sections["Evidence"]
+
+
+@pytest.mark.parametrize("make_case", [cases.planned, cases.nothing, cases.empty])
+def test_the_summary_says_that_there_was_no_outage(make_case):
+    assert "No outage was found" in sections_of(make_case())["Summary"]
+
+
+def test_several_incidents_are_numbered_and_every_row_has_its_date():
+    case = cases.many(nodes=4, incidents=5)
+    count = len(read_report(make_document(case)).summary.incidents)
+    sections = sections_of(case)
+    assert f"covers {count} incidents" in sections["Summary"]
+    assert re.findall(r"(?m)^### Incident (\d+): ", sections["Root cause"]) == [str(n + 1) for n in range(count)]
+    rows = re.findall(r"(?m)^\| \d.*", sections["Timeline"])
+    assert rows
+    assert all(re.match(r"\| \d+ \w{3} \d\d:\d\d:\d\d[ A-Z]* \| \d+ \|", row) for row in rows)
+
+
+def test_a_saved_report_gives_the_same_texts():
+    document = make_document(cases.fenced())
+    saved = load_document(document_json(document), "case.json")
+    assert (postmortem_markdown(saved), jira_summary(saved)) == (postmortem_markdown(document), jira_summary(document))
+
+
+def test_files_that_could_not_be_read_are_named():
+    document = make_document(cases.fenced())
+    assert "could not be read" in postmortem_markdown(replace(document, complete=False))
+    assert "could not be read" not in postmortem_markdown(replace(document, complete=True))
+
+
+@pytest.mark.parametrize("payload", [*cases.PAYLOADS, *BREAKOUTS], ids=lambda payload: ascii(payload[:20]))
+def test_hostile_text_stays_text(payload):
+    document = case_document(cases.hostile(payload))
+    text = postmortem_markdown(document)
+    assert is_unedited(text.encode())
+    _, *tokens = RENDERER.parse(text)
+    kinds = {each.type for token in tokens for each in (token, *(token.children or ()))}
+    assert kinds.isdisjoint({"html_block", "html_inline", "link_open", "image", "s_open"})
+    assert sum(token.type == "heading_open" and token.tag == "h2" for token in tokens) == len(SECTIONS)
+
+    ticket = jira_summary(document)
+    outside = re.sub(r"(?s)\{noformat\}.*?\{noformat\}", "", ticket)
+    assert len(ticket) <= 4000
+    assert not re.search(r"(?<!\\)[\[\]!]|(?<![\\{])\{(?!\{)|://", outside)
+
+
+@pytest.mark.parametrize("name", cases.ALL)
+def test_the_jira_ticket_fits_and_is_not_evidence(name):
+    ticket = jira_summary(case_document(cases.ALL[name]()))
+    assert len(ticket) <= 4000
+    assert "\nh3. Immediate actions\n" in ticket
+    assert is_own_output(ticket.encode())
+
+
+def test_the_jira_ticket_has_a_table_and_quotes_log_lines():
+    ticket = jira_summary(case_document(cases.fenced()))
+    assert re.search(r"(?m)^\|\|\w+\|\|Event\|\|$", ticket)
+    assert re.search(r"h3\. Evidence\n\n\{noformat\}\n\S+, line \d+: ", ticket)
+    assert not re.search(r"\*\*|`|###", ticket)
+
+
+@pytest.mark.parametrize(
+    ("text", "escaped"),
+    [
+        ("pve-cluster lost_agent_lock", "pve-cluster lost_agent_lock"),
+        ("-x- _y_ +z+ *b*", r"\-x\- \_y\_ \+z\+ \*b\*"),
+        ("[~admin] {code}", r"\[\~admin\] \{code\}"),
+        (r"a\\b \[", r"a&#92;&#92;b &#92;\["),
+        ("(x) (on) :) (fenced)", r"\(x) \(on) \:) (fenced)"),
+    ],
+)
+def test_jira_markup_is_escaped_only_where_it_has_an_effect(text, escaped):
+    assert JiraMarkup().escape(text) == escaped
