@@ -14,6 +14,7 @@ from pveforensics.report.content import (
     location_of,
     read_report,
 )
+from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import STATUSES, TOPICS, label_of
 from pveforensics.report.markdown import MARKDOWN
@@ -42,6 +43,8 @@ class _Postmortem:
         self.report = report
         self.clock = report.clock
         self.outline = Outline(report)
+        self.guest = _literal(self.outline.guest)
+        self.scope = f" for {self.guest}" if self.guest else ""
 
     def blocks(self) -> Iterator[str]:
         """Yield the title, the header and the sections."""
@@ -85,7 +88,7 @@ class _Postmortem:
     def _header(self) -> Iterator[str]:
         report, lead = self.report, self.outline.lead
         subject = _literal("".join(report.subject))
-        yield f"# Post-mortem: {self._title(lead) if lead else subject}"
+        yield f"# Post-mortem{self.scope}: {self._title(lead) if lead else subject}"
         fields = {
             "Date": "Unknown" if self.clock.day is None else f"{self.clock.day_line}. {self.clock.zone_line}.",
             "System": subject,
@@ -100,11 +103,10 @@ class _Postmortem:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
-        yield "" if outline.has_outage or report.doc.guest_story else self._no_outage()
-        yield from self._facts("scope")
+        yield "" if outline.has_outage or self.guest else self._no_outage()
         if not report.doc.complete:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
-        yield from self._facts("confidence")
+        yield from self._facts("confidence", "scope", "accepted")
         if outline.has_several:
             main = f" The sentences above describe incident {outline.lead.number}." if outline.lead else ""
             yield f"This post-mortem covers {count_words(len(outline.chapters), 'incident')}.{main}"
@@ -118,7 +120,7 @@ class _Postmortem:
                 "No outage of a node or guest and no loss of quorum was found in the logs provided. "
                 "Guests may still have been affected."
             )
-        has_planned_work = any(each.class_ == "planned_shutdown" for each in self.report.doc.findings)
+        has_planned_work = any(each.class_ == "planned_shutdown" for each in self.outline.findings)
         return "No outage was found in the logs provided." + " Planned work does not count as one." * has_planned_work
 
     def _overview_row(self, chapter: Chapter) -> tuple[str, ...]:
@@ -140,10 +142,8 @@ class _Postmortem:
         if self.outline.loose_impact:
             yield "The following downtime is not part of an incident."
             yield _bullets(self._prose(impact_sentence(row)) for row in self.outline.loose_impact)
-        elif self.report.doc.guest_story and not affected:
-            yield "No effect on this guest was identified in the logs."
         elif not any(each.impact or each.summary.impact for each in affected):
-            yield "No affected guest was identified in the logs."
+            yield f"No impact on {self.guest or 'guests'} was identified in the logs."
         elif len(affected) < len(self.outline.chapters):
             yield "No affected guest was identified for the other incidents."
         yield _labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))
@@ -167,8 +167,7 @@ class _Postmortem:
     def _root_cause(self) -> Iterator[str]:
         outline = self.outline
         if not outline.failures:
-            scope = " for this guest" if self.report.doc.guest_story else ""
-            yield f"No failure was identified{scope}, so there is no root cause to report."
+            yield self._no_root_cause()
             yield from self._facts("root_cause", "changes", "missing_evidence")
         for chapter in outline.failures:
             yield self._subheading(chapter)
@@ -183,6 +182,11 @@ class _Postmortem:
         if outline.other_cards:
             yield "### Other findings" if outline.failures else "### Findings"
             yield _bullets(self._finding(card) for card in outline.other_cards)
+
+    def _no_root_cause(self) -> str:
+        """Return why there is no root cause, without denying failures that are accepted or outside of the scope."""
+        exception = " apart from accepted findings" if any(each.accepted for each in self.outline.findings) else ""
+        return f"No failure was identified{self.scope}{exception}, so there is no root cause to report."
 
     def _finding(self, card: Card) -> str:
         """Return a finding with its role and confidence, and the similar ones as a nested list."""
@@ -253,6 +257,9 @@ class _Postmortem:
         if all(each.is_caution for each in report.actions):
             yield report.without_actions
             yield f"- [ ] {_todo('Add any action that you decide on, with its owner and due date.')}"
+        if accepted := accepted_findings(report).rows:
+            yield "### Accepted findings"
+            yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
 
     def _task(self, action: Action) -> str:
         """Return a checkbox with its details as a nested list."""

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 
-from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.case import schema
+from pveforensics.findings.accepted import OUTAGE_CLASSES
 from pveforensics.grouping import group_by_key
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
+from pveforensics.wording import guest_label
 
-_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 _LINES_PER_FINDING = 5
 
 
@@ -26,7 +26,7 @@ class Chapter:
         dated = sorted((row for row in self.story if row.at), key=lambda row: _time_order(row.at))
         self.first_row = dated[0] if dated else None
         self.last_row = dated[-1] if len(dated) > 1 else None
-        self.impact = report.impacts[summary.incident]
+        self.impact = [row for row in report.doc.impact if row.incident == summary.incident]
 
     @property
     def is_failure(self) -> bool:
@@ -36,15 +36,21 @@ class Chapter:
     @property
     def is_outage(self) -> bool:
         """Whether the failure affected a guest, ended a node or cost quorum."""
-        has_outage_class = any(card.finding.class_ in _OUTAGE_CLASSES for card in self.cards)
+        has_outage_class = any(card.finding.class_ in OUTAGE_CLASSES for card in self.cards)
         return self.is_failure and (has_outage_class or bool(self.impact))
 
 
 class Outline:
-    """The incidents in order of time. `lead` is the failure that the headline describes, if there is one."""
+    """The incidents in order of time. `lead` is the failure that the headline describes, if there is one.
+
+    With --guest, `guest` names that guest, and only the findings of its story are covered.
+    """
 
     def __init__(self, report: ReportContent) -> None:
         self._report = report
+        story = report.doc.guest_story
+        self.guest = guest_label(story.guest, story.name) if story else ""
+        self.findings = report.look_up(story.findings) if story else report.doc.findings
         incidents = sorted(report.summary.incidents, key=lambda each: _time_order(each.start or each.end))
         self.chapters = [Chapter(report, number, each) for number, each in enumerate(incidents, 1)]
         self.numbers = {each.summary.incident: each.number for each in self.chapters}
@@ -62,9 +68,7 @@ class Outline:
     def _find_other_cards(self) -> list[Card]:
         """Return the findings that are not part of a failure, grouped by rule."""
         placed = {key for chapter in self.failures for card in chapter.cards for key in card.ids}
-        others = (each for each in self._report.doc.findings if each.id not in placed)
-        if story := self._report.doc.guest_story:
-            others = (each for each in others if each.id in story.findings)
+        others = (each for each in self.findings if each.id not in placed and not each.accepted)
         groups = group_by_key((each.rule or each.id, each) for each in others)
         return [Card(self._report, "", group, _LINES_PER_FINDING) for group in groups.values()]
 

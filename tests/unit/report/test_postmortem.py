@@ -7,7 +7,9 @@ import pytest
 from markdown_it import MarkdownIt
 from msgspec.structs import replace
 
+from pveforensics.case import schema
 from pveforensics.case.document import case_document, document_json, load_document, make_document
+from pveforensics.model import Acceptance
 from pveforensics.report.content import read_report
 from pveforensics.report.jira import JiraMarkup, jira_summary
 from pveforensics.report.postmortem import postmortem_markdown
@@ -31,7 +33,7 @@ def test_every_postmortem_has_all_sections_and_its_blanks(name):
 
 
 def test_an_outage_is_filled_in_from_the_logs():
-    document = make_document(cases.fenced())
+    document = read_report(make_document(cases.fenced())).doc
     sections = sections_of(cases.fenced())
     assert document.summary.headline in sections["Summary"]
     assert "No outage" not in sections["Summary"]
@@ -116,3 +118,22 @@ def test_the_jira_ticket_has_a_table_and_quotes_log_lines():
 )
 def test_jira_markup_is_escaped_only_where_it_has_an_effect(text, escaped):
     assert JiraMarkup().escape(text) == escaped
+
+
+def test_an_accepted_finding_is_listed_only_with_its_reason():
+    document = read_report(make_document(cases.nothing())).doc
+    acceptance = Acceptance(reason="scratch <disks>", expires="2027-03-31")
+    finding = schema.Finding(id="f-1", title="Unsafe cache", summary="The cache is unsafe.", accepted=acceptance)
+    text = postmortem_markdown(replace(document, findings=[finding]))
+    assert "### Accepted findings\n\n- Unsafe cache." in text
+    assert r"Reason: scratch \<disks\>" in text
+    assert "The cache is unsafe" not in text
+
+
+def test_the_story_of_a_guest_does_not_deny_the_outages_of_others():
+    document = read_report(make_document(cases.nothing())).doc
+    finding = schema.Finding(id="f-1", class_="fencing", title="beta was fenced")
+    text = postmortem_markdown(replace(document, findings=[finding], guest_story=schema.GuestStory(guest="vm:7")))
+    assert "No outage" not in text
+    assert "No failure was identified for VM 7," in text
+    assert "fenced" not in text
