@@ -32,10 +32,8 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
     naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
     backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
-    story = index.case.guest_story
-    guests = [guest for guest in sort_names([*downs, *naming]) if story is None or guest == story.guest]
     rows = []
-    for guest in guests:
+    for guest in _guests_in_scope(index, [*downs, *naming]):
         if twice := _second_instances(index, guest, naming.get(guest, ())):
             row = _row_of_second_instance(index, view, guest, twice)
         elif guest in downs:
@@ -44,6 +42,12 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
             row = _row_of_named_guest(index, view, guest, naming[guest])
         rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
     return [with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
+
+
+def _guests_in_scope(index: CaseIndex, guests: Sequence[str]) -> list[str]:
+    """Return the guests sorted by name, or only the one that the report is about."""
+    story = index.case.guest_story
+    return [guest for guest in sort_names(guests) if story is None or guest == story.guest]
 
 
 def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[tuple[Finding, Interval]]:

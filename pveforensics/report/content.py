@@ -50,8 +50,6 @@ class ReportContent:
         self.lead_id = doc.summary.incident or ""
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        # The first screen about one guest lists all of its downtimes, in whichever incident.
-        self.lead_impact = self.impacts[self.lead_id] if doc.guest_story is None else doc.impact
         self.actions = [self._action(step) for step in doc.steps]
         self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
         self.cautions = [each for each in self.actions if each.is_immediate and each.is_caution]
@@ -153,6 +151,11 @@ class ReportContent:
         """Return where a reader of the ticket or the terminal finds the steps that are not immediate."""
         count = self.later_actions
         return f"The full report lists {count_words(count, 'recommended action')}." if count else ""
+
+    @property
+    def lead_impact(self) -> Sequence[schema.ImpactRow]:
+        """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
+        return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
 
     @property
     def lead_roles(self) -> Sequence[FindingRole]:

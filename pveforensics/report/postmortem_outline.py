@@ -60,10 +60,14 @@ class Outline:
         self.has_outage = any(each.is_outage for each in self.chapters)
         self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
         self.loose_story = [row for row in self.story if row.incident not in self.numbers]
-        self.loose_impact = [row for row in report.doc.impact if row.incident not in self.numbers]
         self.other_cards = self._find_other_cards()
         times = known_times(*(row.at for row in self.story), *(each.start for each in incidents))
         self.needs_dates = any(report.clock.date_if_different(us) for us in times)
+
+    @property
+    def loose_impact(self) -> list[schema.ImpactRow]:
+        """The downtimes outside of any incident, which only a report about one guest has."""
+        return [row for row in self._report.doc.impact if row.incident not in self.numbers]
 
     def _find_other_cards(self) -> list[Card]:
         """Return the findings that are not part of a failure, grouped by rule."""

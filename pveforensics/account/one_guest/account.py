@@ -20,11 +20,13 @@ from pveforensics.account.times import TimePhrases
 from pveforensics.account.without_failure import Opening
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.pacemaker import drop_proxmox_steps
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import (
     AdvisedStep,
     Case,
     Downtime,
     Finding,
+    GuestAtEnd,
     GuestState,
     GuestStory,
     ImpactRow,
@@ -45,17 +47,19 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     UsageError unless `given` names exactly one guest.
     """
     guest = find_guest(advised, given)
-    index = CaseIndex(advised)
+    # The state at the end of the logs is otherwise known only for the guests of an incident.
+    state = find_state_of_guest(CaseIndex(advised), guest)
+    index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
     outages = find_outages(index, guest)
     story = GuestStory(guest, _name_of(index, guest), findings=find_story_findings(index, guest, outages))
-    writer = _StoryWriter(index, guest, outages)
+    writer = _StoryWriter(index, state, outages)
     narrow = writer.narrow_case(replace(advised, guest_story=story).counted_findings)
     narrow = replace(narrow, guest_story=story, steps=_steps_of_story(unadvised, narrow.findings, guest))
     written = write_account(drop_proxmox_steps(narrow), writer.open)
     impact = writer.merge_impact(written.impact)
     summary = replace(
         written.summary,
-        status=Status.ONGOING if writer.is_guest_down else written.summary.status,
+        status=Status.ONGOING if state.state is GuestState.DOWN else written.summary.status,
         impact=writer.summarize_impact(impact),
         facts=(*written.summary.facts, *describe_accepted(advised), _describe_scope(advised, story)),
     )
@@ -113,14 +117,14 @@ def _narrow_incident(incident: Incident, ids: Collection[str], guest: str) -> In
 class _StoryWriter:
     """Works out what the account says about one guest. `index` is that of the whole case."""
 
-    def __init__(self, index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> None:
+    def __init__(self, index: CaseIndex, state: GuestAtEnd, outages: Sequence[GuestOutage]) -> None:
         self._index = index
-        self._guest = guest
+        self._state = state
+        self._guest = state.guest
         self._outages = outages
         self._rows = [self._row_of(each) for each in self._outages]
-        self._state = find_state_of_guest(index, guest)
-        self._node = self._find_node()
-        self.is_guest_down = self._state.state is GuestState.DOWN
+        node = self._find_node()
+        self._node = "" if node == UNKNOWN_NODE else node
 
     def _row_of(self, outage: GuestOutage) -> ImpactRow:
         """Return the impact row of one downtime."""
@@ -157,7 +161,6 @@ class _StoryWriter:
             case.at_end,
             ongoing=tuple(key for key in case.at_end.ongoing if key in ids),
             nodes=tuple(each for each in case.at_end.nodes if each.name in nodes),
-            guests=(self._state,),
         )
         incidents = (_narrow_incident(each, ids, self._guest) for each in case.incidents)
         changes = tuple(each for each in case.history.changes if each.guest in ("", self._guest))

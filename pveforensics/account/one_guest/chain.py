@@ -15,6 +15,7 @@ from pveforensics.model import Finding, GuestImpact, Incident, Interval
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
+_SHUTDOWNS = frozenset({"planned_shutdown"})
 _DELAY_RECOVERY = ("ha_failure", "quorum_loss")
 _OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
@@ -51,10 +52,7 @@ def _node_ends(index: CaseIndex, hit: GuestImpact, down: Interval, incident: Inc
 
     A fence or crash says more than the loss that the peers report, and comes first.
     """
-    state = down.fields.get("state")
-    classes = set() if state in _OWN_ENDS or hit.planned else set(NODE_ENDING_CLASSES)
-    if state not in _OWN_ENDS or (state in ("ended", "stopped") and has_ended_boot(index, hit.node_before)):
-        classes.add("planned_shutdown")
+    classes = _classes_of_node_ends(index, hit, down.fields.get("state", ""))
     members = incident.findings if incident else ()
     ends = [each for each in index.case.findings if each.class_ in classes and _is_on_node(each, hit, members)]
     ends = [each for each in ends if _coincides(each, hit)]
@@ -64,6 +62,14 @@ def _node_ends(index: CaseIndex, hit: GuestImpact, down: Interval, incident: Inc
     # A node that went down twice within minutes has a finding for each time.
     ends = [each for each in ends if _distance_s(each, hit) <= nearest_s + 2 * _SAME_END_S]
     return sorted(ends, key=lambda each: (each.class_ == "node_lost", _distance_s(each, hit) > _SAME_END_S))
+
+
+def _classes_of_node_ends(index: CaseIndex, hit: GuestImpact, state: str) -> frozenset[str]:
+    """Return the classes of findings about a node that can explain a downtime that began in this state."""
+    if state in _OWN_ENDS:
+        may_be_shutdown = state in ("ended", "stopped") and has_ended_boot(index, hit.node_before)
+        return _SHUTDOWNS if may_be_shutdown else frozenset()
+    return _SHUTDOWNS if hit.planned else _SHUTDOWNS | NODE_ENDING_CLASSES
 
 
 def _is_on_node(finding: Finding, hit: GuestImpact, members: Sequence[str]) -> bool:
@@ -122,11 +128,16 @@ def _delays_of_recovery(index: CaseIndex, outage: GuestOutage) -> Iterator[Findi
     if outage.incident is None or hit.planned:
         return
     for finding in (index.findings[key] for key in outage.incident.findings if key in index.findings):
-        began_later = finding.start and hit.down_to and finding.start.us > hit.down_to.us
-        ended_earlier = finding.end and hit.down_from and finding.end.us < hit.down_from.us
-        if began_later or ended_earlier or not is_failure(finding):
+        if not is_failure(finding) or not _overlaps(finding, hit):
             continue
         is_on_its_nodes = not {hit.node_before, hit.node_after}.isdisjoint(finding.nodes)
         blocks_starts = finding.class_ in _DELAY_RECOVERY and not finding.guests and is_on_its_nodes
         if blocks_starts or hit.guest in finding.guests:
             yield finding
+
+
+def _overlaps(finding: Finding, hit: GuestImpact) -> bool:
+    """Return whether a finding may have lasted during a downtime. An unknown time excludes nothing."""
+    began_later = finding.start and hit.down_to and finding.start.us > hit.down_to.us
+    ended_earlier = finding.end and hit.down_from and finding.end.us < hit.down_from.us
+    return not began_later and not ended_earlier

@@ -112,6 +112,17 @@ class GuestHeadline:
 
     def about_effect(self, row: ImpactRow, view: IncidentView) -> Sentence:
         """Return the headline for a guest that a failure affected, although the logs do not show it going down."""
+        statement, *when = state_failure(self._index, view.group, self._times)
+        subject = f"{guest_label(self._guest)} "
+        # A failure that is about this guest alone already states the effect.
+        if {guest for each in view.group for guest in each.guests} == {self._guest} and statement.text.startswith(
+            subject
+        ):
+            return (
+                replace(statement, text=f"{self._label} {statement.text.removeprefix(subject)}"),
+                *when,
+                Phrase("."),
+            )
         return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(view.group))
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
@@ -132,12 +143,20 @@ class GuestHeadline:
         """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""
         if not self._node:
             return (Phrase(", but the bundle does not show which node it runs on"),)
+        return self._end_of_node() or self._lack_of_logs()
+
+    def _end_of_node(self) -> Sentence:
+        """Return the doubt that the worst end of the guest's node raises, or nothing if the node never went down."""
         classes = NODE_ENDING_CLASSES | ({"planned_shutdown"} if has_ended_boot(self._index, self._node) else set())
         ends = [each for each in self._index.case.findings if each.class_ in classes and self._node in each.nodes]
         if end := max(reversed(ends), key=lambda each: each.criticality.rank, default=None):
             clause = self._clause(end, self._node) or f"its node {self._node} went down"
             when = self._times.at("at about", end.start) if end.start else ()
             return (Phrase(f", but {clause}"), *when, Phrase(". It is unknown whether the guest was running there"))
+        return ()
+
+    def _lack_of_logs(self) -> Sentence:
+        """Return the doubt that a missing, partial or short log of the guest's node raises, or nothing."""
         node = self._index.nodes.get(self._node)
         if node is None or not node.coverage:
             return (Phrase(f", but the bundle has no system log from its node {self._node}"),)
