@@ -1,7 +1,7 @@
 """The Python API, which docs/python.md describes. Its names are also attributes of `pveforensics`."""
 
-from collections.abc import Sequence
-from datetime import datetime
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
 from os.path import realpath
 from pathlib import Path
 
@@ -14,6 +14,7 @@ from pveforensics.api.arguments import AnyPath
 from pveforensics.api.cases import AnalyzedCase, LoadedCase
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case.document import document_json, load_document
+from pveforensics.clocks.manual import check_clock_values
 from pveforensics.errors import InputError, UsageError
 from pveforensics.model import Options
 from pveforensics.outputs import check_outputs, write_file
@@ -35,6 +36,8 @@ def analyze(
     redact_map: AnyPath | None = None,
     guest: str | int | None = None,
     accept: AnyPath | None = None,
+    timezones: Mapping[str, str] | None = None,
+    clock_offsets: Mapping[str, float | timedelta | str] | None = None,
     now: str | datetime | None = None,
     jobs: int = 1,
 ) -> AnalyzedCase:
@@ -57,24 +60,32 @@ def analyze(
         jobs=arguments.worker_count(jobs),
         guest=None if guest is None else str(guest),
         accept=None if accept is None else arguments.path_text(accept),
+        timezones=dict(timezones or {}),
+        clock_offsets={node: arguments.offset_seconds(offset) for node, offset in (clock_offsets or {}).items()},
     )
+    check_clock_values(options)
     if redact or redact_map is not None:
         return _analyze_redacted(paths, options, redact_map)
     case = pipeline.analyze(paths, load_pack(options.rules, examples=False), options)
-    return AnalyzedCase(**asdict(case), input_paths=tuple(map(realpath, paths)))
+    return AnalyzedCase(**asdict(case), input_paths=_input_paths(paths, options))
 
 
 def _analyze_redacted(paths: Sequence[str], options: Options, map_path: AnyPath | None) -> AnalyzedCase:
     """Return the case of the bundles with pseudonyms, and keep these in the file `map_path` if one is named."""
     map_file = None if map_path is None else arguments.output_path(map_path)
-    check_outputs([map_file], paths)
+    check_outputs([map_file], _input_paths(paths, options))
     redactor = Redactor(read_map(map_file))
     plain = pipeline.analyze(paths, load_pack(options.rules, examples=False), options, redactor=redactor)
     case, document = pipeline.finish_case(plain, redactor)
     redactor.check("the case", document_json(document))
     if map_file:
         write_file(map_file, redactor.name_map.to_json(), paths)
-    return AnalyzedCase(**asdict(case), input_paths=tuple(map(realpath, paths)), redacted_document=document)
+    return AnalyzedCase(**asdict(case), input_paths=_input_paths(paths, options), redacted_document=document)
+
+
+def _input_paths(bundles: Sequence[str], options: Options) -> tuple[str, ...]:
+    """Return what no output may replace. The paths are absolute, because the working directory can change."""
+    return tuple(map(realpath, [*bundles, options.accept] if options.accept else bundles))
 
 
 def load(path: AnyPath) -> LoadedCase:

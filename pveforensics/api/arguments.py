@@ -2,9 +2,10 @@
 
 import os
 from collections.abc import Iterable
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
+from pveforensics.clocks.manual import parse_clock_offset
 from pveforensics.errors import InputError, UsageError
 from pveforensics.timebase import Instant
 
@@ -57,6 +58,13 @@ def run_time(now: str | datetime | None) -> str | None:
     except (TypeError, ValueError) as error:
         raise UsageError(f"now={now!r}: The time is not valid. Use a format such as 2026-11-22T09:00:00Z.") from error
     return Instant.of_datetime(time if time.tzinfo else time.replace(tzinfo=UTC)).iso()
+
+
+def offset_seconds(offset: float | timedelta | str) -> float:
+    """Return a clock offset in seconds. A text has the form of `--clock-offset`, such as `+1h30m`."""
+    if isinstance(offset, timedelta):
+        return offset.total_seconds()
+    return parse_clock_offset(offset) if isinstance(offset, str) else offset
 
 
 def worker_count(jobs: object) -> int:

@@ -20,6 +20,7 @@ from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment, one_line_summary
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.table_libraries import require_libraries
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -80,6 +81,7 @@ class CaseOutputs:
         """
         if table not in get_args(TableName):
             raise UsageError(f"There is no table {table!r}. Use 'findings', 'events' or 'intervals'.")
+        require_libraries("A DataFrame", "pandas", "pyarrow")
         from pveforensics.timeline import frames  # noqa: PLC0415 - Only tables need pandas.
 
         document = self.document

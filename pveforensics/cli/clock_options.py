@@ -1,6 +1,5 @@
 """Parses the values of --timezone and --clock-offset."""
 
-import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
@@ -10,10 +9,6 @@ from pveforensics.errors import UsageError
 if TYPE_CHECKING:
     from pveforensics.cli.redaction import Redaction
     from pveforensics.model import Options
-
-_SECONDS_OF_UNIT = {"d": 86400, "h": 3600, "min": 60, "m": 60, "s": 1}
-_PART = re.compile(rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_SECONDS_OF_UNIT)}) ?")
-_OFFSET = re.compile(rf"[+-]?(?:{_PART.pattern})+")
 
 
 def add_clock_options(
@@ -25,7 +20,7 @@ def add_clock_options(
     """
     from msgspec.structs import replace
 
-    from pveforensics.clocks.manual import check_clock_values
+    from pveforensics.clocks.manual import check_clock_values, parse_clock_offset
 
     fallbacks = [check_zone(value) for value in zones or () if "=" not in value]
     timezones = dict(_split_at_node(value, "--timezone", "Europe/Berlin") for value in zones or () if "=" in value)
@@ -39,16 +34,6 @@ def add_clock_options(
     check_clock_values(options)
     redaction.hide_in_messages([*timezones, *written_offsets])
     return options
-
-
-def parse_clock_offset(text: str) -> float:
-    """Return the seconds of an offset such as `+90s` or `-1h30m`. Raises UsageError if it has another form."""
-    if not _OFFSET.fullmatch(text):
-        raise UsageError(
-            f"--clock-offset {text}: The offset is not valid. Use a number with a unit, such as +90s, -2m or +1h30m."
-        )
-    seconds = sum(float(number) * _SECONDS_OF_UNIT[unit] for number, unit in _PART.findall(text))
-    return -seconds if seconds and text.startswith("-") else seconds
 
 
 def _split_at_node(value: str, option: str, example: str) -> tuple[str, str]:

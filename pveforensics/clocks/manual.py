@@ -1,6 +1,7 @@
 """Checks the time zones and clock offsets that the user set for single nodes."""
 
 import datetime as dt
+import re
 from collections.abc import Mapping
 from numbers import Real
 from typing import TypeVar
@@ -16,6 +17,20 @@ _Setting = TypeVar("_Setting")
 
 _MOST_YEARS = 10  # A larger offset could move a time out of the range of dates that the program handles.
 _LARGEST_OFFSET_S = _MOST_YEARS * 366 * DAY // SECOND
+
+_SECONDS_OF_UNIT = {"d": 86400, "h": 3600, "min": 60, "m": 60, "s": 1}
+_PART = re.compile(rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_SECONDS_OF_UNIT)}) ?")
+_OFFSET = re.compile(rf"[+-]?(?:{_PART.pattern})+")
+
+
+def parse_clock_offset(text: str) -> float:
+    """Return the seconds of an offset such as `+90s` or `-1h30m`. Raises UsageError if it has another form."""
+    if not _OFFSET.fullmatch(text):
+        raise UsageError(
+            f"--clock-offset {text}: The offset is not valid. Use a number with a unit, such as +90s, -2m or +1h30m."
+        )
+    seconds = sum(float(number) * _SECONDS_OF_UNIT[unit] for number, unit in _PART.findall(text))
+    return -seconds if seconds and text.startswith("-") else seconds
 
 
 def load_requested_zone(name: str) -> dt.tzinfo:

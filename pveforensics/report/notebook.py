@@ -55,6 +55,7 @@ def _headline(report: ReportContent) -> str:
 
 def _row(report: ReportContent, finding: schema.Finding) -> NotebookRow:
     title = plain_prose(finding.title, report.clock, report.near([finding.id]))
+    title = f"{title} (accepted)" if finding.accepted else title
     cells = (
         finding.criticality,
         timestamp(finding.start, ""),

@@ -80,10 +80,38 @@ def test_a_datetime_limits_the_analysis(log):
     assert limited.document.generator.now == "2026-04-01T00:00:00.000Z"
 
 
-@pytest.mark.parametrize("wrong", [{"since": 5}, {"now": "soon"}, {"jobs": 0}, {"timezone": "Mars/Olympus"}])
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        {"since": 5},
+        {"now": "soon"},
+        {"jobs": 0},
+        {"clock_offsets": {"pve1": "90"}},
+        {"timezones": {"pve9": "UTC"}},
+        {"guest": 999},
+        {"timezone": "Mars/Olympus"},
+    ],
+)
 def test_an_invalid_argument_is_a_usage_error(log, wrong):
     with pytest.raises(pf.UsageError):
         pf.analyze(log, **wrong)
+
+
+@pytest.mark.parametrize("offset", [90, timedelta(seconds=90), "+1m30s"])
+def test_the_clock_of_a_node_can_be_set(log, offset):
+    (node,) = pf.analyze(log, timezones={"pve1": "Asia/Tokyo"}, clock_offsets={"pve1": offset}).document.nodes
+    assert (node.timezone, node.clock_offset_s) == ("Asia/Tokyo", 90)
+
+
+def test_a_guest_and_accepted_findings_reach_the_case(tmp_path):
+    accept = tmp_path / "ok.yaml"
+    accept.write_text("- rule: one-corosync-link\n  reason: A second switch is ordered.\n")
+    case = pf.analyze(demo_bundle(), guest=105, accept=accept)
+    assert case.document.guest_story.guest == "vm:105"
+    assert [finding.rule for finding in case.findings if finding.accepted] == ["one-corosync-link"]
+    assert case._repr_html_().count("(accepted)") == 1
+    with pytest.raises(pf.UsageError, match="would overwrite"):
+        case.to_json(accept)
 
 
 def test_a_misspelled_bundle_is_not_skipped(log):

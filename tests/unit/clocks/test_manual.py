@@ -8,7 +8,7 @@ from typer.testing import CliRunner
 
 from pveforensics import pipeline
 from pveforensics.cli import _guarded, app
-from pveforensics.cli.clock_options import parse_clock_offset
+from pveforensics.clocks.manual import parse_clock_offset
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Options
 from pveforensics.rulepack import load_pack
