@@ -75,7 +75,7 @@ def analyze(
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
     reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=redaction.redactor is not None)
-    inputs = [*bundles, accept] if accept else bundles
+    inputs = [*bundles, *filter(None, [accept])]
     check_outputs([output, json, *texts, timeline, redaction.map_path], inputs, default=None if output else report)
     check_postmortem_output(texts.postmortem)
     options = Options(
