@@ -23,7 +23,7 @@ from pveforensics.version import __version__
 _FAILED_OUTCOMES = ("failed", "limit", "hangs", "skipped")
 """The outcomes in the collector's manifest that mean that a file is missing (see docs/collect.md)."""
 
-_MISSING_NODE = "missing"
+MISSING_NODE = "missing"
 """The outcome with which `collect --cluster` records a node that it could not collect."""
 
 _NEAR_US = 10 * MINUTE
@@ -169,8 +169,8 @@ def _failures_to_reach(name: str, timeline: Timeline) -> Iterator[CollectFailure
         return
     for dump in manifests:
         for row in dump.rows:
-            if row.get("outcome") == _MISSING_NODE and machine_name(row["what"]) == machine_name(name):
-                yield CollectFailure(name, _MISSING_NODE, row["why"])
+            if row.get("outcome") == MISSING_NODE and machine_name(row["what"]) == machine_name(name):
+                yield CollectFailure(name, MISSING_NODE, row["why"])
 
 
 def _boot_times(name: str, timeline: Timeline, boots: Sequence[Boot]) -> tuple[Instant, ...]:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 
-from pveforensics.inventory.stock import Inventory, NodeInventory
+from pveforensics.inventory.stock import MISSING_NODE, Inventory, NodeInventory
 from pveforensics.inventory.wanted import ALL_OF_A_NODE, WantedEvidence, collect_cluster_command, collect_command
 from pveforensics.model import REMARK, NotRead, SourceInfo, join_names
 from pveforensics.report.phrases import stamp_words
@@ -21,17 +21,28 @@ _WIDEST_NAME_COLUMN = 24
 
 def inventory_text(inventory: Inventory, *, colour: bool = False) -> str:
     """Return what the bundle contains for each node, which files were skipped, and what to collect next time."""
-    failed = [f"{node.name}: {each.why or each.what}" for node in inventory.nodes for each in node.failed]
     parts = [
         _summary(inventory),
         *(_node_details(node) for node in inventory.nodes if node.files),
         _skipped_files(inventory),
-        _listed(_bold("Could not be collected"), failed),
+        _listed(_bold("Could not be collected"), _collect_failures(inventory.nodes)),
         _missing_evidence(inventory),
         _listed(_bold("Notes"), list(dict.fromkeys(inventory.notes)), hanging=""),
     ]
     text = "\n\n".join("\n".join(part) for part in parts if part)
     return text if colour else re.sub(r"\x1b\[\d*m", "", text)
+
+
+def _collect_failures(nodes: Sequence[NodeInventory]) -> list[str]:
+    """Return what the collector could not get: whole nodes first, then single files and commands."""
+    whole_nodes, files = [], []
+    for node in nodes:
+        for failure in node.failed:
+            if failure.outcome == MISSING_NODE:
+                whole_nodes.append(f"{node.name}: missing: {failure.why}")
+            else:
+                files.append(f"{node.name}: {failure.why or failure.what}")
+    return whole_nodes + files
 
 
 def _skipped_files(inventory: Inventory) -> list[str]:

@@ -101,7 +101,8 @@ def test_a_missing_node_is_named_on_stderr_and_by_the_inventory(without_gamma):
         ("beta", True),
         ("gamma", False),
     ]
-    assert f"gamma: {reason}" in inventory_text(inventory)
+    assert f"Could not be collected\n  gamma: missing: {reason}" in inventory_text(inventory)
+    assert "ssh root@alpha sh -s -- --cluster" in inventory_text(inventory)
 
 
 def test_a_node_that_was_collected_later_is_no_longer_reported_as_missing(without_gamma, tmp_path):
