@@ -121,7 +121,7 @@ def rules_test(
 
     The tests run the same analysis as the analyze command. The exit status is 1 if a test fails.
     """
-    from pveforensics.authoring.explain import explain_rule
+    from pveforensics.authoring.trace import explain_rule
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack, rule_folders
 

@@ -3,7 +3,7 @@
 import pytest
 from facts import covered, event, facts, span
 
-from pveforensics.authoring.explain import trace_questions, trace_rule
+from pveforensics.authoring.trace import trace_questions, trace_rule
 from pveforensics.findings.detect import apply_rules
 from pveforensics.model import Outcome
 
