@@ -8,6 +8,7 @@ from pathlib import Path
 from msgspec import Struct
 
 from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
+from pveforensics.authoring.verdict_lint import look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, rule_folders
 from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule, all_clauses
@@ -37,6 +38,7 @@ from pveforensics.rulepack.unknown_names import (
     texts_in_code,
     texts_of_rule,
 )
+from pveforensics.rulepack.verdicts import LookEntry, VerdictEntry, load_looks, load_verdicts
 
 
 class LintProblem(Struct, frozen=True):
@@ -62,6 +64,8 @@ class LintedPack(Struct, frozen=True):
     bases: Mapping[str, object]
     kinds: Mapping[str, frozenset[str]]
     """Each event kind with the fields that its signatures give."""
+    verdicts: tuple[VerdictEntry, ...] = ()
+    looks: tuple[LookEntry, ...] = ()
 
     @property
     def rules(self) -> list[Rule]:
@@ -110,13 +114,19 @@ def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequ
     load_consequences(own)
     load_error_meanings(every)
     rules = add_known_faults([each for each in entries if isinstance(each, Rule)], faults)
+
+    def is_own(entry: Signature | VerdictEntry | LookEntry) -> bool:
+        return any(map(Path(entry.path).is_relative_to, own))
+
     return LintedPack(
         entries=(*rules, *(each for each in entries if not isinstance(each, Rule))),
         beside=other_entries,
         signatures=signatures,
-        own_signatures=tuple(each for each in signatures if any(map(Path(each.path).is_relative_to, own))),
+        own_signatures=tuple(filter(is_own, signatures)),
         bases=bases,
         kinds={**SYNTHETIC, **kinds_of(signatures)},
+        verdicts=tuple(filter(is_own, load_verdicts(every))),
+        looks=tuple(filter(is_own, load_looks(every).values())),
     )
 
 
@@ -341,6 +351,17 @@ def kinds_read() -> frozenset[str]:
     )
 
 
+def _check_verdicts(pack: LintedPack) -> Iterator[LintProblem]:
+    """Check the names and commands in the files that `explain` reads."""
+    rule_ids = {each.id for each in (*pack.beside, *pack.entries) if isinstance(each, Rule)}
+    for entry in pack.verdicts:
+        for message in verdict_problems(entry, pack.signatures, rule_ids):
+            yield LintProblem(entry.path, entry.line, message)
+    for look in pack.looks:
+        for message in look_problems(look):
+            yield LintProblem(look.path, look.line, message)
+
+
 CHECKS: tuple[Check, ...] = (
     _check_ids,
     _check_examples,
@@ -350,6 +371,7 @@ CHECKS: tuple[Check, ...] = (
     _check_names,
     _check_remedies,
     _check_todo,
+    _check_verdicts,
 )
 CHECKS_OF_USE: tuple[Check, ...] = (_unused_signatures, _unclear_signatures, _steps_never_met)
 """These checks are meaningful only if all entries are valid."""

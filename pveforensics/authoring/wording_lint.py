@@ -10,11 +10,12 @@ from pveforensics.errors import RulePackError
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import FOLDERS
 from pveforensics.rulepack.load import rule_files
+from pveforensics.rulepack.verdicts import LOOKS_FILE, VERDICTS_FILE
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping, load_yaml
 
 _PROSE_KEYS = frozenset(
     {"title", "summary", "why", "text", "says", "because", "caution", "expect", "severity_reason", "check"}
-    | {"decided_by", "not_to_confuse", "always_tells", "headline", "phrases"}
+    | {"decided_by", "not_to_confuse", "always_tells", "headline", "phrases", "means"}
 )
 """Every string at or below these keys is shown to the reader."""
 
@@ -29,7 +30,8 @@ _QUOTATION_OR_PLACEHOLDER = re.compile(r'`[^`]*`|"[^"]*"|\{[^{}]*\}')
 
 def lint_wording(folders: Sequence[Path]) -> list[LintProblem]:
     """Return a warning for each listed word in the prose of these rule packs, sorted by file and line."""
-    paths = [path for kind in FOLDERS for path in rule_files(folders, f"{kind}/**/*.yaml")]
+    patterns = [*(f"{kind}/**/*.yaml" for kind in FOLDERS), LOOKS_FILE, VERDICTS_FILE]
+    paths = [path for pattern in patterns for path in rule_files(folders, pattern)]
     warnings = {warning for path in paths for warning in _lint_file(path)}
     return sorted(warnings, key=lambda each: (each.path, each.line, each.message))
 

@@ -17,6 +17,7 @@ from pveforensics.bundle.names import is_archive_name
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.analyze import analyze, demo
 from pveforensics.cli.bundle import collect, inventory, timeline
+from pveforensics.cli.explain import explain
 from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, show_help
 from pveforensics.cli.redaction import redacting_errors
 from pveforensics.cli.render import render
@@ -82,6 +83,7 @@ add_commands(
     {
         "analyze": analyze,
         "demo": demo,
+        "explain": explain,
         "collect": collect,
         "inventory": inventory,
         "timeline": timeline,

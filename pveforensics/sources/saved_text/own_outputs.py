@@ -16,6 +16,8 @@ _BEGINNINGS = re.compile(
 """This matches the collection script, the JSON and HTML reports, and a timeline as Parquet, CSV, JSON or text."""
 
 _SECTIONS = (
+    ("\n  Means      ", "\n  Harmless?  "),
+    ("Unknown (", "\nUnknown does not mean harmless."),
     ("**Status at end of logs**", "### Immediate actions"),
     ("*Status at end of logs*", "\nh3. Immediate actions"),
     ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),

@@ -1,0 +1,154 @@
+"""Answers what log lines mean, whether they are harmless and what to check, from the rule pack alone."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.authoring.single_lines import LineRecognizer, RecognizedLine
+from pveforensics.findings.conditions import Passes, check_fields
+from pveforensics.masking import mask_secrets
+from pveforensics.rulepack import RulePack, load_pack, rule_folders
+from pveforensics.rulepack.alarms import TROUBLE
+from pveforensics.rulepack.clauses import AnyClause, BenignRule, Clause, EventClause, ThresholdClause, Where
+from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, load_verdicts
+
+_RANK = {verdict: rank for rank, verdict in enumerate(LineVerdict)}
+
+_NO_VERDICT = "The rule pack gives no verdict for this message. Check the lines that were logged before and after it."
+_ALSO_AN_ERROR = "The recognized part of the line is routine, but the rest of the line appears to report an error."
+
+
+class LineAnswer(Struct, frozen=True):
+    """The answer for the lines of one signature, or for equal unknown lines.
+
+    `text` is the first line with the worst verdict, and `count_with_verdict` of the `count` lines share that verdict.
+    """
+
+    text: str
+    program: str
+    message: str
+    signature: Signature | None
+    entry: VerdictEntry
+    count: int = 1
+    count_with_verdict: int = 1
+
+    @property
+    def means(self) -> str:
+        """The meaning of the line, or an empty string if the line is unknown."""
+        return self.entry.means or (self.signature.says if self.signature else "")
+
+
+class LineExplainer:
+    """Explains log lines with the shipped rules and those in the `extra` directories."""
+
+    def __init__(self, extra: Sequence[str] = ()) -> None:
+        self._pack = load_pack(extra, examples=False)
+        self._entries = load_verdicts(rule_folders(extra))
+        self._recognizer = LineRecognizer(self._pack.signatures)
+        self._parts: dict[str, _SignatureRules] = {}
+
+    def explain(self, lines: Iterable[str]) -> list[LineAnswer]:
+        """Return one answer for each signature, with the worst verdict first and the unknown lines last."""
+        worst: dict[tuple[str, ...], LineAnswer] = {}
+        verdicts: dict[tuple[str, ...], Counter[LineVerdict]] = {}
+        for text in lines:
+            answer = self._answer(text)
+            key = (answer.signature.id,) if answer.signature else (answer.program, answer.message)
+            verdicts.setdefault(key, Counter())[answer.entry.verdict] += 1
+            worst[key] = min(worst.get(key, answer), answer, key=_rank)
+        answers = (_summarize(answer, verdicts[key]) for key, answer in worst.items())
+        return sorted(answers, key=_rank)
+
+    def _answer(self, text: str) -> LineAnswer:
+        line = self._recognizer.recognize(text)
+        entry = self._judge(line, line.signature) if line.signature else VerdictEntry(LineVerdict.UNKNOWN)
+        return LineAnswer(text, line.program, line.message, line.signature, entry)
+
+    def _judge(self, line: RecognizedLine, signature: Signature) -> VerdictEntry:
+        """Return the verdict on a known line. A line that also appears to report an error is never harmless."""
+        if signature.id not in self._parts:
+            self._parts[signature.id] = _find_signature_rules(signature, self._entries, self._pack)
+        entry = _choose_entry(signature, line.fields, self._parts[signature.id])
+        if entry.verdict is not LineVerdict.HARMLESS:
+            return entry
+        rest_is_alarming = self._pack.alarms.weigh(line.program, line.unmatched) >= TROUBLE
+        return _depending(_ALSO_AN_ERROR, entry) if rest_is_alarming else entry
+
+
+class _SignatureRules(Struct, frozen=True):
+    """The parts of a pack that concern one signature. Rules come with the field tests that a line must pass."""
+
+    entries: tuple[VerdictEntry, ...]
+    benign: tuple[tuple[BenignRule, Where], ...]
+    findings: tuple[tuple[str, Where], ...]
+
+
+def _find_signature_rules(signature: Signature, entries: Sequence[VerdictEntry], pack: RulePack) -> _SignatureRules:
+    kind = signature.kind
+    return _SignatureRules(
+        entries=tuple(each for each in entries if each.covers(signature)),
+        benign=tuple((rule, where) for rule in pack.benign for where in _tests_of_kind(rule.step.clause, kind)),
+        findings=tuple((rule.id, where) for rule in pack.rules for where in _tests_of_kind(rule.find[0].clause, kind)),
+    )
+
+
+def _choose_entry(signature: Signature, fields: Mapping[str, str], parts: _SignatureRules) -> VerdictEntry:
+    """Return the verdict on a line with these fields, with the rules that may report it."""
+
+    def passes(where: Where) -> bool:
+        return check_fields(where, fields) is Passes.YES
+
+    rules = [rule_id for rule_id, where in parts.findings if passes(where)]
+    entry = next((each for each in parts.entries if passes(each.where)), None)
+    benign = next((rule for rule, where in parts.benign if passes(where)), None)
+    if entry is None:
+        # A benign rule exists only for a line that looks like trouble.
+        looks_like_trouble = any((signature.is_alarming, rules, benign))
+        entry = VerdictEntry(LineVerdict.TROUBLE) if looks_like_trouble else _depending(_NO_VERDICT)
+    if benign and entry.verdict is LineVerdict.TROUBLE:
+        entry = _apply_benign_rule(benign, entry)
+    if entry.verdict is LineVerdict.HARMLESS:
+        return entry
+    return replace(entry, rules=tuple(dict.fromkeys((*entry.rules, *rules))))
+
+
+def _tests_of_kind(clause: Clause, kind: str) -> list[Where]:
+    """Return the field tests of each alternative in a clause that asks for events of this kind."""
+    match clause:
+        case EventClause() if kind in clause.kinds:
+            return [clause.where]
+        case ThresholdClause():
+            return _tests_of_kind(clause.inner, kind)
+        case AnyClause():
+            return [where for part in clause.parts for where in _tests_of_kind(part, kind)]
+    return []
+
+
+def _apply_benign_rule(benign: BenignRule, entry: VerdictEntry) -> VerdictEntry:
+    """Return the entry with the verdict of a benign rule, whose condition a single line cannot settle."""
+    if benign.unless is None:
+        return replace(entry, verdict=LineVerdict.HARMLESS, look=(), rules=())
+    return _depending(f"It is harmless under the conditions of the benign rule {benign.id}. {benign.why}", entry)
+
+
+def _depending(when: str, entry: VerdictEntry = VerdictEntry(LineVerdict.DEPENDS)) -> VerdictEntry:
+    return replace(entry, verdict=LineVerdict.DEPENDS, when=when)
+
+
+def _rank(answer: LineAnswer) -> int:
+    return _RANK[answer.entry.verdict]
+
+
+def _summarize(answer: LineAnswer, verdicts: Counter[LineVerdict]) -> LineAnswer:
+    """Return an answer with its counts and with secrets masked."""
+    return replace(
+        answer,
+        text=mask_secrets(answer.text),
+        program=mask_secrets(answer.program),
+        message=mask_secrets(answer.message),
+        count=verdicts.total(),
+        count_with_verdict=verdicts[answer.entry.verdict],
+    )

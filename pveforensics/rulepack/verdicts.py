@@ -1,0 +1,114 @@
+"""Loads `verdicts.yaml` and `looks.yaml`, which say whether a message is harmless and what to check.
+
+Only `explain` and `rules lint` read these files, so they are not part of the cached pack that an analysis loads.
+"""
+
+import enum
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from msgspec import Struct
+
+from pveforensics.model import NO_FIELDS
+from pveforensics.rulepack import fields
+from pveforensics.rulepack.clause_reader import parse_field_tests
+from pveforensics.rulepack.clauses import Where
+from pveforensics.rulepack.fields import Required, Table, YamlPlace
+from pveforensics.rulepack.load import file_entries, rule_files
+from pveforensics.rulepack.signatures import Signature
+
+VERDICTS_FILE = "verdicts.yaml"
+LOOKS_FILE = "looks.yaml"
+
+
+class LineVerdict(enum.StrEnum):
+    """Whether a log line is a reason for concern. The members are in the order in which `explain` prints them."""
+
+    TROUBLE = "trouble"
+    DEPENDS = "depends"
+    HARMLESS = "harmless"
+    UNKNOWN = "unknown"
+
+
+class LookEntry(Struct, frozen=True):
+    """A read-only check that can be run as it is written. `allow` names the lint checks that do not apply."""
+
+    id: str
+    text: str
+    command: str
+    allow: Mapping[str, str] = NO_FIELDS
+    path: str = ""
+    line: int = 0
+
+
+class VerdictEntry(Struct, frozen=True):
+    """The verdict on the lines of some event kinds or signatures whose fields pass `where`.
+
+    `means` replaces the sentence of the signature, and `when` states the condition of the verdict `depends`.
+    """
+
+    verdict: LineVerdict
+    kinds: tuple[str, ...] = ()
+    signatures: tuple[str, ...] = ()
+    where: Where = ()
+    means: str = ""
+    when: str = ""
+    look: tuple[LookEntry, ...] = ()
+    rules: tuple[str, ...] = ()
+    path: str = ""
+    line: int = 0
+
+    def covers(self, signature: Signature) -> bool:
+        """Return whether the entry names a signature or its event kind."""
+        return signature.id in self.signatures or signature.kind in self.kinds
+
+
+def load_looks(folders: Sequence[Path]) -> dict[str, LookEntry]:
+    """Return the checks of all packs by id. Raises RulePackError, also for a duplicate id."""
+    looks: dict[str, LookEntry] = {}
+    for data, origin in (entry for path in rule_files(folders, LOOKS_FILE) for entry in file_entries(path)):
+        look = LookEntry(path=origin.path, line=origin.line, **fields.parse_mapping(_LOOK, data, origin))
+        if taken := looks.get(look.id):
+            raise origin.error(f"id: '{look.id}' is already used in {taken.path}:{taken.line}")
+        looks[look.id] = look
+    return looks
+
+
+def load_verdicts(folders: Sequence[Path]) -> tuple[VerdictEntry, ...]:
+    """Return the entries in the order in which they are tried, with those of added packs before the shipped ones.
+
+    Raises RulePackError with file, line and key.
+    """
+    looks = load_looks(folders)
+    paths = rule_files([*folders[1:], folders[0]], VERDICTS_FILE)
+    return tuple(_parse_verdict(data, origin, looks) for path in paths for data, origin in file_entries(path))
+
+
+def _parse_verdict(data: Any, origin: YamlPlace, looks: Mapping[str, LookEntry]) -> VerdictEntry:
+    values = fields.parse_mapping(_VERDICT, data, origin)
+    if "kinds" not in values and "signatures" not in values:
+        raise origin.error("expected the key kinds or signatures")
+    verdict = LineVerdict(values.pop("verdict"))
+    if (verdict is LineVerdict.DEPENDS) != ("when" in values):
+        raise origin.error("when: this key is required for the verdict depends, and not allowed for any other")
+    names = values.pop("look", ())
+    for name in names:
+        if name not in looks:
+            raise origin.error(f"look: '{name}' is not in {LOOKS_FILE}{fields.suggest_word(name, looks)}")
+    look = tuple(looks[name] for name in names)
+    return VerdictEntry(verdict, look=look, path=origin.path, line=origin.line, **values)
+
+
+_LOOK: Table = {
+    "id": Required(fields.parse_identifier),
+    **dict.fromkeys(("text", "command"), Required(fields.parse_text)),
+    "allow": fields.parse_named_texts,
+}
+
+_VERDICT: Table = {
+    "verdict": Required(fields.parse_one_of(("trouble", "depends", "harmless"))),
+    **dict.fromkeys(("kinds", "signatures", "look", "rules"), fields.parse_one_or_more(fields.parse_text)),
+    "where": parse_field_tests,
+    **dict.fromkeys(("means", "when"), fields.parse_text),
+}
