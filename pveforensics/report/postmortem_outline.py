@@ -61,8 +61,12 @@ class Outline:
         self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
         self.loose_story = [row for row in self.story if row.incident not in self.numbers]
         self.other_cards = self._find_other_cards()
-        times = known_times(*(row.at for row in self.story), *(each.start for each in incidents))
-        self.needs_dates = any(report.clock.date_if_different(us) for us in times)
+        self.needs_dates = self._has_other_days()
+
+    def _has_other_days(self) -> bool:
+        """Return whether an event or an incident is from another day than the one in the header."""
+        times = known_times(*(row.at for row in self.story), *(each.summary.start for each in self.chapters))
+        return any(self._report.clock.date_if_different(us) for us in times)
 
     @property
     def loose_impact(self) -> list[schema.ImpactRow]:
