@@ -16,7 +16,7 @@ from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
-from pveforensics.findings.subjects import subject_of_group
+from pveforensics.findings.subjects import subject_of_group, subjects_of_members
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Course, Ending, Finding, join_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
@@ -162,7 +162,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
             guests=_union(finding.guests for finding in findings),
             jobs=_union(finding.jobs for finding in findings),
             subject=subject_of_group(findings),
-            member_subjects=_union(finding.member_subjects for finding in findings),
+            member_subjects=subjects_of_members(findings),
             end=end,
             confidence=best.confidence,
             criticality=worst.criticality,

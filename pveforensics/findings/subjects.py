@@ -95,6 +95,11 @@ def subject_of_group(members: Sequence[Finding]) -> str:
     return f"node:{min(nodes)}" if len(nodes) == 1 else CLUSTER
 
 
+def subjects_of_members(members: Sequence[Finding]) -> tuple[str, ...]:
+    """Return everything that merged findings are about, each subject once."""
+    return tuple(dict.fromkeys(subject for member in members for subject in member.member_subjects))
+
+
 def subject_from_lists(finding: NamedObjects) -> str:
     """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
     node = finding.nodes[0] if len(finding.nodes) == 1 else ""
