@@ -1,7 +1,8 @@
-"""Display names for where the time zone and the year of a node's timestamps come from."""
+"""Display names for where the time zone, the year and the offset of a node's timestamps come from."""
 
 from pveforensics.case import schema
 from pveforensics.model import YearSource, read_year_sources
+from pveforensics.timebase import duration_words
 
 _ZONE_BASES = {
     "--timezone": "set with `--timezone`",
@@ -36,6 +37,17 @@ def describe_time_zone(node: schema.Node) -> str:
     # A basis without a display name, as an earlier release may have stored it, is shown as it is.
     basis = _ZONE_BASES.get(node.timezone_basis, node.timezone_basis)
     return f"{zone} ({basis})." if basis else f"{zone}."
+
+
+def describe_clock_offset(node: schema.Node, generator: schema.Generator) -> str:
+    """Return a sentence with the node's clock offset, or nothing if it is under 0.1 s."""
+    if abs(node.clock_offset_s) < 0.1:
+        return ""
+    offset = f"{duration_words(abs(node.clock_offset_s))} {'ahead' if node.clock_offset_s > 0 else 'behind'}"
+    manual = generator.options.get("clock_offsets")
+    if isinstance(manual, dict) and node.name in manual:
+        return f"The clock is assumed to have been {offset} (set with `--clock-offset`)."
+    return f"The clock was about {offset}."
 
 
 def describe_year(node: schema.Node) -> str:

@@ -10,7 +10,7 @@ from pveforensics.findings.stopwatch import is_on_time
 from pveforensics.grouping import group_by_key
 from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.report.clock import timestamp
-from pveforensics.report.clock_bases import describe_time_zone, describe_year
+from pveforensics.report.clock_bases import describe_clock_offset, describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
@@ -315,7 +315,7 @@ def sources(report: ReportContent) -> Fold:
     rows = [
         *(_not_read_row(each, by_path) for each in damaged),
         *(Row("Note:", as_sentence(note)) for note in doc.notes),
-        *(_clock_row(node) for node in doc.nodes if node.coverage or node.name in dated),
+        *(_clock_row(node, doc.generator) for node in doc.nodes if node.coverage or node.name in dated),
         *map(_source_row, files),
         *(_not_read_row(each, by_path) for each in doc.not_read if not each.damage),
     ]
@@ -347,12 +347,9 @@ def _source_row(readings: Sequence[schema.Source]) -> Row:
     return Row(quoted=source.path, text=f"{', '.join(filter(None, facts))}, SHA-256 `{source.sha256[:16] or '?'}`")
 
 
-def _clock_row(node: schema.Node) -> Row:
-    """Return a row with a node's time zone, the source of its years, and any clock offset of 0.1 s or more."""
-    parts = [describe_time_zone(node), describe_year(node)]
-    if abs(node.clock_offset_s) >= 0.1:
-        direction = "ahead" if node.clock_offset_s > 0 else "behind"
-        parts.append(f"The clock was about {duration_words(abs(node.clock_offset_s))} {direction}.")
+def _clock_row(node: schema.Node, generator: schema.Generator) -> Row:
+    """Return a row with a node's time zone, the source of its years, and its clock offset."""
+    parts = [describe_time_zone(node), describe_year(node), describe_clock_offset(node, generator)]
     return Row("Clock:" if node.name == UNKNOWN_NODE else f"Clock of {node.name}:", " ".join(filter(None, parts)))
 
 

@@ -116,6 +116,12 @@ def test_invalid_settings_are_usage_errors(bundle, pack, options, message):
         analyze(pack, **options)
 
 
+def test_the_report_does_not_present_a_manual_offset_as_measured(bundle):
+    bundle(has_shared_events=False, kestrel=0)
+    page = CliRunner().invoke(app, ["analyze", "b", "--clock-offset", "kestrel=+90s", "-o", "-"]).stdout
+    assert "The clock is assumed to have been 90 s ahead (set with" in page
+
+
 def test_offsets_need_a_unit():
     assert [parse_clock_offset(text) for text in ("+90s", "-2m", "+1h30m", "1.5min")] == [90, -120, 5400, 90]
     for text in ("90", "0", "1h30", "+", "s", "1m-5s"):
