@@ -193,6 +193,8 @@ def _describe_effect(row: ImpactRow) -> str:
     duration = f" for {duration_of(row)}" if row.duration_s else ""
     if row.ongoing:
         return f"{'has been' if duration else 'is'} {_STATES[row.effect]}{duration}"
+    if row.effect == "down" and row.end is None and not duration:
+        return "went down"  # `was down` would imply that it is back.
     return _PAST_EFFECTS[row.effect] + duration
 
 
