@@ -132,8 +132,8 @@ class Redaction:
             yield files
             if self.redactor and self.map_path:
                 files.write(self.map_path, self.redactor.name_map.to_json())
-        for held in self._held_warnings:
-            notices.warn(self.error_text(str(held.message)))
+        for warning in self._held_warnings:
+            notices.warn(self.error_text(str(warning.message)))
 
     def checked(self, text: str) -> str:
         """Return a text for the terminal. Raises UsageError if it contains an original."""
