@@ -64,7 +64,10 @@ def build_release(wheel: Path, release: DebianRelease, work: Path, dist: Path) -
 
 def completion_script(shell: str) -> str:
     """Return what `pveforensics completion` prints. The program itself may not run on the build's Python."""
-    return get_completion_script(prog_name="pveforensics", complete_var="_PVEFORENSICS_COMPLETE", shell=shell) + "\n"
+    script = get_completion_script(prog_name="pveforensics", complete_var="_PVEFORENSICS_COMPLETE", shell=shell)
+    if shell == "zsh":  # zsh loads the file at the first Tab and expects it to answer at once.
+        script += '\n_pveforensics_completion "$@"'
+    return f"{script}\n"
 
 
 if __name__ == "__main__":

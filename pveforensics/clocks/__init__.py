@@ -12,7 +12,6 @@ from pveforensics.clocks.dating.event_drafts import date_line
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.model import Event, Options, Timeline
-from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import MatchedLine, NodeNames, ScannedLog
 from pveforensics.timebase import merge_spans
@@ -48,11 +47,11 @@ def _add_everyday_lines(
     Routine messages are too frequent to keep them all. They are added only if they are near an event, or concern a
     guest whose configuration has a lock. Without signatures, the logs are returned unchanged.
     """
-    if sources.signatures is None:
+    # Without stored routine messages, numpy is not imported, because the CPU has not been checked for it.
+    if sources.signatures is None or all(log.everyday is None for log in logs):
         return logs
     dumps = [dump for document in sources.documents for dump in document.snapshots if dump.kind == "guest_config"]
     locked = {dump.fields.get("vmid", "") for dump in dumps if dump.fields.get("lock")}
-    require_cpu_for_numpy()
     from pveforensics.sources.logs.everyday.select_lines import select_everyday_lines  # noqa: PLC0415 - loaded where it is needed
 
     return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)

@@ -50,8 +50,6 @@ def select_everyday_lines(
     A line matters if it is close to an event, concerns an affected guest or one whose VMID is in `locked`, shows the
     last action on a guest before a node went down, or belongs to a storm. A file with few routine lines keeps them all.
     """
-    if all(scan.everyday is None for scan in scans):
-        return tuple(scans)
     guests = {number.encode() for number in (*_guests_with_locks(scans), *locked)}
     moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
     boots = list(_downtimes_before_boots(scans, moments))
