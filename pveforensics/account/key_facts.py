@@ -18,6 +18,8 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import LIMIT, Criticality, Finding, KeyFact, Outcome, Status, join_names
 from pveforensics.wording import count_words, list_nodes, repeats_error, sort_names
 
+UNDETERMINED_REASON = "The underlying reason was not determined."
+
 _QUOTED_WORDS = 30
 
 
@@ -108,7 +110,7 @@ def _underlying_cause(root: Finding) -> str:
         return f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}. {root.headline.lead}".rstrip()
     if root.class_ == "planned_shutdown" or is_risk(root):
         return ""
-    return f"{root.headline.lead} The underlying reason was not determined.".lstrip()
+    return f"{root.headline.lead} {UNDETERMINED_REASON}".lstrip()
 
 
 def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:

@@ -6,11 +6,13 @@ from msgspec.structs import replace
 
 from pveforensics.account.accepted_findings import describe_accepted
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import as_sentence, title_of
 from pveforensics.account.downtime import row_of_hits
 from pveforensics.account.failures import is_failure
 from pveforensics.account.guests_at_end import find_state_of_guest
 from pveforensics.account.impact import describe_impact, with_duration
 from pveforensics.account.incident_view import IncidentView, choose_leading_incident
+from pveforensics.account.key_facts import UNDETERMINED_REASON
 from pveforensics.account.one_guest.chain import GuestOutage, find_outages, find_story_findings
 from pveforensics.account.one_guest.headline import GuestHeadline
 from pveforensics.account.one_guest.lookup import find_guest
@@ -57,11 +59,12 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     narrow = replace(narrow, guest_story=story, steps=_steps_of_story(unadvised, narrow.findings, guest))
     written = write_account(drop_proxmox_steps(narrow), writer.open)
     impact = writer.merge_impact(written.impact)
+    facts = (_with_cause_outside_story(each, index, story) for each in written.summary.facts)
     summary = replace(
         written.summary,
         status=Status.ONGOING if state.state is GuestState.DOWN else written.summary.status,
         impact=writer.summarize_impact(impact),
-        facts=(*written.summary.facts, *describe_accepted(advised), _describe_scope(advised, story)),
+        facts=(*facts, *describe_accepted(advised), _describe_scope(advised, story)),
     )
     return replace(
         advised,
@@ -90,6 +93,21 @@ def _steps_of_story(case: Case, findings: Sequence[Finding], guest: str) -> tupl
     ids = {each.id for each in findings}
     narrowed = (replace(step, findings=tuple(key for key in step.findings if key in ids)) for step in steps)
     return tuple(step for step in narrowed if step.findings)
+
+
+def _with_cause_outside_story(fact: KeyFact, index: CaseIndex, story: GuestStory) -> KeyFact:
+    """Return a key fact that does not call a reason undetermined if the case links one that the story leaves out.
+
+    The story has no causes for a failure that left the guest running, such as a failed migration.
+    """
+    if fact.topic != "root_cause" or not fact.detail.endswith(UNDETERMINED_REASON):
+        return fact
+    links = (link for incident in index.case.incidents for link in incident.links)
+    causes = [link.cause for link in links if link.effect in fact.findings and link.cause not in story.findings]
+    if not causes:
+        return fact
+    pointer = f"It is linked to a finding outside this summary: {as_sentence(title_of(index.findings[causes[0]]))}"
+    return replace(fact, detail=fact.detail.removesuffix(UNDETERMINED_REASON) + pointer)
 
 
 def _describe_scope(case: Case, story: GuestStory) -> KeyFact:
@@ -144,7 +162,14 @@ class _StoryWriter:
         seen = [*index.intervals(f"guest:{self._guest}", "listed"), *index.intervals(f"guest:{self._guest}", "running")]
         nodes = [each.hit.node_after or each.hit.node_before for each in self._outages]
         nodes += (each.fields.get("node", "") for each in seen)
-        return next(filter(None, reversed(nodes)), "") or self._only_node_that_names_guest()
+        last_seen = next(filter(None, reversed(nodes)), "")
+        return last_seen or self._source_of_failed_migration() or self._only_node_that_names_guest()
+
+    def _source_of_failed_migration(self) -> str:
+        """Return the node that the guest failed to leave. The target names the guest too, but never took it over."""
+        failed = (each.fields for each in self._index.case.history.intervals if each.state == "failed")
+        sources = {each.get("from_node", "") for each in failed if each.get("guest") == self._guest} - {""}
+        return sources.pop() if len(sources) == 1 else ""
 
     def _only_node_that_names_guest(self) -> str:
         """Return the one node whose messages name the guest. The HA manager names the guests of every node."""
@@ -175,7 +200,7 @@ class _StoryWriter:
     def open(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
         """Return the opening: an unplanned downtime, or else another effect, a planned stop, or no downtime."""
         headline = GuestHeadline(self._index, times, self._state, self._node)
-        affected = [view for view, each in accounts.items() if any(row.effect != "unknown" for row in each.impact)]
+        affected = [view for view, each in accounts.items() if any(map(_has_known_effect, each.impact))]
         has_unplanned = any(not each.hit.planned for each in self._outages)
         if not has_unplanned and (view := choose_leading_incident(affected)):
             return Opening(headline.about_effect(accounts[view].impact[0], view), accounts[view].status, view)
@@ -236,6 +261,11 @@ class _StoryWriter:
         if rows and not sentences:
             return f"The effect on {guest_label(self._guest)} is unknown."
         return " ".join(dict.fromkeys(sentences))
+
+
+def _has_known_effect(row: ImpactRow) -> bool:
+    """Return whether a row says what happened to the guest. A second instance does, whatever it did to the disks."""
+    return row.effect != "unknown" or row.restart == "doubled"
 
 
 def _view_of_outage(outage: GuestOutage, accounts: _Accounts) -> IncidentView | None:

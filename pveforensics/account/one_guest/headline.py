@@ -41,12 +41,13 @@ class GuestHeadline:
 
     def about_downtime(self, main: GuestOutage, row: ImpactRow, outages: Sequence[GuestOutage]) -> Sentence:
         """Return the headline for the downtime `main`, whose impact row is `row`. The other downtimes are counted."""
-        reason = self._reason(main)
+        is_open_stop = main.hit.planned and row.start is not None and row.duration_s is None and not row.ongoing
+        reason = " on request" if is_open_stop and not main.causes else self._reason(main)
         has_inset_time = row.start is not None and row.duration_s is not None and not row.ongoing
         if has_inset_time and reason.startswith(" "):
             reason = f",{reason}"
         first = (*self._downtime(main, row), Phrase(f"{reason}."))
-        remarks = (self._unknown_reason(main), self._outcome(row), _count_others(main, outages))
+        remarks = (self._unknown_reason(main), self._outcome(main, row), _count_others(main, outages))
         return (*first, *(Phrase(f" {each}") for each in remarks if each))
 
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
@@ -59,6 +60,8 @@ class GuestHeadline:
             since = self._times.since(row.start, is_latest=row.start_bound == "latest")
             return (Phrase(f"{self._label} has{presumably} been down", strong=True), *since)
         when = self._times.at(_WORDS_BEFORE_START.get(row.start_bound, "at about"), row.start)
+        if row.duration_s is None and outage.hit.planned:
+            return (Phrase(f"{self._label} was{presumably} stopped", strong=True), *when)
         if row.duration_s is None:
             return (Phrase(f"{self._label}{presumably} went down", strong=True), *when)
         statement = f"{self._label} was{presumably} down for {duration_of(row)}"
@@ -95,15 +98,18 @@ class GuestHeadline:
             return "The logs do not show whether it crashed or was shut down from inside."
         return "The reason was not determined."
 
-    def _outcome(self, row: ImpactRow) -> str:
+    def _outcome(self, outage: GuestOutage, row: ImpactRow) -> str:
         """Return a sentence on what became of the guest. One that is still down needs none."""
         state = self._state
         if row.data_age_s:
             return "It was restarted with outdated data."
         if state.state is GuestState.RUNNING:
+            restarted_on = outage.hit.node_after
+            if row.end is not None and restarted_on not in ("", state.node):
+                return f"It was restarted on {restarted_on} and is now running on {state.node}."
             return f"It is now running on {state.node}."
         if state.state is GuestState.STOPPED:
-            return "It is now stopped."
+            return "It is still stopped." if outage.hit.planned and row.end is None else "It is now stopped."
         if row.restart == "unknown":
             return "It is unknown whether HA restarted it."
         if row.recovered_to:

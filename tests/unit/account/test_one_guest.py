@@ -118,6 +118,36 @@ def test_a_planned_stop_is_no_failure():
     assert case.summary.status is Status.NO_FAILURE
 
 
+def test_a_planned_stop_without_a_restart_is_stated_once():
+    case = story("105", intervals=downtime("vm:105", 3000, None, state="stopped", planned="yes"))
+    assert case.summary.headline.startswith("VM 105 (ledger) was stopped at 02:50 on request. It is still stopped.")
+
+
+def test_a_guest_that_moved_after_its_restart_is_shown_on_both_nodes():
+    case = after_outage("105", [interval("guest:vm:105", "running", 900, None, node="gamma")])
+    assert case.summary.headline.endswith("It was restarted on beta and is now running on gamma.")
+
+
+def test_a_guest_stays_on_the_source_of_a_failed_migration():
+    on_target = Event("task.start", "beta", at(60), {"vmid": "300"}, (line("beta", 60),))
+    task = interval("task:qmigrate:300@gamma", "failed", 50, 70, guest="vm:300", from_node="gamma", target="beta")
+    assert "its node gamma" in story("300", events=(on_target,), intervals=[task]).summary.headline
+
+
+def test_a_second_instance_leads_the_headline():
+    headline = Headline(about="guests", says="ran on two nodes at once")
+    twice = finding("beta", rule="twice", class_="ha_failure", guests=("vm:105",), headline=headline)
+    case = story("105", twice, intervals=[interval("guest:vm:105@beta", "doubled", 600, 660, by="forced")])
+    assert case.summary.headline.startswith("VM 105 (ledger) ran on two nodes at once")
+
+
+def test_a_cause_outside_the_story_is_not_called_undetermined():
+    case = story("105", NETWORK, finding(guests=("vm:105",)))
+    root_cause = next(each for each in case.summary.facts if each.topic == "root_cause")
+    assert NETWORK.id not in case.guest_story.findings
+    assert root_cause.detail == "It is linked to a finding outside this summary: A title."
+
+
 def test_a_guest_that_stays_down_is_ongoing():
     case = story("105", intervals=downtime("vm:105", 600, None, state="error"))
     assert case.summary.headline == "VM 105 (ledger) has been down since 02:10. The reason was not determined."
