@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from os.path import realpath
-from pathlib import Path
 
 from msgspec.structs import asdict
 
@@ -12,10 +11,8 @@ from pveforensics.account.migration import complete_document
 from pveforensics.api import arguments
 from pveforensics.api.arguments import AnyPath
 from pveforensics.api.cases import AnalyzedCase, LoadedCase
-from pveforensics.bundle.names import is_archive_name
-from pveforensics.case.document import document_json, load_document
+from pveforensics.case.document import document_json, read_document
 from pveforensics.clocks.manual import check_clock_values
-from pveforensics.errors import InputError, UsageError
 from pveforensics.model import Options
 from pveforensics.outputs import check_outputs, write_file
 from pveforensics.redaction.name_map import read_map
@@ -94,10 +91,5 @@ def load(path: AnyPath) -> LoadedCase:
     Raises InputError if the file cannot be read, and UsageError if it is damaged or is not a JSON report.
     """
     name = arguments.path_text(path)
-    try:
-        data = Path(name).read_bytes()
-    except OSError as error:
-        raise InputError(f"Cannot read {name}: {error.strerror or error}") from error
-    if is_archive_name(name) and not name.lower().endswith(".json.gz"):
-        raise UsageError(f"{name} is a bundle, not a JSON report. To analyze it, call pveforensics.analyze({name!r}).")
-    return LoadedCase(document=complete_document(load_document(data, name)), input_paths=(realpath(name),))
+    document = read_document(name, f"call pveforensics.analyze({name!r}).")
+    return LoadedCase(document=complete_document(document), input_paths=(realpath(name),))

@@ -7,16 +7,18 @@ import json
 import re
 import zlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 import msgspec
 from msgspec.structs import asdict, replace
 
 from pveforensics import model
+from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
 from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.unnamed_nodes import describe_in_headline
-from pveforensics.errors import UsageError
+from pveforensics.errors import InputError, UsageError
 from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.known_secrets import secrets_near
 from pveforensics.masking import collect_secrets, mask_lines, mask_secrets, mask_texts
@@ -190,6 +192,20 @@ def _indented(value: Any) -> bytes:
 
 
 MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
+
+
+def read_document(path: str, how_to_analyze: str) -> schema.Document:
+    """Return the validated report in a file. Raises InputError if it cannot be read, and UsageError if it is no report.
+
+    `how_to_analyze` ends the error message for a bundle, because the command line and Python need different advice.
+    """
+    try:
+        data = Path(path).read_bytes()
+    except OSError as error:
+        raise InputError(f"Cannot read {path}: {error.strerror or error}") from error
+    if is_archive_name(path) and not path.lower().endswith(".json.gz"):
+        raise UsageError(f"{path} is a bundle, not a JSON report. To analyze it, {how_to_analyze}")
+    return load_document(data, path)
 
 
 def load_document(data: bytes, name: str = "The JSON report") -> schema.Document:

@@ -1,15 +1,12 @@
 """The `render` command."""
 
 import shlex
-from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from pveforensics.bundle.names import is_archive_name
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
-from pveforensics.errors import InputError, UsageError
 from pveforensics.outputs import STDOUT, check_outputs, check_postmortem_output
 
 
@@ -35,22 +32,14 @@ def render(
 
     The original bundle is not required.
     """
-    from pveforensics.case.document import load_document
+    from pveforensics.case.document import read_document
     from pveforensics.report.content import ReportContent
 
     output, markdown = map(outputs.home_of, reports.sort_by_name(output, markdown))
     texts = reports.text_paths(markdown=markdown, jira=jira, postmortem=postmortem)
     redaction = Redaction([case], redact_map, output, redact=redact)
-    try:
-        data = Path(case).read_bytes()
-    except OSError as error:
-        raise InputError(f"Cannot read {case}: {error.strerror or error}") from error
-    if is_archive_name(case) and not case.lower().endswith(".json.gz"):
-        raise UsageError(
-            f"{case} is a bundle, not a JSON report. To analyze it, run: pveforensics analyze {shlex.quote(case)}"
-        )
     with redaction.learning_secrets():
-        document = load_document(data, case)
+        document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
     is_redacted = document.redaction is not None or redaction.redactor is not None
     report = output or reports.default_report(case.removesuffix(".gz").removesuffix(".json"), is_redacted=is_redacted)
     if document.redaction is not None:  # Its pseudonyms are no originals, and it adds nothing to a map.
