@@ -29,6 +29,7 @@ _OUTCOMES = {
     "ongoing": "The failure was ongoing at the end of the logs.",
     "unknown": "The logs do not confirm a full recovery.",
 }
+_NO_REASONS = "No evidence for or against this cause was identified."
 
 
 def postmortem_markdown(document: AnyDocument | ReportContent) -> str:
@@ -144,8 +145,8 @@ class _Postmortem:
             yield _bullets(self._prose(impact_sentence(row)) for row in self.outline.loose_impact)
         elif not any(each.impact or each.summary.impact for each in affected):
             yield f"No impact on {self.guest or 'guests'} was identified in the logs."
-        elif len(affected) < len(self.outline.chapters):
-            yield "No affected guest was identified for the other incidents."
+        elif others := [each for each in self.outline.chapters if each not in affected]:
+            yield f"No affected guest was identified for {_name_others(others)}."
         yield _labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))
 
     def _timeline(self) -> Iterator[str]:
@@ -208,7 +209,7 @@ class _Postmortem:
             sides = (("Evidence for", cause.reasons_for), ("Evidence against", cause.reasons_against))
             sentences = [f"{side}: {_join_reasons(reasons)}" for side, reasons in sides if reasons]
             label = f"{capitalize(cause.name)} ({cause.confidence.lower()})"
-            items.append(_labeled(label, self._prose(" ".join(sentences), card.near)))
+            items.append(_labeled(label, self._prose(" ".join(sentences) or _NO_REASONS, card.near)))
         for each in card.finding.ruled_out:
             label = f"{capitalize(cause_name(each.cause))} (ruled out)"
             items.append(_labeled(label, self._prose(as_sentence(each.why), card.near)))
@@ -246,7 +247,8 @@ class _Postmortem:
 
     def _action_items(self) -> Iterator[str]:
         report = self.report
-        later = [each for each in report.actions if not each.is_immediate]
+        planned_now = {_task_key(each) for each in report.immediate}
+        later = [each for each in report.actions if not each.is_immediate and _task_key(each) not in planned_now]
         groups = (("Immediate actions", [*report.immediate, *report.cautions]), ("Follow-up actions", later))
         for title, actions in groups:
             yield f"### {title}" if actions else ""
@@ -303,6 +305,15 @@ class _Postmortem:
     def _unrecognized_error(self, error: schema.UnexplainedLine) -> str:
         source = "".join(f" ({_literal(location_of(each))})" for each in self.outline.lines(error.evidence)[:1])
         return f"{MARKDOWN.verbatim(as_one_line(error.text))}{source}. {self._prose(describe_occurrences(error))}"
+
+
+def _name_others(chapters: Sequence[Chapter]) -> str:
+    return f"incident {chapters[0].number}" if len(chapters) == 1 else "the other incidents"
+
+
+def _task_key(action: Action) -> tuple[str, str, frozenset[str]]:
+    """Return a key that is equal for the same task from two rules, whose commands may order their words differently."""
+    return action.text, action.node, frozenset(action.command.split())
 
 
 def _literal(text: str) -> str:

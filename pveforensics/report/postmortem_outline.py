@@ -35,9 +35,10 @@ class Chapter:
 
     @property
     def is_outage(self) -> bool:
-        """Whether the failure affected a guest, ended a node or cost quorum."""
+        """Whether the failure had a known effect on a guest, ended a node or cost quorum."""
         has_outage_class = any(card.finding.class_ in OUTAGE_CLASSES for card in self.cards)
-        return self.is_failure and (has_outage_class or bool(self.impact))
+        has_known_effect = any(row.effect != "unknown" for row in self.impact)
+        return self.is_failure and (has_outage_class or has_known_effect)
 
 
 class Outline:

@@ -64,6 +64,30 @@ def test_several_incidents_are_numbered_and_every_row_has_its_date():
     assert all(re.match(r"\| \d+ \w{3} \d\d:\d\d:\d\d[ A-Z]* \| \d+ \|", row) for row in rows)
 
 
+def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
+    document = read_report(make_document(cases.fenced())).doc
+    findings = [replace(each, class_="task_failure") for each in document.findings]
+    assert "No outage" not in postmortem_markdown(replace(document, findings=findings))
+    impact = [replace(row, effect="unknown") for row in document.impact]
+    assert "No outage" in postmortem_markdown(replace(document, findings=findings, impact=impact))
+
+
+def test_an_immediate_action_is_not_repeated_as_a_follow_up():
+    report = read_report(make_document(cases.fenced()))
+    first = report.immediate[0]
+    before = postmortem_markdown(report)
+    report.actions.append(first._replace(is_immediate=False, command=" ".join(reversed(first.command.split()))))
+    assert postmortem_markdown(report) == before
+
+
+def test_a_single_incident_without_affected_guests_is_named():
+    document = read_report(make_document(cases.many(nodes=4, incidents=2))).doc
+    assert len(document.summary.incidents) == 2
+    lead = read_report(document).lead_id
+    impact = [schema.ImpactRow(guest="vm:100", incident=lead, effect="down", text="Down")]
+    assert re.search(r"was identified for incident \d\.", postmortem_markdown(replace(document, impact=impact)))
+
+
 def test_a_saved_report_gives_the_same_texts():
     document = make_document(cases.fenced())
     saved = load_document(document_json(document), "case.json")
