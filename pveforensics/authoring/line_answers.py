@@ -12,6 +12,7 @@ from pveforensics.masking import mask_secrets
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.clauses import AnyClause, BenignRule, Clause, EventClause, ThresholdClause, Where
+from pveforensics.rulepack.load import load_routine_signatures
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, load_verdicts
 
@@ -46,8 +47,12 @@ class LineExplainer:
 
     def __init__(self, extra: Sequence[str] = ()) -> None:
         self._pack = load_pack(extra, examples=False)
-        self._entries = load_verdicts(rule_folders(extra))
+        folders = rule_folders(extra)
+        routine = load_routine_signatures(folders)
+        routine_verdict = VerdictEntry(LineVerdict.HARMLESS, signatures=tuple(each.id for each in routine))
+        self._entries = (*load_verdicts(folders), routine_verdict)
         self._recognizer = LineRecognizer(self._pack.signatures)
+        self._routine_recognizer = LineRecognizer(routine)
         self._parts: dict[str, _SignatureRules] = {}
 
     def explain(self, lines: Iterable[str]) -> list[LineAnswer]:
@@ -64,6 +69,8 @@ class LineExplainer:
 
     def _answer(self, text: str) -> LineAnswer:
         line = self._recognizer.recognize(text)
+        if line.signature is None:
+            line = self._routine_recognizer.recognize(text)
         entry = self._judge(line, line.signature) if line.signature else VerdictEntry(LineVerdict.UNKNOWN)
         return LineAnswer(text, line.program, line.message, line.signature, entry)
 

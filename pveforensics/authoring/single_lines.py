@@ -14,6 +14,7 @@ from pveforensics.sources.logs.formats.pasted_marks import end_before_closing_ma
 
 _Hit = tuple[Signature, re.Match[str]]
 
+_TIME_WITHOUT_DATE = re.compile(r"\[?\d\d:\d\d:\d\d(?:[.,]\d+)?\]?:? +")
 _HOST_WITHOUT_TIMESTAMP = re.compile(r"[A-Za-z][\w.-]* +(?=[\w./@-]+\[\d+\]: |(?:kernel|pve[a-z-]+|corosync|pmxcfs): )")
 
 
@@ -38,6 +39,14 @@ class LineRecognizer:
 
     def recognize(self, text: str) -> RecognizedLine:
         """Return the parts of a line with the first signature that matches it."""
+        line = self._recognize_as_written(text)
+        # A timestamp makes the reader expect a header, so it can mistake the start of a message for one.
+        if line.signature is None and (rest := self._without_timestamp(text)):
+            undated = self._recognize_as_written(rest)
+            return undated if undated.signature else line
+        return line
+
+    def _recognize_as_written(self, text: str) -> RecognizedLine:
         if host := _HOST_WITHOUT_TIMESTAMP.match(text):
             text = text[host.end() :]
         found = self._reader.read(text)
@@ -53,6 +62,14 @@ class LineRecognizer:
             return _describe(line.program, hit)
         hit = self._match_with_header(text, line)
         return _describe("", hit) if hit else RecognizedLine(line.program, line.message)
+
+    def _without_timestamp(self, text: str) -> str:
+        """Return what follows the timestamp of a line, or an empty string if it has none."""
+        if time := _TIME_WITHOUT_DATE.match(text):
+            return text[time.end() :]
+        found = self._reader.read(text)
+        stamp = found[1].stamp if found else None
+        return text.partition(stamp.text)[2].lstrip("]: ") if stamp and stamp.text else ""
 
     def _match_with_header(self, text: str, line: ParsedLine) -> _Hit | None:
         """Match a line whose first words only look like a host or a program, as in `nfs: server nas OK`.

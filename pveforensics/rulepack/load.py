@@ -56,6 +56,11 @@ def load_signatures(folders: Sequence[Path]) -> tuple[Signature, ...]:
     return tuple(sorted(signatures, key=lambda signature: (not signature.quoting, signature.general)))
 
 
+def load_routine_signatures(folders: Sequence[Path]) -> tuple[Signature, ...]:
+    """Return the signatures of the harmless messages that only `explain` knows. Raises RulePackError."""
+    return tuple(load_entries(folders, "routine.yaml", _parse_signature).values())
+
+
 def _parse_signature(data: Any, origin: YamlPlace) -> Signature:
     """Parse a signature, which is the pattern of one known log message. Raises RulePackError.
 
