@@ -144,12 +144,18 @@ class ReplicationJob(Struct, frozen=True):
 
 
 class HaResource(Struct, frozen=True):
-    """A guest that HA manages. `state` is the requested state."""
+    """A guest that HA manages. `state` is the requested state.
+
+    `failback` is false if the resource sets `failback 0` or its group sets `nofailback`.
+    """
 
     sid: str
     state: str = "started"
     group: str = ""
     evidence: Evidence | None = None
+    max_restart: int = 1
+    max_relocate: int = 1
+    failback: bool = True
 
     @property
     def should_run(self) -> bool:

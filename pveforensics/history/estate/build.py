@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from typing import TypeVar
 
 from pveforensics.history.by_node import remembered
@@ -109,9 +109,23 @@ def _ha_resources(copies: CopiesOfEtcPve) -> tuple[HaResource, ...] | None:
     sections = _section_lines(copies, "ha_resources", "vm", "ct")
     if sections is None:
         return None
-    return tuple(
-        HaResource(f"{row['_type']}:{row['_id']}", row.get("state", "started"), row.get("group", ""), line)
-        for row, line in sections
+    groups = _section_lines(copies, "ha_groups", "group") or ()
+    groups_without_failback = {row["_id"] for row, _ in groups if is_set(row, "nofailback")}
+    return tuple(_ha_resource(row, line, groups_without_failback) for row, line in sections)
+
+
+def _ha_resource(row: Mapping[str, str], line: Evidence | None, groups_without_failback: Container[str]) -> HaResource:
+    """Return the resource of one section, with the defaults of pve-ha-manager:src/PVE/HA/Resources.pm."""
+    group = row.get("group", "")
+    allows_failback = "failback" not in row or is_set(row, "failback")
+    return HaResource(
+        sid=f"{row['_type']}:{row['_id']}",
+        state=row.get("state", "started"),
+        group=group,
+        evidence=line,
+        max_restart=whole_number(row.get("max_restart", "1")),
+        max_relocate=whole_number(row.get("max_relocate", "1")),
+        failback=allows_failback and group not in groups_without_failback,
     )
 
 
