@@ -1,1 +1,1 @@
-"""Predicts what a cluster would do after a failure, from its configuration and its last state."""
+"""Plays failures through a cluster's configuration and last state, and predicts what happens to each guest."""
