@@ -261,6 +261,7 @@ class Cluster(Struct, frozen=True):
     links: int = 0
     evidence: tuple[Evidence, ...] = ()
     consensus_ms: int | None = None
+    auto_tie_breaker_node: str = ""
 
 
 class Boot(Struct, frozen=True):

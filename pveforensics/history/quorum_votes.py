@@ -1,6 +1,6 @@
 """Selects the cluster configuration and calculates which partitions can be quorate (see votequorum(5))."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -33,22 +33,32 @@ def needed_votes(expected: int, *, two_node: bool = False) -> int:
     return 1 if two_node else expected // 2 + 1
 
 
-def tie_breakers(cluster: Cluster, setting: str | None) -> frozenset[str] | None:
+def tie_breakers(cluster: Cluster, setting: str | None, among: Collection[str] | None = None) -> frozenset[str] | None:
     """Return the node that decides an even split, as a set, or None if it is unknown.
 
-    `setting` is the value of auto_tie_breaker_node: `lowest` (the default), `highest` or a list of node IDs.
+    `setting` is the value of auto_tie_breaker_node or of a QDevice's tie_breaker: `lowest` (the default), `highest` or
+    a list of node IDs. `among` limits the choice to these nodes, such as the members before the split.
     """
-    by_id = {member.nodeid: member.name for member in cluster.members if member.nodeid}
-    if not by_id or len(by_id) < len(cluster.members):
+    members = [member for member in cluster.members if among is None or member.name in among]
+    by_id = {member.nodeid: member.name for member in members if member.nodeid}
+    if not by_id or len(by_id) < len(members):
         return None
     choice = (setting or "lowest").strip().lower()
     if choice in ("lowest", "highest"):
         return frozenset({by_id[min(by_id) if choice == "lowest" else max(by_id)]})
-    ids = choice.split()
-    if not all(each.isascii() and each.isdigit() and len(each) < 10 for each in ids):
+    return _first_listed_node(choice.split(), by_id, are_members_known=among is not None)
+
+
+def _first_listed_node(
+    ids: Sequence[str], by_id: Mapping[int, str], *, are_members_known: bool
+) -> frozenset[str] | None:
+    """Return the first listed node that was still a member, as a set, or None if it is unknown."""
+    if not ids or not all(each.isascii() and each.isdigit() and len(each) < 10 for each in ids):
         return None
-    # The first listed node that was still a member decides. With several IDs, that node is unknown here.
-    return frozenset({by_id.get(int(ids[0]), "")}) if len(ids) == 1 else None
+    if len(ids) > 1 and not are_members_known:
+        return None
+    listed = [by_id[int(each)] for each in ids if int(each) in by_id]
+    return frozenset(listed[:1])
 
 
 def quorum_by_votes(
@@ -93,6 +103,86 @@ def _break_tie(
         # For example, 2 of 5 votes suffice only if so many nodes had left earlier that no partition has more.
         return UNDECIDED
     return QuorumByVotes(True, firm=False)
+
+
+# --- a split whose circumstances are known -----------------------------------------------------------
+
+
+def as_corosync_runs(cluster: Cluster) -> Cluster:
+    """Return the cluster without the options that corosync disables (corosync:exec/votequorum.c).
+
+    The expected votes are at least those of all members, because corosync raises a lower setting.
+    """
+    node_votes = sum(member.votes for member in cluster.members)
+    two_node = cluster.two_node and len(cluster.members) <= 2 and not (cluster.auto_tie_breaker or cluster.qdevice)
+    auto_tie_breaker = cluster.auto_tie_breaker and (node_votes % 2 == 0 or cluster.wait_for_all)
+    all_votes = node_votes + (cluster.qdevice_votes if cluster.qdevice else 0)
+    expected = max(cluster.expected_votes or 0, all_votes)
+    return _expecting(replace(cluster, two_node=two_node, auto_tie_breaker=auto_tie_breaker), expected)
+
+
+def after_last_man_standing(cluster: Cluster, nodes: Collection[str]) -> Cluster:
+    """Return the cluster once these nodes have been quorate for a while, which may lower its expected votes."""
+    return _expecting(cluster, votes_of(cluster, nodes)) if cluster.last_man_standing else cluster
+
+
+def _expecting(cluster: Cluster, expected: int) -> Cluster:
+    return replace(cluster, expected_votes=expected, quorum=needed_votes(expected, two_node=cluster.two_node))
+
+
+def is_quorate_after_split(
+    cluster: Cluster, nodes: Collection[str], *, previous: Collection[str], qdevice_votes: int = 0
+) -> bool | None:
+    """Return whether these nodes keep the quorum of the `previous` members, or None if that is unknown.
+
+    Unlike in `quorum_by_votes`, the votes that the QDevice casts and the earlier membership are given. wait_for_all
+    plays no part, because it only keeps nodes from regaining quorum.
+    """
+    if cluster.quorum is None or cluster.expected_votes is None:
+        return None
+    votes = votes_of(cluster, nodes) + qdevice_votes
+    if votes >= cluster.quorum:
+        return True
+    may_others_be_quorate = len(previous) - len(nodes) >= cluster.quorum
+    if not cluster.auto_tie_breaker or votes != cluster.expected_votes // 2 or may_others_be_quorate:
+        return False
+    breakers = tie_breakers(cluster, cluster.auto_tie_breaker_node, among=previous)
+    return None if breakers is None else not breakers.isdisjoint(nodes)
+
+
+class QDeviceVote(NamedTuple):
+    """The partitions that a QDevice may vote for. It votes for only one, so several mean that its choice is unknown."""
+
+    candidates: tuple[frozenset[str], ...] = ()
+    by_tie_breaker: bool = False
+
+
+def choose_qdevice_vote(
+    cluster: Cluster,
+    partitions: Sequence[frozenset[str]],
+    clients: frozenset[str],
+    *,
+    algorithm: str,
+    tie_breaker: str,
+    has_heuristics: bool,
+) -> QDeviceVote:
+    """Return the partition that a QDevice votes for (corosync-qdevice:qdevices/qnetd-algo-{ffsplit,lms}.c).
+
+    `clients` are the nodes that reach it. ffsplit considers only partitions with at least half of the nodes.
+    """
+    is_lms = algorithm == "lms"
+    eligible = [nodes for nodes in partitions if nodes & clients and (is_lms or 2 * len(nodes) >= len(cluster.members))]
+    if len(eligible) < 2 or has_heuristics:
+        return QDeviceVote(tuple(eligible))
+    most_clients = max(len(nodes & clients) for nodes in eligible)
+    largest = [nodes for nodes in eligible if len(nodes & clients) == most_clients]
+    if len(largest) == 1:
+        return QDeviceVote(tuple(largest))
+    # ffsplit takes the tie breaker from the configured nodes, and lms from those that are connected.
+    breakers = tie_breakers(cluster, tie_breaker, among=clients if is_lms else None)
+    if breakers is None:
+        return QDeviceVote(tuple(largest))
+    return QDeviceVote(tuple(nodes for nodes in eligible if nodes & breakers), by_tie_breaker=True)
 
 
 # --- the configuration -------------------------------------------------------------------------------

@@ -153,6 +153,7 @@ def _cluster(root: _ConfSection, page: DocumentPage) -> Cluster:
         wait_for_all=quorum.is_yes("wait_for_all") or (two_node and not quorum.get("wait_for_all")),
         last_man_standing=quorum.is_yes("last_man_standing"),
         auto_tie_breaker=quorum.is_yes("auto_tie_breaker"),
+        auto_tie_breaker_node=quorum.get("auto_tie_breaker_node"),
         token_ms=totem.number("token"),
         token_coefficient_ms=totem.number("token_coefficient"),
         consensus_ms=totem.number("consensus"),

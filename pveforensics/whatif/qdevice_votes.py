@@ -1,0 +1,65 @@
+"""Determines which nodes reach the QDevice after a failure, and which of them get its votes."""
+
+from collections.abc import Collection, Sequence
+
+from msgspec import Struct
+
+from pveforensics.history.cluster_state import ClusterState, QDeviceSettings
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.quorum_votes import QDeviceVote, choose_qdevice_vote
+from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
+from pveforensics.whatif.networks import FailedLinks, RouteStatus, route_to_server
+
+
+class QDeviceSupport(Struct, frozen=True):
+    """The nodes that reach the QDevice, those that get its votes, and those that get them or may get them."""
+
+    clients: frozenset[str] = frozenset()
+    supported: frozenset[str] = frozenset()
+    possibly_supported: frozenset[str] = frozenset()
+    by_tie_breaker: bool = False
+    doubts: tuple[ConnectivityDoubt, ...] = ()
+
+
+def find_qdevice_support(
+    state: ClusterState,
+    qdevice: QDeviceSettings,
+    partitions: Sequence[frozenset[str]],
+    cut: Collection[str],
+    failed: FailedLinks,
+) -> QDeviceSupport:
+    """Return whom a running QDevice supports. A node counts its votes only while that node itself reaches it."""
+    connected = sorted(node for nodes in partitions for node in nodes if node not in cut)
+    routes = {node: route_to_server(state, node, qdevice.host, failed) for node in connected}
+    possible_clients = frozenset(node for node, route in routes.items() if route.status is not RouteStatus.LOST)
+    clients = frozenset(node for node in possible_clients if routes[node].status is not RouteStatus.UNKNOWN)
+
+    # Unknown routes are played both ways, and only what holds either way is certain.
+    worst, best = (_vote(state, qdevice, partitions, each) for each in (clients, possible_clients))
+    is_certain = len(best.candidates) == 1 and worst.candidates == best.candidates
+    supported = best.candidates[0] & clients if is_certain else frozenset()
+    possibly_supported = possible_clients.intersection(frozenset().union(*worst.candidates, *best.candidates))
+
+    doubts = []
+    if unsure := [node for node in sorted(possible_clients) if routes[node].status is not RouteStatus.INTACT]:
+        route = routes[unsure[0]]
+        kind = ConnectivityDoubtKind.QDEVICE_ROUTE
+        doubts.append(ConnectivityDoubt(kind, tuple(unsure), route.link, evidence=route.evidence))
+    if len(best.candidates) > 1:
+        kind = ConnectivityDoubtKind.QDEVICE_HEURISTICS if qdevice.has_heuristics else ConnectivityDoubtKind.VOTES
+        nodes = tuple(sorted(possibly_supported))
+        doubts.append(ConnectivityDoubt(kind, nodes, evidence=distinct_lines(qdevice.evidence)))
+    return QDeviceSupport(clients, supported, possibly_supported, is_certain and best.by_tie_breaker, tuple(doubts))
+
+
+def _vote(
+    state: ClusterState, qdevice: QDeviceSettings, partitions: Sequence[frozenset[str]], clients: frozenset[str]
+) -> QDeviceVote:
+    return choose_qdevice_vote(
+        state.cluster,
+        partitions,
+        clients,
+        algorithm=qdevice.algorithm,
+        tie_breaker=qdevice.tie_breaker,
+        has_heuristics=qdevice.has_heuristics,
+    )

@@ -1,0 +1,107 @@
+"""Determines which shared storages each running node loses."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from msgspec import Struct
+
+from pveforensics.history.cluster_state import ClusterState, SharedStorage
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind, StorageLoss, StorageLossCause
+from pveforensics.whatif.networks import FailedLinks, RouteStatus, ServerRoute, route_to_server
+
+
+class StorageFaults(Struct, frozen=True):
+    """All that can take a storage away from the running nodes."""
+
+    running: frozenset[str]
+    cut: frozenset[str]
+    failed_links: FailedLinks
+    failed_storages: frozenset[str]
+
+
+class StorageAccess(Struct, frozen=True):
+    """The losses by node and storage ID, and what cannot be determined."""
+
+    losses: Mapping[str, Mapping[str, StorageLoss]]
+    doubts: tuple[ConnectivityDoubt, ...]
+
+
+def find_storage_losses(state: ClusterState, faults: StorageFaults) -> StorageAccess:
+    """Return the shared storages that the running nodes lose or may lose."""
+    losses: dict[str, dict[str, StorageLoss]] = {}
+    doubts: list[ConnectivityDoubt] = []
+    for storage in state.shared_storages.values():
+        users = _nodes_that_use(state, storage, faults.running)
+        layers = _with_bases(state, storage)
+        if any(layer.id in faults.failed_storages for layer in layers):
+            failure = StorageLoss(storage.id, StorageLossCause.FAILED, evidence=distinct_lines(storage.evidence))
+            lost = dict.fromkeys(users, failure)
+        else:
+            routes = {node: _route(state, node, layers, faults) for node in users if node in faults.failed_links}
+            lost = _network_losses(storage, routes, faults.cut.intersection(users))
+            doubts += _route_doubts(storage, {node: route for node, route in routes.items() if node not in lost})
+            doubts += _ceph_doubts(state, storage, faults.running.difference(lost))
+        for node, loss in lost.items():
+            losses.setdefault(node, {})[storage.id] = loss
+    return StorageAccess(losses, tuple(doubts))
+
+
+def _nodes_that_use(state: ClusterState, storage: SharedStorage, running: frozenset[str]) -> list[str]:
+    section = (state.estate.storages or {}).get(storage.id)
+    return sorted(running & section.nodes if section and section.nodes is not None else running)
+
+
+def _with_bases(state: ClusterState, storage: SharedStorage) -> list[SharedStorage]:
+    """Return the storage and those that it is built on, such as the iSCSI storage below a volume group."""
+    layers = [storage]
+    while (base := state.shared_storages.get(layers[-1].base)) and base not in layers:
+        layers.append(base)
+    return layers
+
+
+def _route(state: ClusterState, node: str, layers: Sequence[SharedStorage], faults: StorageFaults) -> ServerRoute:
+    """Return the route from a node with a failed link to the servers of a storage, taken together."""
+    servers = [server for layer in layers for server in layer.servers]
+    if not servers:
+        # A storage without a server, such as LVM on Fibre Channel, uses no network that the bundle shows.
+        if layers[0].is_ceph_on_nodes:
+            return route_to_server(state, node, None, faults.failed_links)
+        return ServerRoute(RouteStatus.INTACT)
+    routes = [route_to_server(state, node, server, faults.failed_links) for server in servers]
+    affected = [route for route in routes if route.status is not RouteStatus.INTACT]
+    if len({route.status for route in routes}) == 1:
+        return routes[0]
+    # Whether the remaining servers suffice depends on which of them are up and hold the data.
+    return ServerRoute(RouteStatus.UNKNOWN, affected[0].link, affected[0].evidence)
+
+
+def _network_losses(
+    storage: SharedStorage, routes: Mapping[str, ServerRoute], cut: Collection[str]
+) -> dict[str, StorageLoss]:
+    lost = {
+        node: StorageLoss(storage.id, StorageLossCause.LINK, route.link, route.evidence)
+        for node, route in routes.items()
+        if route.status is RouteStatus.LOST
+    }
+    if storage.is_ceph_on_nodes:
+        isolation = StorageLoss(storage.id, StorageLossCause.CEPH_MONITORS, evidence=distinct_lines(storage.evidence))
+        lost |= dict.fromkeys(sorted(cut), isolation)
+    return lost
+
+
+def _route_doubts(storage: SharedStorage, routes: Mapping[str, ServerRoute]) -> list[ConnectivityDoubt]:
+    unsure = {node: route for node, route in routes.items() if route.status is not RouteStatus.INTACT}
+    if not unsure:
+        return []
+    first = next(iter(unsure.values()))
+    lines = first.evidence or distinct_lines(storage.evidence)
+    return [ConnectivityDoubt(ConnectivityDoubtKind.STORAGE_ROUTE, tuple(unsure), first.link, storage.id, lines)]
+
+
+def _ceph_doubts(state: ClusterState, storage: SharedStorage, connected: frozenset[str]) -> list[ConnectivityDoubt]:
+    """Return a doubt if Ceph has lost two nodes. The bundle does not show which of them hold copies of the same data."""
+    gone = tuple(sorted(state.nodes.keys() - connected))
+    if not storage.is_ceph_on_nodes or len(gone) < 2 or not connected:
+        return []
+    lines = distinct_lines(storage.evidence)
+    return [ConnectivityDoubt(ConnectivityDoubtKind.CEPH_ON_NODES, gone, storage=storage.id, evidence=lines)]
