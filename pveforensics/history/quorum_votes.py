@@ -114,7 +114,7 @@ def as_corosync_runs(cluster: Cluster) -> Cluster:
     The expected votes are at least those of all members, because corosync raises a lower setting.
     """
     node_votes = sum(member.votes for member in cluster.members)
-    two_node = cluster.two_node and len(cluster.members) <= 2 and not (cluster.auto_tie_breaker or cluster.qdevice)
+    two_node = cluster.two_node and not (cluster.auto_tie_breaker or cluster.qdevice)
     auto_tie_breaker = cluster.auto_tie_breaker and (node_votes % 2 == 0 or cluster.wait_for_all)
     all_votes = node_votes + (cluster.qdevice_votes if cluster.qdevice else 0)
     expected = max(cluster.expected_votes or 0, all_votes)
@@ -138,12 +138,14 @@ def is_quorate_after_split(
     Unlike in `quorum_by_votes`, the votes that the QDevice casts and the earlier membership are given. wait_for_all
     plays no part, because it only keeps nodes from regaining quorum.
     """
-    if cluster.quorum is None or cluster.expected_votes is None:
+    if not cluster.expected_votes:
         return None
     votes = votes_of(cluster, nodes) + qdevice_votes
-    if votes >= cluster.quorum:
+    # A two_node flag that is left over in a larger cluster still applies to every partition of one or two nodes.
+    needed = needed_votes(cluster.expected_votes, two_node=cluster.two_node and len(nodes) <= 2)
+    if votes >= needed:
         return True
-    may_others_be_quorate = len(previous) - len(nodes) >= cluster.quorum
+    may_others_be_quorate = len(previous) - len(nodes) >= needed
     if not cluster.auto_tie_breaker or votes != cluster.expected_votes // 2 or may_others_be_quorate:
         return False
     breakers = tie_breakers(cluster, cluster.auto_tie_breaker_node, among=previous)

@@ -48,9 +48,7 @@ def partition_cluster(state: ClusterState, failures: Sequence[Failure], away: It
     meshes = find_meshes(state, running, cut, failed)
 
     electorate = _after_departures(state, departed)
-    support = QDeviceSupport()
-    if state.qdevice and not state.qdevice.is_offline and Failure(FailureKind.QDEVICE) not in failures:
-        support = find_qdevice_support(state, state.qdevice, [mesh.nodes for mesh in meshes], cut, failed)
+    support = find_qdevice_support(state, failures, [mesh.nodes for mesh in meshes], cut, failed)
     qdevice_votes = state.qdevice.votes if state.qdevice else 0
     partitions = [each for mesh in meshes for each in _judge_mesh(electorate, mesh, support, qdevice_votes)]
     partitions.sort(key=lambda partition: (-partition.votes, partition.nodes))

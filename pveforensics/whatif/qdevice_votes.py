@@ -8,6 +8,7 @@ from pveforensics.history.cluster_state import ClusterState, QDeviceSettings
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.quorum_votes import QDeviceVote, choose_qdevice_vote
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
+from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.networks import FailedLinks, RouteStatus, route_to_server
 
 
@@ -22,6 +23,27 @@ class QDeviceSupport(Struct, frozen=True):
 
 
 def find_qdevice_support(
+    state: ClusterState,
+    failures: Collection[Failure],
+    partitions: Sequence[frozenset[str]],
+    cut: Collection[str],
+    failed: FailedLinks,
+) -> QDeviceSupport:
+    """Return whom the QDevice supports after the failures."""
+    qdevice = state.qdevice
+    if qdevice is None or qdevice.is_offline:
+        return QDeviceSupport()
+    if Failure(FailureKind.QDEVICE) not in failures:
+        return _support_of_running_qdevice(state, qdevice, partitions, cut, failed)
+    # With lms and wait_for_all, quorate nodes keep the votes of a lost QDevice while their membership lasts
+    # (corosync-qdevice:qdevices/qdevice-net-algo-lms.c).
+    is_same_membership = len(partitions) == 1 and all(failure.kind is not FailureKind.NODE for failure in failures)
+    if qdevice.algorithm == "lms" and state.cluster.wait_for_all and is_same_membership:
+        return QDeviceSupport(supported=partitions[0], possibly_supported=partitions[0])
+    return QDeviceSupport()
+
+
+def _support_of_running_qdevice(
     state: ClusterState,
     qdevice: QDeviceSettings,
     partitions: Sequence[frozenset[str]],
