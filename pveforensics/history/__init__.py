@@ -1,7 +1,10 @@
 """Reconstructs a cluster's history: events, settings and command output become intervals, boots and partitions."""
 
+from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.cluster_state.build import build_cluster_state
 from pveforensics.history.estate import unknown_keys
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.quorum_votes import choose_cluster_configuration
@@ -11,7 +14,18 @@ from pveforensics.history.trackers import TRACKERS, node_life, partitions
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
 from pveforensics.sources.readings import NodeNames
 
-__all__ = ["reconstruct", "reconstruct_boots"]
+__all__ = ["Reconstruction", "reconstruct", "reconstruct_boots", "reconstruct_with_state"]
+
+
+class Reconstruction(Struct, frozen=True):
+    """The history of a cluster, with the index from which its last known state is built on request."""
+
+    history: History
+    view: TimelineIndex
+
+    def cluster_state(self) -> ClusterState:
+        """Build the last known state. It is neither masked nor redacted, so it is not part of the case."""
+        return build_cluster_state(self.view, self.history.intervals)
 
 
 def reconstruct_boots(timeline: Timeline, naming: NodeNames) -> History:
@@ -29,7 +43,12 @@ def _view_with_boots(timeline: Timeline, naming: NodeNames, notes: list[str]) ->
 
 
 def reconstruct(timeline: Timeline, naming: NodeNames) -> History:
-    """Return which states held when. A tracker that fails adds a note and does not affect other trackers.
+    """Return which states held when."""
+    return reconstruct_with_state(timeline, naming).history
+
+
+def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruction:
+    """Return the history and access to the last state. A tracker that fails adds a note and affects no other.
 
     A tracker is a function that turns events into intervals, such as the time a node had no quorum. The configuration,
     the network partitions and each node's view of the cluster (`beliefs`) are then added. `attempt` calls a function
@@ -49,7 +68,8 @@ def reconstruct(timeline: Timeline, naming: NodeNames) -> History:
     disputed: tuple[Interval, ...] = attempt(notes, (), partitions.find_contradictions, view, intervals, parts)
     intervals = tuple(sorted((*intervals, *disputed), key=_order))
     beliefs: tuple[Belief, ...] = attempt(notes, (), partitions.find_beliefs, view, intervals)
-    return replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
+    history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
+    return Reconstruction(history, view)
 
 
 def _order(interval: Interval) -> tuple[str, str, int, int]:

@@ -15,14 +15,18 @@ _AVERAGES = re.compile(r"(?:^|:)\s*(?P<scope>some|full) avg10=[\d.]+ avg60=[\d.]
 
 
 def read_memory(page: DocumentPage) -> DocumentReading:
-    """Return a snapshot for each listing, with `total_mib`, `available_mib` and `available_percent`."""
-    output, total_kib = CommandOutput(page), 0
+    """Return a snapshot for each listing, with `total_kib`, `total_mib`, `available_mib` and `available_percent`."""
+    output = CommandOutput(page)
+    total_kib, total_line, total_text = 0, 0, ""
     for text in output.printed():
         if found := _TOTAL.match(text):
-            total_kib = int(found["kib"])
+            total_kib, total_line, total_text = int(found["kib"]), output.number, text.strip()[:300]
         elif total_kib and (found := _AVAILABLE.match(text)):
             available_kib = int(found["kib"])
             output.begin(
+                total_kib=str(total_kib),
+                total_kib_line=str(total_line),
+                total_kib_text=total_text,
                 total_mib=str(total_kib // 1024),
                 available_mib=str(available_kib // 1024),
                 available_percent=f"{100 * available_kib / total_kib:.1f}",

@@ -1,0 +1,31 @@
+"""Builds the last known state of a cluster from its configuration, its status files and the end of its logs."""
+
+from pveforensics.history.bundle_time import newest_time
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.cluster_state.guests import find_guests, with_guests_on_last_nodes
+from pveforensics.history.cluster_state.ha_manager import find_ha_manager
+from pveforensics.history.cluster_state.network import find_qdevice, find_shared_storages
+from pveforensics.history.cluster_state.nodes import find_nodes
+from pveforensics.history.cluster_state.settings import corosync_settings
+from pveforensics.history.estate.build import estate_of_view
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+
+
+def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) -> ClusterState:
+    """Return the state at the newest timestamp of the bundle. `intervals` are the states that the logs show."""
+    configured = estate_of_view(view)
+    corosync = corosync_settings(view)
+    nodes = find_nodes(view, corosync, intervals)
+    ha = find_ha_manager(view, configured, intervals)
+    estate = with_guests_on_last_nodes(view, configured, ha, nodes)
+    return ClusterState(
+        estate=estate,
+        cluster=view.cluster,
+        as_of=newest_time(view),
+        nodes=nodes,
+        guests=find_guests(view, estate, ha, nodes),
+        ha=ha,
+        qdevice=find_qdevice(view, corosync),
+        shared_storages=find_shared_storages(view, estate),
+    )

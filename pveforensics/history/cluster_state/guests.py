@@ -1,0 +1,144 @@
+"""Finds where each guest is, whether it runs, and how much memory it has."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
+from pveforensics.history.cluster_state.ha_manager import newest_ha_status, node_after_change, time_of_ha_status_us
+from pveforensics.history.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
+from pveforensics.history.copies_of_etc_pve import copy_of_file
+from pveforensics.history.estate import Estate, Guest, ReplicationJob
+from pveforensics.history.evidence import evidence_of_row, whole_number
+from pveforensics.history.placement import move_stranded_guests_back
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes
+
+_MIB = 1024 * 1024
+_DEFAULT_MEMORY_MIB = 512  # VMs and containers have the same default.
+
+_RUNS_BY_HA_STATE = {"started": True, "migrate": True, "stopped": False, "fence": False, "recovery": False}
+_RUNS_BY_CHANGE = {"started": True, "stopped": False, "ended": False, "unit_ended": False, "failed": False}
+_RUNS_BY_LISTED_STATUS = {
+    "running": True,
+    "paused": True,  # A paused VM keeps its process and its memory.
+    "prelaunch": True,
+    "io-error": True,
+    "internal-error": True,
+    "stopped": False,
+    "mounted": False,
+}
+
+
+def with_guests_on_last_nodes(
+    view: TimelineIndex, estate: Estate, ha: HaManager, nodes: Mapping[str, ClusterNode]
+) -> Estate:
+    """Return the estate with each guest on its last known node, which an outdated copy of /etc/pve does not show."""
+    last_nodes = _nodes_in_other_copy(view, estate, ha) | _nodes_in_later_logs(view, estate, nodes)
+    guests = {
+        sid: replace(guest, node=last_nodes[sid]) if last_nodes.get(sid) in estate.nodes else guest
+        for sid, guest in estate.guests.items()
+    }
+    homes = {guest.vmid: guest.node for guest in guests.values()}
+    jobs = None if estate.jobs is None else tuple(_job_from(homes.get(job.vmid, ""), job) for job in estate.jobs)
+    moved = replace(estate, guests=guests, jobs=jobs)
+    # A recovered guest gains the node that it came from. A stranded one stays where its configuration is.
+    recovered = move_stranded_guests_back(view, moved).guests
+    return replace(moved, guests={sid: guests[sid] if each.landed else each for sid, each in recovered.items()})
+
+
+def _job_from(home: str, job: ReplicationJob) -> ReplicationJob:
+    """Return a job reversed if its guest has moved to the target node."""
+    return replace(job, source=job.target, target=job.source) if job.source and job.target == home else job
+
+
+def _nodes_in_other_copy(view: TimelineIndex, estate: Estate, ha: HaManager) -> dict[str, str]:
+    """Return the node of each HA guest whose configuration is from a copy of /etc/pve with an older manager_status."""
+    since_us = time_of_ha_status_us(view)
+    older = (dump for dump in view.dumps("manager_status") if time_of_dump_us(view, dump) < since_us)
+    outdated_copies = tuple(f"{copy_of_file(dump)}/" for dump in older)
+    return {
+        sid: service.node
+        for sid, service in (ha.services or {}).items()
+        if (guest := estate.guests.get(sid)) and guest.evidence and guest.evidence.path.startswith(outdated_copies)
+    }
+
+
+def _nodes_in_later_logs(view: TimelineIndex, estate: Estate, nodes: Mapping[str, ClusterNode]) -> dict[str, str]:
+    """Return the last logged node of each guest whose configuration was copied before that message.
+
+    Only manager_status dates a copy of /etc/pve. An undated copy is outdated if it has the guest on an offline node.
+    """
+    status = newest_ha_status(view)
+    copied = status.at if status is not None else None
+    offline = {name for name, node in nodes.items() if node.is_offline}
+    found: dict[str, str] = {}
+    for change in guest_changes(view):
+        guest = estate.guests.get(change.guest)
+        is_later = change.at.us > copied.us if copied else guest is not None and guest.node in offline
+        if is_later and (node := node_after_change(change)):
+            found[change.guest] = node
+        elif change.what == "moved":  # The log of the target node may be missing.
+            found.pop(change.guest, None)
+    return found
+
+
+def find_guests(
+    view: TimelineIndex, estate: Estate, ha: HaManager, nodes: Mapping[str, ClusterNode]
+) -> dict[str, GuestRuntime]:
+    """Return the state of each guest in the estate."""
+    listed = group_by_key(_listings(view))
+    changes = group_by_key(((change.guest, change.node), change) for change in guest_changes(view))
+    booted_us = {boot.node: boot.start.us for boot in view.boots if boot.start is not None}
+    offline = {name for name, node in nodes.items() if node.is_offline}
+    ha_status_us = time_of_ha_status_us(view)
+    found = {}
+    for sid, guest in estate.guests.items():
+        key = sid, guest.node
+        last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[key], *_running_in_logs(changes[key])))
+        is_before_boot = last is not None and UNDATED_US < last.at_us < booted_us.get(guest.node, 0)
+        if guest.template:
+            last = Observation(UNDATED_US, False, guest.lines.get("template"))
+        elif last is not None and last.value and (is_before_boot or guest.node in offline):
+            last = None  # It ran before its node restarted or left the cluster, which says nothing about now.
+        found[sid] = GuestRuntime(
+            node=guest.node,
+            is_running=last.value if last else None,
+            evidence=last.evidence if last else None,
+            memory_bytes=_configured_memory(guest),
+            memory_evidence=guest.lines.get("memory"),
+        )
+    return found
+
+
+def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observation[bool]]:
+    """Yield whether a guest runs if the state of its HA service implies it."""
+    service = (ha.services or {}).get(guest.sid)
+    if service is not None and service.state in _RUNS_BY_HA_STATE:
+        changed = service.evidence.at if service.evidence else None
+        yield Observation(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
+
+
+def _running_in_logs(changes: Sequence[GuestWord]) -> Iterator[Observation[bool]]:
+    for change in changes:
+        if change.what in _RUNS_BY_CHANGE:
+            yield Observation(change.at.us, _RUNS_BY_CHANGE[change.what], first_line(change.evidence))
+
+
+def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], Observation[bool]]]:
+    """Yield the guest and node of each row of `qm list`, `pct list` and `qm status`, and whether the guest runs."""
+    for dump in view.dumps("qm_list", "pct_list", "qm_status"):
+        kind = "ct" if dump.kind == "pct_list" else "vm"
+        at_us = time_of_dump_us(view, dump)
+        for row in dump.rows:
+            if (runs := _RUNS_BY_LISTED_STATUS.get(row.get("status", ""))) is not None:
+                yield (f"{kind}:{row.get('vmid', '')}", dump.node), Observation(at_us, runs, evidence_of_row(dump, row))
+
+
+def _configured_memory(guest: Guest) -> int | None:
+    """Return the memory in bytes from `memory: 4096` or `memory: current=4096`, or None if the value is invalid."""
+    if "memory" not in guest.options:
+        return _DEFAULT_MEMORY_MIB * _MIB
+    sizes = (whole_number(part.removeprefix("current=")) for part in guest.options["memory"].split(","))
+    return max(sizes) * _MIB or None
