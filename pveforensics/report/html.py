@@ -33,15 +33,33 @@ _CSS_CONTINUATION = "\n" + " " * 8
 def report_html(document: AnyDocument | ReportContent) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
     report = read_report(document)
-    style, script = inline_asset("report.css"), inline_asset("report.js")
-    sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
-    template = template_environment().get_template("report.html.j2")
-    return template.render(
+    return render_page(
+        "report.html.j2",
+        report.clock,
+        title=plain_prose(report.summary.headline, report.clock),
+        markdown=markdown_summary(report),
         report=report,
         page=Page(report),
-        title=plain_prose(report.summary.headline, report.clock),
-        prose=functools.cache(functools.partial(prose_html, report.clock)),
-        markdown=markdown_summary(report),
+    )
+
+
+def render_page(
+    template: str, clock: ReportClock, *, title: str, markdown: str, extra_style: str = "", **values: object
+) -> str:
+    """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
+
+    A new kind of page extends `base.html.j2`. `extra_style` names a style sheet that follows the shared one, and
+    `markdown` is the text that the Copy summary button copies.
+    """
+    style = inline_asset("report.css") + (inline_asset(extra_style) if extra_style else "")
+    script = inline_asset("report.js")
+    sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
+    page = template_environment().get_template(template)
+    return page.render(
+        values,
+        title=title,
+        prose=functools.cache(functools.partial(prose_html, clock)),
+        markdown=markdown,
         style=Markup(style),  # noqa: S704 - our own file
         script=Markup(script),  # noqa: S704 - our own file
         policy=f"default-src 'none'; {sources}; base-uri 'none'; form-action 'none'",
