@@ -14,8 +14,8 @@ from pveforensics.wording import count_words
 WIDTH = 80
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _LONGEST_LINE = 220
-_VERBATIM = " " * 5  # The indentation of commands and log lines, which are never wrapped so that they can be copied.
-_BOLD, _RED, _PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
+VERBATIM = " " * 5  # The indentation of commands and log lines, which are never wrapped so that they can be copied.
+BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
 def terminal_summary(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
@@ -24,8 +24,8 @@ def terminal_summary(document: AnyDocument | ReportContent, width: int = WIDTH, 
     screen = _Screen(report, max(40, min(width, 100)))
     headline, status = screen.wrap(report.summary.headline), "\n".join(screen.status())
     if colour:
-        headline = f"{_BOLD}{headline}{_PLAIN}"
-        status = f"{_RED if report.summary.status == 'ongoing' else _BOLD}{status}{_PLAIN}"
+        headline = f"{BOLD}{headline}{PLAIN}"
+        status = f"{RED if report.summary.status == 'ongoing' else BOLD}{status}{PLAIN}"
     context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
     sections = {
         "IMMEDIATE ACTIONS": list(screen.actions()),
@@ -65,7 +65,7 @@ class _Screen:
             yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
             if action.command:
                 where = f"on {as_one_line(action.node)}:  " if action.node else ""
-                yield f"{_VERBATIM}{where}{as_one_line(action.command)}"
+                yield f"{VERBATIM}{where}{as_one_line(action.command)}"
             if action.expected:
                 yield self.wrap(action.expected, "   ", action.near)
         for action in report.cautions:
@@ -97,16 +97,17 @@ class _Screen:
     def evidence(self) -> Iterator[str]:
         for line in self.report.key_evidence()[:_MOST_LINES]:
             yield from wrap_lines(f"{location_of(line)}:", self.width)
-            yield _verbatim(line.text)
+            yield verbatim_line(line.text)
 
     def unrecognized_errors(self) -> Iterator[str]:
         errors = self.report.doc.unexplained
         for error in errors[:_MOST_ERRORS]:
             yield self.wrap(describe_occurrences(error))
-            yield _verbatim(error.text)
+            yield verbatim_line(error.text)
         if more := len(errors[_MOST_ERRORS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more kind')}.")
 
 
-def _verbatim(text: str) -> str:
-    return _VERBATIM + as_one_line(shorten(text, _LONGEST_LINE))
+def verbatim_line(text: str) -> str:
+    """Return a line of the evidence, indented and not wrapped."""
+    return VERBATIM + as_one_line(shorten(text, _LONGEST_LINE))

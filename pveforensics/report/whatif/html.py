@@ -1,10 +1,76 @@
-"""The result of `whatif` as a page."""
+"""The result of `whatif` as a page: a single file in the look of the post-mortem, readable without JavaScript."""
 
-from markupsafe import escape
+from collections.abc import Sequence
 
-from pveforensics.whatif.schema import WhatIfDocument
+from msgspec import Struct
+
+from pveforensics.model import join_names
+from pveforensics.report.content import location_of
+from pveforensics.report.html import render_page
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import shorten
+from pveforensics.report.whatif import content as wording
+from pveforensics.report.whatif.markdown import whatif_markdown
+from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder
+from pveforensics.whatif.schema import Scenario, WhatIfDocument
+
+_MOST_COLUMNS = 5
+_MOST_OPEN_ROWS = 12  # More rows would not fit four screens of a phone.
+
+
+class PageLimits(Struct, frozen=True):
+    """How many items each list of the page shows. The page says how many more the JSON report has."""
+
+    first_fixes: int = 3
+    fixes: int = 200
+    first_unknowns: int = 2
+    unknowns: int = 100
+    steps: int = 30
+    lines_per_step: int = 4
+    line_length: int = 300
+    results: int = 30
+    names_per_result: int = 40
+    fixes_per_scenario: int = 10
+    unknowns_per_scenario: int = 10
+
+
+class FoldedMatrix(Struct, frozen=True):
+    """The matrix of further scenarios, below a summary line."""
+
+    title: str
+    matrix: FailureMatrix
 
 
 def whatif_html(document: WhatIfDocument) -> str:
     """Return the page; equal documents give equal bytes."""
-    return f"<!doctype html>\n<h1>{escape(document.headline)}</h1>\n"
+    content = wording.WhatIfContent(document)
+    first, *further = _split_rows(content)
+    folds = [FoldedMatrix(wording.describe_omitted(rows), _matrix_of(document, rows)) for rows in further if rows]
+    return render_page(
+        "whatif/page.html.j2",
+        content.clock,
+        title=plain_prose(document.headline, content.clock),
+        markdown=whatif_markdown(document),
+        extra_style="whatif/whatif.css",
+        doc=document,
+        content=content,
+        matrix=_matrix_of(document, first),
+        folds=folds,
+        anchors={scenario.id: f"failure-{number}" for number, scenario in enumerate(document.scenarios, 1)},
+        most=PageLimits(),
+        wording=wording,
+        join_names=join_names,
+        location_of=location_of,
+        shorten=shorten,
+    )
+
+
+def _split_rows(content: wording.WhatIfContent) -> list[list[Scenario]]:
+    """Return the rows of the visible matrix, and then those of each fold."""
+    if len(content.alarming) < _MOST_OPEN_ROWS:
+        return [content.ordered[:_MOST_OPEN_ROWS], content.ordered[_MOST_OPEN_ROWS:]]
+    return [content.alarming[:_MOST_OPEN_ROWS], content.alarming[_MOST_OPEN_ROWS:], content.tolerated]
+
+
+def _matrix_of(document: WhatIfDocument, scenarios: Sequence[Scenario]) -> FailureMatrix:
+    return MatrixBuilder(document, scenarios).build(_MOST_COLUMNS)

@@ -1,10 +1,133 @@
-"""The result of `whatif` as Markdown."""
+"""The result of `whatif` as Markdown for a ticket or a wiki. Text from the bundle is always shown literally."""
 
+from collections.abc import Iterator, Sequence
+
+from pveforensics.model import join_names
+from pveforensics.report.content import location_of
 from pveforensics.report.markdown import MARKDOWN
+from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.whatif.schema import WhatIfDocument
+from pveforensics.report.whatif.content import (
+    WhatIfContent,
+    describe_node_problems,
+    describe_omitted,
+    failure_label,
+    group_by_result,
+    severity_label,
+    step_time,
+    steps_of,
+)
+from pveforensics.report.whatif.matrix import MatrixBuilder, MatrixCell, MatrixRow
+from pveforensics.whatif.schema import Scenario, WhatIfDocument
+from pveforensics.wording import count_words
+
+_MOST_ROWS = 30
+_MOST_COLUMNS = 6
+_MOST_SCENARIOS = 3  # The steps are given for this many of the worst scenarios.
+_MOST_ITEMS = 20
+_MOST_NAMES = 10
 
 
 def whatif_markdown(document: WhatIfDocument) -> str:
     """Return the Markdown, with a final newline."""
-    return MARKDOWN.escape(as_one_line(document.headline)) + "\n"
+    content = WhatIfContent(document)
+    writer = _WhatIfWriter(content)
+    blocks = [*writer.headline(), *writer.fixes()]
+    if not content.chosen:
+        blocks += writer.matrix()
+    for scenario in [content.chosen] if content.chosen else content.alarming[:_MOST_SCENARIOS]:
+        blocks += writer.scenario(scenario)
+    blocks += writer.unknowns()
+    return "\n\n".join(blocks) + "\n"
+
+
+class _WhatIfWriter:
+    """Writes the sections of the Markdown, each as blocks."""
+
+    def __init__(self, content: WhatIfContent) -> None:
+        self.content = content
+        self.document = content.document
+
+    def headline(self) -> Iterator[str]:
+        content = self.content
+        yield MARKDOWN.bold(self._prose(as_sentence(self.document.headline)))
+        if content.bad and not content.chosen:
+            yield self._prose(f"Worst case: {as_sentence(content.bad[0].title)}")
+        yield self._prose(f"Cluster {self.document.cluster.name or 'without a name'}, {content.size}, {content.as_of}.")
+        yield from (self._prose(f"Note: {warning}") for warning in content.warnings)
+
+    def fixes(self) -> Iterator[str]:
+        fixes = self.document.fixes
+        if not fixes:
+            return
+        yield MARKDOWN.heading("Fixes")
+        for fix in fixes[:_MOST_ITEMS]:
+            lines = [MARKDOWN.bold(self._prose(as_sentence(fix.text)))]
+            where = self._prose(f"On {fix.node}:") + " " if fix.node else ""
+            lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in fix.command.splitlines()]
+            if fix.caution:
+                lines.append(" - " + self._prose(f"Caution: {fix.caution}"))
+            lines.append(" - " + self._prose(self.content.describe_fix(fix)))
+            yield MARKDOWN.numbered(fix.number, lines)
+        yield from _more(fixes, "change")
+
+    def matrix(self) -> Iterator[str]:
+        ordered = self.content.ordered
+        if not ordered:
+            return
+        matrix = MatrixBuilder(self.document, ordered[:_MOST_ROWS]).build(_MOST_COLUMNS)
+        header = ["Failure", "Severity", "Quorum", "Resets", *(self._cell(column.heading) for column in matrix.columns)]
+        yield MARKDOWN.heading("Failures")
+        yield MARKDOWN.table(header, [self._matrix_row(row) for row in matrix.rows])
+        if omitted := ordered[_MOST_ROWS:]:
+            yield f"The JSON report (`--json`) has {describe_omitted(omitted)}."
+
+    def scenario(self, scenario: Scenario) -> Iterator[str]:
+        yield MARKDOWN.heading(self._prose(f"Scenario: {failure_label(scenario)}"))
+        yield self._prose(f"Severity: {severity_label(scenario)}. {self.content.describe_votes(scenario)}")
+        steps = steps_of(scenario)
+        if steps:
+            rows = [(step_time(step), self._cell(step.text)) for step in steps[:_MOST_ITEMS]]
+            yield MARKDOWN.table(("Approximate time", "Step"), rows)
+            yield from _more(steps, "step")
+        if groups := group_by_result(scenario):
+            rows = [
+                (self._cell(join_names(group.labels, _MOST_NAMES)), self._result(MatrixCell(group.result, group.tone)))
+                for group in groups[:_MOST_ITEMS]
+            ]
+            yield MARKDOWN.table(("Guests", "Result"), rows)
+            yield from _more(groups, "result")
+        if lines := self.content.evidence_of(steps):
+            yield MARKDOWN.block([as_one_line(f"{location_of(line)}: {line.text}") for line in lines[:_MOST_ITEMS]])
+            yield from _more(lines, "configuration line")
+
+    def unknowns(self) -> Iterator[str]:
+        unknowns = self.content.unknowns
+        if not unknowns:
+            return
+        yield MARKDOWN.heading("Unknown")
+        yield "\n".join(f"- {self._prose(as_sentence(text))}" for text in unknowns[:_MOST_ITEMS])
+        yield from _more(unknowns, "item")
+
+    def _matrix_row(self, row: MatrixRow) -> list[str]:
+        problems = describe_node_problems(row.scenario)
+        failure = failure_label(row.scenario) + (f" ({problems})" if problems else "")
+        cells = (row.quorum, row.resets, *row.cells)
+        return [self._cell(failure), self._cell(severity_label(row.scenario)), *map(self._result, cells)]
+
+    def _result(self, cell: MatrixCell) -> str:
+        if not cell.text:
+            return "-"
+        return MARKDOWN.bold(self._cell(cell.text)) if cell.tone == "bad" else self._cell(cell.text)
+
+    def _prose(self, text: str) -> str:
+        return MARKDOWN.prose(text, self.content.clock)
+
+    def _cell(self, text: str) -> str:
+        return MARKDOWN.cell(text, self.content.clock)
+
+
+def _more(items: Sequence[object], noun: str) -> Iterator[str]:
+    """Yield a note on the items beyond the limit, if there are any."""
+    if count := len(items[_MOST_ITEMS:]):
+        yield f"The JSON report (`--json`) has {count_words(count, f'more {noun}')}."

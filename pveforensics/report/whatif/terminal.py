@@ -1,9 +1,217 @@
-"""The result of `whatif` as plain text of the terminal's width."""
+"""The result of `whatif` as plain text of the terminal's width, in color only on request."""
 
-from pveforensics.report.safe_text import wrap_lines
-from pveforensics.whatif.schema import WhatIfDocument
+import itertools
+import sys
+from collections.abc import Iterator, Sequence
+
+from pveforensics.model import join_names
+from pveforensics.report.content import location_of
+from pveforensics.report.phrases import as_sentence
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import as_one_line, wrap_lines
+from pveforensics.report.terminal import BOLD, PLAIN, RED, VERBATIM, WIDTH, verbatim_line
+from pveforensics.report.whatif.content import (
+    WhatIfContent,
+    describe_node_problems,
+    describe_omitted,
+    group_by_result,
+    severity_label,
+    step_time,
+    steps_of,
+)
+from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, MatrixCell, count_results
+from pveforensics.whatif.schema import Scenario, WhatIfDocument
+from pveforensics.wording import count_words
+
+_NARROWEST, _WIDEST_PROSE = 40, 100
+_MOST_COLUMNS = 8
+_FEWEST_COLUMNS = 3  # With fewer columns of guests, a list says more than a matrix.
+_CELL_WIDTHS = (30, 20, 14)  # Cells are wrapped to the first of these widths at which enough columns fit.
+_GAP = "  "
+
+# These limits apply without -v.
+_MOST_ROWS = 15
+_MOST_STEPS = 25
+_MOST_RESULTS = 15
+_MOST_NAMES = 6
+_MOST_FIXES = 5
+_MOST_UNKNOWNS = 4
+_MOST_LINES = 8
 
 
-def whatif_terminal(document: WhatIfDocument, width: int = 80, *, verbose: bool = False, colour: bool = False) -> str:  # noqa: ARG001
-    """Return the text without a final newline. `verbose` also shows the failures that do not end badly."""
-    return "\n".join(wrap_lines(document.headline, width))
+def whatif_terminal(
+    document: WhatIfDocument, width: int = WIDTH, *, verbose: bool = False, colour: bool = False
+) -> str:
+    """Return the text without a final newline. `verbose` shows every failure, and every item of each list."""
+    content = WhatIfContent(document)
+    screen = _WhatIfScreen(content, max(_NARROWEST, width), verbose=verbose, colour=colour)
+    blocks = [screen.headline()]
+    if content.chosen:
+        blocks += [screen.steps(content.chosen), screen.guests(content.chosen), screen.evidence(content.chosen)]
+    else:
+        blocks.append(screen.failures())
+    blocks += [screen.fixes(), screen.unknowns()]
+    return "\n\n".join(filter(None, map("\n".join, blocks)))
+
+
+class _WhatIfScreen:
+    """Writes the sections of the text, each as lines."""
+
+    def __init__(self, content: WhatIfContent, width: int, *, verbose: bool, colour: bool) -> None:
+        self.content = content
+        self.document = content.document
+        self.width = width
+        self.verbose = verbose
+        self.colour = colour
+
+    def headline(self) -> Iterator[str]:
+        name = self.document.cluster.name
+        headline = f"{self.document.headline} ({self.content.as_of})"
+        for line in self._wrap(f"{name}: {headline}" if name else headline):
+            yield self._paint(line, BOLD)
+        if scenario := self.content.chosen:
+            yield from self._wrap(f"Severity: {severity_label(scenario)}. {self.content.describe_votes(scenario)}")
+        elif self.content.bad:
+            yield from self._wrap(as_sentence(self.content.bad[0].title), "Worst case: ")
+        for warning in self.content.warnings:
+            yield from self._wrap(warning, "Note: ")
+
+    def failures(self) -> Iterator[str]:
+        ordered = self.content.ordered
+        shown = ordered if self.verbose else (self.content.alarming or ordered)[:_MOST_ROWS]
+        if not shown:
+            return
+        yield from self._matrix(shown) or self._list(shown)
+        if omitted := ordered[len(shown) :]:
+            yield from self._wrap(f"{describe_omitted(omitted)}. Use -v to show all.")
+        yield from self._wrap(f"For the steps of one failure, add an option such as --fail {shown[0].id}.")
+
+    def steps(self, scenario: Scenario) -> Iterator[str]:
+        steps = steps_of(scenario)
+        if not steps:
+            return
+        yield "STEPS (times are approximate)"
+        shown = steps[: self._limit(_MOST_STEPS)]
+        column = max(len(step_time(step)) for step in shown)
+        for step in shown:
+            yield from self._wrap(step.text, f"{step_time(step):>{column}}  ")
+        yield from self._more(len(steps) - len(shown), "step")
+
+    def guests(self, scenario: Scenario) -> Iterator[str]:
+        groups = group_by_result(scenario)
+        if not groups:
+            return
+        yield f"GUESTS ({count_results(scenario.guests)})"
+        shown = groups[: self._limit(_MOST_RESULTS)]
+        for group in shown:
+            lines = self._wrap(f"{join_names(group.labels, self._limit(_MOST_NAMES))}: {group.result}", "-  ")
+            yield from (self._paint(line, RED) if group.tone == "bad" else line for line in lines)
+        yield from self._more(sum(len(group.labels) for group in groups[len(shown) :]), "guest")
+
+    def evidence(self, scenario: Scenario) -> Iterator[str]:
+        lines = self.content.evidence_of(steps_of(scenario))
+        if not lines:
+            return
+        yield "EVIDENCE"
+        shown = lines[: self._limit(_MOST_LINES)]
+        for line in shown:
+            yield from wrap_lines(f"{location_of(line)}:", self.width)
+            yield verbatim_line(line.text)
+        yield from self._more(len(lines) - len(shown), "line")
+
+    def fixes(self) -> Iterator[str]:
+        fixes = self.document.fixes
+        if not fixes:
+            return
+        yield "FIXES"
+        shown = fixes[: self._limit(_MOST_FIXES)]
+        for fix in shown:
+            label = f"{fix.number:<2} "
+            indent = " " * len(label)
+            yield from self._wrap(as_sentence(fix.text), label)
+            where = f"on {as_one_line(fix.node)}:  " if fix.node else ""
+            yield from (f"{VERBATIM}{where}{as_one_line(line)}" for line in fix.command.splitlines())
+            if fix.caution:
+                yield from self._wrap(f"Caution: {fix.caution}", indent)
+            yield from self._wrap(self.content.describe_fix(fix), indent)
+        yield from self._more(len(fixes) - len(shown), "change")
+
+    def unknowns(self) -> Iterator[str]:
+        unknowns = self.content.unknowns
+        if not unknowns:
+            return
+        yield "UNKNOWN"
+        shown = unknowns[: self._limit(_MOST_UNKNOWNS)]
+        for text in shown:
+            yield from self._wrap(as_sentence(text), "-  ")
+        yield from self._more(len(unknowns) - len(shown), "item")
+
+    def _matrix(self, scenarios: Sequence[Scenario]) -> list[str]:
+        """Return the matrix with as many columns as fit, or nothing if the terminal is too narrow for it."""
+        builder = MatrixBuilder(self.document, scenarios)
+        counts = range(min(builder.group_count, _MOST_COLUMNS), min(builder.group_count, _FEWEST_COLUMNS) - 1, -1)
+        grids = [_grid_of(builder.build(count)) for count in counts]
+        for cell_width, grid in itertools.product(_CELL_WIDTHS, grids):
+            widths = [_column_width(column, cell_width) for column in zip(*grid, strict=True)]
+            widths[0] = max(len(as_one_line(cells[0].text)) for cells in grid)  # Failures are copied to --fail.
+            if sum(widths) + len(_GAP) * (len(widths) - 1) <= self.width:
+                lines = [line for cells in grid for line in self._table_row(cells, widths)]
+                return lines + list(self._node_problems(scenarios))
+        return []
+
+    def _table_row(self, cells: Sequence[MatrixCell], widths: Sequence[int]) -> Iterator[str]:
+        wrapped = [wrap_lines(cell.text, width) for cell, width in zip(cells, widths, strict=True)]
+        for texts in itertools.zip_longest(*wrapped, fillvalue=""):
+            padded = (
+                (self._paint(text, RED) if cell.tone == "bad" else text) + " " * (width - len(text))
+                for text, cell, width in zip(texts, cells, widths, strict=True)
+            )
+            yield _GAP.join(padded).rstrip()
+
+    def _node_problems(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
+        for scenario in scenarios:
+            if problems := describe_node_problems(scenario):
+                yield from self._wrap(f"{scenario.id}: {problems}.", "*  ")
+
+    def _list(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
+        for scenario in scenarios:
+            for line in self._wrap(f"{scenario.id} (severity: {severity_label(scenario)})"):
+                yield self._paint(line, RED if scenario.ends_badly else BOLD)
+            yield from self._wrap(as_sentence(scenario.title), "   ")
+            if scenario.guests:
+                yield from self._wrap(f"Guests: {count_results(scenario.guests)}.", "   ")
+
+    def _limit(self, most: int) -> int:
+        return sys.maxsize if self.verbose else most
+
+    def _more(self, count: int, noun: str) -> list[str]:
+        return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.") if count else []
+
+    def _wrap(self, text: str, label: str = "") -> list[str]:
+        plain = plain_prose(text, self.content.clock)
+        return wrap_lines(plain, min(self.width, _WIDEST_PROSE), label, " " * len(label))
+
+    def _paint(self, text: str, style: str) -> str:
+        return f"{style}{text}{PLAIN}" if self.colour and text else text
+
+
+def _grid_of(matrix: FailureMatrix) -> list[list[MatrixCell]]:
+    """Return the header and the rows. The severity has a column only if some rows do not end badly."""
+    has_severity = not all(row.scenario.ends_badly for row in matrix.rows)
+    titles = ["failure", *["severity"] * has_severity, "quorum", "resets"]
+    grid = [[MatrixCell(title) for title in titles + [column.heading for column in matrix.columns]]]
+    for row in matrix.rows:
+        scenario = row.scenario
+        failure = MatrixCell(scenario.id + (" *" if describe_node_problems(scenario) else ""))
+        severity = [MatrixCell(severity_label(scenario))] * has_severity
+        resets = row.resets if row.resets.text else MatrixCell("-")
+        guests = [cell if cell.text else MatrixCell(".") for cell in row.cells]
+        grid.append([failure, *severity, row.quorum, resets, *guests])
+    return grid
+
+
+def _column_width(cells: Sequence[MatrixCell], wrap_at: int) -> int:
+    """Return the width of a column whose cells are wrapped. It grows for a longer word, so that no name is split."""
+    longest_word = max(len(word) for cell in cells for word in as_one_line(cell.text).split(" "))
+    lines = (line for cell in cells for line in wrap_lines(cell.text, max(wrap_at, longest_word)))
+    return max(map(len, lines), default=1)

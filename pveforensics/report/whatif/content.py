@@ -1,0 +1,183 @@
+"""What the terminal, the page and Markdown say in the same words, apart from the matrix."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.case.schema import Evidence
+from pveforensics.model import WallClock, join_names
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.phrases import capitalize, time_us
+from pveforensics.report.whatif.matrix import Tone, tone_of
+from pveforensics.timebase import duration_words
+from pveforensics.whatif.schema import PredictedGuest, RankedFix, Scenario, ScenarioStep, WhatIfDocument
+from pveforensics.wording import count_words, guest_label, list_guests, list_nodes
+
+_MOST_FAILURES_PER_FIX = 3
+
+_NODE_FAILURES = {"node": "dies", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
+
+
+class GuestsWithResult(Struct, frozen=True):
+    """The labels of the guests that have the same result in one scenario."""
+
+    result: str
+    tone: Tone
+    labels: list[str]
+
+
+class WhatIfContent:
+    """A document with the parts that every output derives from it."""
+
+    def __init__(self, document: WhatIfDocument) -> None:
+        self.document = document
+        self.clock = ReportClock(WallClock(document.timezone or "UTC"), time_us(document.as_of))
+        scenarios = document.scenarios
+        self.bad = [scenario for scenario in scenarios if scenario.ends_badly]
+        self.uncertain = [scenario for scenario in scenarios if scenario.is_uncertain and not scenario.ends_badly]
+        self.alarming = self.bad + self.uncertain
+        self.tolerated = [scenario for scenario in scenarios if not scenario.ends_badly and not scenario.is_uncertain]
+        self.ordered = self.alarming + self.tolerated
+        self.chosen = scenarios[0] if document.mode == "chosen" and scenarios else None
+        self.unknowns = list(dict.fromkeys(text for each in self.ordered for text in each.not_known))
+
+    @property
+    def as_of(self) -> str:
+        """The time of the configuration, such as `as of 2026-03-02 14:07 CET`."""
+        if self.clock.day is None:
+            return "date unknown"
+        return f"as of {self.clock.local(self.clock.day):%Y-%m-%d %H:%M} {self.clock.label}"
+
+    @property
+    def size(self) -> str:
+        """The size of the cluster, such as `3 nodes, 14 guests`."""
+        nodes, guests = self.document.cluster.nodes, self.document.guests
+        return f"{count_words(len(nodes), 'node')}, {count_words(len(guests), 'guest')}"
+
+    @property
+    def warnings(self) -> list[str]:
+        """The sentences that limit the whole result."""
+        if self.document.complete:
+            return self.document.notes
+        damaged = [entry.path for entry in self.document.not_read if entry.damage]
+        which = f" ({join_names(damaged)})" if damaged else ""
+        return [f"The input was read only in part{which}, so the result may be incomplete.", *self.document.notes]
+
+    def evidence_of(self, steps: Sequence[ScenarioStep]) -> list[Evidence]:
+        """Return each configuration line that the steps cite, once."""
+        keys = dict.fromkeys(key for step in steps for key in step.evidence)
+        return [self.document.evidence[key] for key in keys if key in self.document.evidence]
+
+    def first_scenarios_of(self, fix: RankedFix) -> list[Scenario]:
+        """Return the worst scenarios that a fix is for."""
+        scenarios = [scenario for scenario in self.document.scenarios if scenario.id in fix.scenarios]
+        return scenarios[:_MOST_FAILURES_PER_FIX]
+
+    def describe_fix(self, fix: RankedFix) -> str:
+        """Return the sentences on which failures a fix helps against, and whether that was proven."""
+        failures = " or ".join(map(failure_clause, self.first_scenarios_of(fix)))
+        return f"{introduce_failures(fix)} {failures}{conclude_failures(fix)}"
+
+    def describe_votes(self, scenario: Scenario) -> str:
+        """Return a sentence on the quorum after the failure."""
+        votes = scenario.votes
+        nodes = list_nodes(scenario.quorate, len(self.document.cluster.nodes))
+        state = {
+            "kept": f"Quorum is kept by {nodes}",
+            "lost": "Quorum is lost",
+            "split": "Separate partitions are quorate at the same time",
+        }.get(votes.quorum, "Quorum is unknown")
+        if None in (votes.remaining, votes.total, votes.needed):
+            return f"{state}."
+        return f"{state} ({votes.remaining} of {count_words(votes.total or 0, 'vote')}, {votes.needed} needed)."
+
+
+def failure_clause(scenario: Scenario) -> str:
+    """Return the failures as they follow "if", such as `pve2 dies and link 0 fails`."""
+    return join_names([_clause_of(failure) for failure in scenario.fail], None)
+
+
+def failure_label(scenario: Scenario) -> str:
+    """Return the failures as a heading. The name of a node keeps its case."""
+    starts_with_node = any(failure.partition(":")[0] in _NODE_FAILURES for failure in scenario.fail[:1])
+    return failure_clause(scenario) if starts_with_node else capitalize(failure_clause(scenario))
+
+
+def _clause_of(failure: str) -> str:
+    kind, _, subject = failure.partition(":")
+    if kind in _NODE_FAILURES:
+        return f"{subject} {_NODE_FAILURES[kind]}"
+    if kind == "qdevice":
+        return "the QDevice fails"
+    if kind == "link" and "@" in subject:
+        link, _, node = subject.partition("@")
+        return f"link {link} fails on {node}"
+    return f"{kind} {subject} fails"
+
+
+def severity_label(scenario: Scenario) -> str:
+    """Return the severity, or `unknown` if the scenario may end worse than the bundle shows."""
+    return "unknown" if scenario.is_uncertain and not scenario.ends_badly else scenario.criticality
+
+
+def steps_of(scenario: Scenario) -> list[ScenarioStep]:
+    """Return what happens to the cluster, and then to its guests."""
+    return scenario.steps + scenario.guest_steps
+
+
+def step_time(step: ScenarioStep) -> str:
+    """Return the time since the failure, such as `+2 min 5 s`, or an empty string if it is not known."""
+    if step.after_s is None:
+        return ""
+    return f"+{duration_words(step.after_s)}" if step.after_s else "0 s"
+
+
+def group_by_result(scenario: Scenario) -> list[GuestsWithResult]:
+    """Return the affected guests by their result, the worst first."""
+    groups: defaultdict[tuple[str, Tone], list[PredictedGuest]] = defaultdict(list)
+    for guest in scenario.guests:
+        groups[guest.cell, tone_of(guest)].append(guest)
+    return [
+        GuestsWithResult(result, tone, [guest_label(guest.guest, guest.name) for guest in guests])
+        for (result, tone), guests in groups.items()
+    ]
+
+
+def describe_node_problems(scenario: Scenario) -> str:
+    """Return what goes wrong on nodes and appears in no cell of a guest, or an empty string."""
+    problems = []
+    if scenario.waits:
+        problems.append(f"shutdown hangs on {list_nodes(scenario.waits)}")
+    if scenario.overcommitted:
+        problems.append(f"memory overcommitted on {list_nodes(scenario.overcommitted)}")
+    return ", ".join(problems)
+
+
+def introduce_failures(fix: RankedFix) -> str:
+    """Return the words before the failures that a fix is for. Only a proven fix is said to protect anything."""
+    if not fix.proven:
+        return "Not verified by simulation. This matters if"
+    return f"Verified by simulation. Protects {list_guests(fix.defuses) or 'the cluster'} if"
+
+
+def conclude_failures(fix: RankedFix) -> str:
+    """Return the end of the sentence that names the first failures that a fix is for."""
+    further = len(fix.scenarios[_MOST_FAILURES_PER_FIX:])
+    return f", and in {count_words(further, 'more scenario')}." if further else "."
+
+
+def describe_omitted(scenarios: Sequence[Scenario]) -> str:
+    """Return a text such as `7 more failures of medium or lower severity`."""
+    bad = sum(scenario.ends_badly for scenario in scenarios)
+    uncertain = sum(scenario.is_uncertain and not scenario.ends_badly for scenario in scenarios)
+    counts = {
+        "with a bad outcome": bad,
+        "with an unknown outcome": uncertain,
+        "of medium or lower severity": len(scenarios) - bad - uncertain,
+    }
+    parts = {text: count for text, count in counts.items() if count}
+    total = count_words(len(scenarios), "more failure")
+    if len(parts) == 1:
+        return f"{total} {next(iter(parts))}"
+    return f"{total} ({', '.join(f'{count} {text}' for text, count in parts.items())})"
