@@ -1026,6 +1026,20 @@ class Options(Struct, frozen=True):
         return {name: dict(by_node) for name, by_node in settings.items() if by_node}
 
 
+class NextFailure(Struct, frozen=True):
+    """The result of all single failures, as `whatif` predicts it.
+
+    Of `total` failures, `bad` end badly and `unknown` could do so. `fail` is the worst one, if any ends badly.
+    """
+
+    text: str
+    criticality: str = "info"
+    fail: tuple[str, ...] = ()
+    bad: int = 0
+    unknown: int = 0
+    total: int = 0
+
+
 class Case(Verdicts, frozen=True, kw_only=True):
     """The complete result of a run, from which all outputs are produced."""
 
@@ -1044,6 +1058,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     impact: tuple[ImpactRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
     guest_story: GuestStory | None = None
+    next_failure: NextFailure | None = None
 
     @property
     def counted_findings(self) -> tuple[Finding, ...]:

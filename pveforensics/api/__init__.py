@@ -11,6 +11,7 @@ from pveforensics.account.migration import complete_document
 from pveforensics.api import arguments
 from pveforensics.api.arguments import AnyPath
 from pveforensics.api.cases import AnalyzedCase, LoadedCase
+from pveforensics.api.prediction import Prediction
 from pveforensics.case.document import document_json, read_document
 from pveforensics.clocks.manual import check_clock_values
 from pveforensics.model import Options
@@ -19,7 +20,7 @@ from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.rulepack import load_pack
 
-__all__ = ["AnalyzedCase", "LoadedCase", "analyze", "load"]
+__all__ = ["AnalyzedCase", "LoadedCase", "Prediction", "analyze", "load", "whatif"]
 
 
 def analyze(
@@ -69,15 +70,49 @@ def analyze(
 
 def _analyze_redacted(paths: Sequence[str], options: Options, map_path: AnyPath | None) -> AnalyzedCase:
     """Return the case of the bundles with pseudonyms, and keep these in the file `map_path` if one is named."""
-    map_file = None if map_path is None else arguments.output_path(map_path)
-    check_outputs([map_file], _input_paths(paths, options))
-    redactor = Redactor(read_map(map_file))
+    redactor = _open_redactor(map_path, _input_paths(paths, options))
     plain = pipeline.analyze(paths, load_pack(options.rules, examples=False), options, redactor=redactor)
     case, document = pipeline.finish_case(plain, redactor)
-    redactor.check("the case", document_json(document))
-    if map_file:
-        write_file(map_file, redactor.name_map.to_json(), paths)
+    _finish_redaction(redactor, document_json(document), map_path, paths)
     return AnalyzedCase(**asdict(case), input_paths=_input_paths(paths, options), redacted_document=document)
+
+
+def whatif(
+    *bundles: AnyPath | Sequence[AnyPath],
+    fail: str | Sequence[str] = (),
+    redact: bool = False,
+    redact_map: AnyPath | None = None,
+    now: str | datetime | None = None,
+    jobs: int = 1,
+) -> Prediction:
+    """Predict what the cluster in the bundles would do after every single failure, or after those in `fail` together.
+
+    The options are those of the `whatif` command. Raises InputError if the bundles have no cluster configuration, and
+    UsageError for an invalid option or for a failure of something that the cluster does not have.
+    """
+    paths = arguments.bundle_paths(bundles)
+    options = Options(now=arguments.run_time(now), jobs=arguments.worker_count(jobs))
+    inputs = _input_paths(paths, options)
+    redactor = _open_redactor(redact_map, inputs) if redact or redact_map is not None else None
+    failures = [fail] if isinstance(fail, str) else list(fail)
+    document = pipeline.predict_failures(paths, load_pack((), examples=False), failures, options, redactor=redactor)
+    if redactor:
+        _finish_redaction(redactor, document_json(document), redact_map, paths)
+    return Prediction(document=document, input_paths=inputs)
+
+
+def _open_redactor(map_path: AnyPath | None, inputs: Sequence[str]) -> Redactor:
+    """Return a redactor with the pseudonyms that the file `map_path` already has."""
+    map_file = None if map_path is None else arguments.output_path(map_path)
+    check_outputs([map_file], inputs)
+    return Redactor(read_map(map_file))
+
+
+def _finish_redaction(redactor: Redactor, document: bytes, map_path: AnyPath | None, inputs: Sequence[str]) -> None:
+    """Check a redacted document for originals, and keep the pseudonyms in the file `map_path` if one is named."""
+    redactor.check("the case", document)
+    if map_path is not None:
+        write_file(arguments.output_path(map_path), redactor.name_map.to_json(), inputs)
 
 
 def _input_paths(bundles: Sequence[str], options: Options) -> tuple[str, ...]:

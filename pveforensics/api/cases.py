@@ -33,6 +33,14 @@ _HOW_TO_GET_ALL_ROWS = {
 }
 
 
+def return_or_write(text: str, path: AnyPath | None, input_paths: tuple[str, ...]) -> str | None:
+    """Return the text if there is no path. Otherwise write it, unless that would replace one of the inputs."""
+    if path is None:
+        return text
+    write_file(output_path(path), text.encode("utf-8", "backslashreplace"), input_paths)
+    return None
+
+
 class CaseOutputs:
     """The reports and tables of a case.
 
@@ -109,10 +117,7 @@ class CaseOutputs:
         raise NotImplementedError
 
     def _return_or_write(self, text: str, path: AnyPath | None) -> str | None:
-        if path is None:
-            return text
-        write_file(output_path(path), text.encode("utf-8", "backslashreplace"), self.input_paths)
-        return None
+        return return_or_write(text, path, self.input_paths)
 
 
 class AnalyzedCase(CaseOutputs, Case, frozen=True, kw_only=True, dict=True):

@@ -107,6 +107,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         placement=_for_document(history.placement, cited),
         changes=_for_document(history.changes, cited),
         steps=_for_document(case.steps, cited),
+        next_failure=_for_document(case.next_failure, cited),
         incidents=[_twin_for_document(incident, cited, impact=_impact(incident, cited)) for incident in case.incidents],
         checks=_for_document(case.checks, cited),
         # The events come last, because those that another part cites are always kept. They add no context lines.
@@ -114,10 +115,10 @@ def _masked_parts(case: model.Case) -> schema.Document:
         events_total=len(case.events),
         notes=_for_document(case.notes, cited),
     )
-    return describe_in_headline(replace(document, evidence=_sorted_evidence(cited, document.sources)))
+    return describe_in_headline(replace(document, evidence=sorted_evidence(cited, document.sources)))
 
 
-def _sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> dict[str, schema.Evidence]:
+def sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> dict[str, schema.Evidence]:
     """Return the cited lines by id, with those of converted files marked as such."""
     converted = {source.path for source in sources if source.converted}
     lines = sorted(cited.lines.items())
@@ -146,7 +147,7 @@ def drop_events(case: model.Case) -> model.Case:
     return replace(case, events=(), history=model.History(case.history.cluster))
 
 
-def document_json(document: Mapping[str, Any] | schema.Document) -> bytes:
+def document_json(document: Mapping[str, Any] | msgspec.Struct) -> bytes:
     """Return the report as UTF-8 JSON. Equal reports give equal bytes.
 
     Lone surrogates, which stand for undecodable bytes, become JSON escapes.
@@ -154,9 +155,9 @@ def document_json(document: Mapping[str, Any] | schema.Document) -> bytes:
     return b"".join(document_pieces(document))
 
 
-def document_pieces(document: Mapping[str, Any] | schema.Document) -> Iterator[bytes | memoryview]:
+def document_pieces(document: Mapping[str, Any] | msgspec.Struct) -> Iterator[bytes | memoryview]:
     """Yield the JSON of a report in pieces, because encoding it at once would keep three copies in memory."""
-    parts = asdict(document) if isinstance(document, schema.Document) else document
+    parts = asdict(document) if isinstance(document, msgspec.Struct) else document
     for index, (key, value) in enumerate(parts.items()):
         yield b"," if index else b"{"
         yield from _member_pieces(key, value)

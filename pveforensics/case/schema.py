@@ -484,6 +484,17 @@ class GuestStory(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
 
 
+class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The result of all single failures, as the whatif command predicts it."""
+
+    text: str
+    criticality: str = "info"
+    fail: list[str] = []
+    bad: int = 0
+    unknown: int = 0
+    total: int = 0
+
+
 class Redaction(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The limits of --redact: how many names are also ordinary words, and whether configuration files supplied names."""
 
@@ -515,6 +526,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     changes: list[Change] = []
     findings: list[Finding] = []
     steps: list[AdvisedStep] = []
+    next_failure: NextFailure | None = None
     incidents: list[Incident] = []
     checks: list[Check] = []
     benign: list[Benign] = []

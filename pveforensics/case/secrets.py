@@ -1,6 +1,6 @@
 """Removes secrets from a finished JSON report, whichever release wrote it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -23,9 +23,13 @@ def remove_secrets(document: schema.Document, secrets: Iterable[str]) -> schema.
     known = KnownSecrets(set(secrets) - {node.name for node in document.nodes})
     if not known:
         return document
-    evidence = {key: _with_moved_match(line, known.remove_everywhere(line)) for key, line in document.evidence.items()}
     cleaned: schema.Document = known.remove_everywhere(replace(document, evidence={}))
-    return replace(cleaned, evidence=evidence)
+    return replace(cleaned, evidence=remove_from_lines(document.evidence, known))
+
+
+def remove_from_lines(evidence: Mapping[str, schema.Evidence], known: KnownSecrets) -> dict[str, schema.Evidence]:
+    """Return the cited lines without the known secrets."""
+    return {key: _with_moved_match(line, known.remove_everywhere(line)) for key, line in evidence.items()}
 
 
 def _mask_line(line: schema.Evidence) -> schema.Evidence:

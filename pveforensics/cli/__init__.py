@@ -24,6 +24,7 @@ from pveforensics.cli.render import render
 from pveforensics.cli.rules import rules_app
 from pveforensics.cli.schema import schema
 from pveforensics.cli.serve import serve
+from pveforensics.cli.whatif import whatif
 from pveforensics.errors import InputError, PveForensicsError
 from pveforensics.interrupts import EXIT_INTERRUPTED
 from pveforensics.version import __version__
@@ -83,6 +84,7 @@ add_commands(
     {
         "analyze": analyze,
         "demo": demo,
+        "whatif": whatif,
         "explain": explain,
         "collect": collect,
         "inventory": inventory,

@@ -8,7 +8,6 @@ import typer
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
-from pveforensics.errors import UsageError
 from pveforensics.outputs import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
@@ -150,10 +149,7 @@ def _write_events(files: OutputSet, path: str, events: Sequence["Event"], redact
 
 def _check_options(output: str | None, timeline: str | None) -> None:
     """Raise UsageError for invalid options before the analysis starts."""
-    if output is not None and output.lower().endswith(".json"):
-        raise UsageError(
-            f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
-        )
+    reports.reject_json_name(output)
     if timeline:
         from pveforensics.table_libraries import require_libraries
 

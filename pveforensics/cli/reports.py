@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.redaction import DEFAULT_REPORT, Redaction
-from pveforensics.errors import InputError
+from pveforensics.errors import InputError, UsageError
 from pveforensics.outputs import OutputSet
 
 if TYPE_CHECKING:
@@ -39,15 +39,31 @@ def reject_json_report(bundles: Sequence[str]) -> None:
         )
 
 
+def reject_json_name(output: str | None) -> None:
+    """Raise UsageError if -o names a JSON file."""
+    if output is not None and output.lower().endswith(".json"):
+        raise UsageError(
+            f"The -o option writes the HTML report. To write the JSON report, use --json {output} instead."
+        )
+
+
 def print_summary(content: "ReportContent", report: str, redaction: Redaction) -> None:
     """Print the terminal summary and the names of the report and the redaction map."""
     import shutil
 
-    from pveforensics.report.safe_text import show_whole_name
     from pveforensics.report.terminal import terminal_summary
 
     summary = terminal_summary(content, shutil.get_terminal_size().columns, colour=outputs.wants_colour())
-    outputs.print_text(f"{redaction.checked(summary)}\nreport: {show_whole_name(report)}")
+    outputs.print_text(redaction.checked(summary))
+    print_file_names(report, redaction)
+
+
+def print_file_names(report: str | None, redaction: Redaction) -> None:
+    """Print the names of the report and the redaction map, as far as they were written."""
+    from pveforensics.report.safe_text import show_whole_name
+
+    if report:
+        outputs.print_text(f"report: {show_whole_name(report)}")
     if redaction.map_path:
         outputs.print_text(f"map (do not share): {show_whole_name(redaction.map_path)}")
 

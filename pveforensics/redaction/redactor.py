@@ -27,8 +27,11 @@ from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.values import Rewriter, collect_names
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources
+from pveforensics.whatif.schema import WhatIfDocument
+from pveforensics.whatif.secrets import remove_whatif_secrets
 
 Value = TypeVar("Value")
+AnyReport = TypeVar("AnyReport", schema.Document, WhatIfDocument)
 
 
 def is_redacted(document: schema.Document) -> bool:
@@ -78,7 +81,17 @@ class Redactor:
             return document
         document = remove_secrets(document, self._secrets())
         collect_from_report(document, self.collector)
-        redacted: schema.Document = self.rewriter.value(document)
+        return self._rewrite_document(document)
+
+    def redact_whatif(self, document: WhatIfDocument) -> WhatIfDocument:
+        """Return the document of `whatif` with pseudonyms. The names in its sources must have been learned."""
+        document = remove_whatif_secrets(document, self._secrets())
+        collect_names(document, self.collector)
+        return self._rewrite_document(document)
+
+    def _rewrite_document(self, document: AnyReport) -> AnyReport:
+        """Return a document whose names were learned with pseudonyms, and with the limits of the redaction."""
+        redacted: AnyReport = self.rewriter.value(document)
         generator = replace(redacted.generator, options={**redacted.generator.options, "redact": True})
         ordinary = {name for names in self.name_map.names.values() for name in names if words.is_ordinary(name)}
         limits = schema.Redaction(ordinary_names=len(ordinary), has_configuration=self._has_configuration)
@@ -97,7 +110,7 @@ class Redactor:
             plain = make_document(case)
         self.learn(self.known_secrets.remove_everywhere(events))
         document = self.redact_document(plain)
-        field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options")
+        field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options", "next_failure")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
         parts["options"] = replace(parts["options"], accept=None, redact=True)
         return replace(restore_case(document), events=self.redact(events), **parts), document

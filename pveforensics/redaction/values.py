@@ -14,17 +14,19 @@ from pveforensics.redaction.collect import KIND_OF_FIELD, Collector
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.timebase import Instant
+from pveforensics.whatif.schema import ListedGuest, PredictedGuest, RankedFix, Scenario
 
 _FIXED = frozenset(
     {"schema", "version", "rules_sha256", "rule", "class_", "kind", "criticality", "severity", "status", "outcome"}
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
+    | {"fate", "quorum", "as_of"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name"}).union(
-    ("node_before", "node_after", "recovered_to")
+    ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted")
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 _WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
@@ -36,6 +38,9 @@ _ID = re.compile(r"(e|ev|f|i)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
 _WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding)
+_WITH_GUEST_NAME = (schema.ImpactRow, schema.GuestImpact, schema.GuestStory, ListedGuest, PredictedGuest)
+_FAILURE_TARGET = re.compile(r"(?<=[:@])(?!\d+(?:@| |$))[^\s@]+")
+"""The node or storage in a failure such as `node:backup` or `link:0@backup`."""
 _STANDARD_PATH = re.compile(r"(?:^|(?<=/))(?:etc|var|proc|sys|run|usr)/|UPID")
 _SUBJECT = re.compile(r"(?:node|ha|crm|qdevice|clock|link|storage|pool|address):(.*)|setting:([^/]*)|.*@(.*)")
 
@@ -56,6 +61,11 @@ def _context(owner: Any, key: str) -> Context:
         return Context.NAME
     is_quoted = isinstance(owner, _QUOTING) or key == "program"
     return Context.QUOTE if is_quoted else Context.SENTENCE
+
+
+def _holds_failures(owner: Any, key: str) -> bool:
+    """Return whether the field `key` of the struct `owner` holds failures in the notation of --fail."""
+    return key == "fail" or (type(owner), key) in ((Scenario, "id"), (RankedFix, "scenarios"))
 
 
 def collect_names(value: Any, collector: Collector, owner: Any = None, key: str = "") -> None:
@@ -80,11 +90,11 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
 
     Ids, checksums and fixed values come from the program and are skipped.
     """
-    if key in _FIXED or key == "sha256" or _ID.fullmatch(text):
+    if key in _FIXED or key == "sha256" or _ID.fullmatch(text) or _holds_failures(owner, key):
         return
     if key in ("path", "rules") or isinstance(owner, model.BundleInfo):
         collector.read_path(text)
-    elif key == "name" and isinstance(owner, schema.ImpactRow | schema.GuestImpact | schema.GuestStory):
+    elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
         collector.add_guest(text, owner.guest)
     elif key in ("node", "nodes", "storages"):
         collector.read_field(key, text)
@@ -130,6 +140,8 @@ class Rewriter:
             return self._map.names.get("cluster", {}).get(text.lower()) or self._replacer.replace(text, Context.NAME)
         if key == "path":
             return self._path(text)
+        if _holds_failures(owner, key):
+            return _FAILURE_TARGET.sub(lambda target: self._replacer.replace(target[0], Context.NAME), text)
         if key == "subject" and isinstance(owner, _WITH_SUBJECT):
             return self._subject(text)
         return self._replacer.replace(text, _context(owner, key))

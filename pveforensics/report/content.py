@@ -54,6 +54,12 @@ class ReportContent:
         self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
         self.cautions = [each for each in self.actions if each.is_immediate and each.is_caution]
 
+    @property
+    def next_failure(self) -> str:
+        """What follows the label "Next time", or nothing if the report has no prediction."""
+        prediction = self.doc.next_failure
+        return f"{prediction.text} For details, run `pveforensics whatif BUNDLE`." if prediction else ""
+
     def _action(self, step: schema.AdvisedStep) -> Action:
         """Return a recommended step for display, linked to the first finding that asks for it."""
         remedy = step.remedy

@@ -259,6 +259,8 @@ class _Postmortem:
         if all(each.is_caution for each in report.actions):
             yield report.without_actions
             yield f"- [ ] {_todo('Add any action that you decide on, with its owner and due date.')}"
+        if report.next_failure:
+            yield _labeled("Next time", self._prose(report.next_failure))
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)

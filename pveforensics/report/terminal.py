@@ -70,6 +70,8 @@ class _Screen:
                 yield self.wrap(action.expected, "   ", action.near)
         for action in report.cautions:
             yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+        if report.next_failure:
+            yield self.wrap(f"Next time: {report.next_failure}")
 
     def facts(self) -> Iterator[str]:
         for fact in self.report.summary.facts:

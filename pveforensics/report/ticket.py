@@ -24,6 +24,7 @@ class _Extent(NamedTuple):
     has_timeline: bool
     lines: int
     errors: int
+    has_next_failure: bool = True
 
 
 _EXTENTS = (
@@ -31,7 +32,7 @@ _EXTENTS = (
     _Extent(guests=3, has_timeline=True, lines=4, errors=1),
     _Extent(guests=1, has_timeline=True, lines=2, errors=1),
     _Extent(guests=3, has_timeline=False, lines=3, errors=1),
-    _Extent(guests=0, has_timeline=False, lines=1, errors=0),
+    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False),
 )
 
 
@@ -75,6 +76,7 @@ class _Ticket:
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._actions(),
+            self._next_failure() if extent.has_next_failure else "",
             self._facts(),
             self._impact(extent.guests),
             self._timeline() if extent.has_timeline else "",
@@ -132,6 +134,10 @@ class _Ticket:
         if action.expected:
             lines.append(self._prose(action.expected, action.near))
         return lines
+
+    def _next_failure(self) -> str:
+        line = self.report.next_failure
+        return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
 
     def _facts(self) -> str:
         items = []

@@ -1,0 +1,144 @@
+"""The `whatif` command."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from pveforensics.cli import arguments, outputs, reports
+from pveforensics.cli.analyze import EXIT_FOUND
+from pveforensics.cli.redaction import Redact, Redaction, RedactMap
+from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+
+if TYPE_CHECKING:
+    from pveforensics.whatif.schema import WhatIfDocument
+
+_DEFAULT_MAP_STEM = "redacted-whatif.html"
+"""Without -o, the redaction map is named as if this page were written."""
+
+
+def whatif(
+    bundles: arguments.Bundles,
+    fail: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--fail",
+            metavar="WHAT",
+            help="Simulate only this failure: node:NODE, cut:NODE, reboot:NODE, shutdown:NODE, link:NUMBER, "
+            "link:NUMBER@NODE, qdevice or storage:NAME. Repeat the option to combine failures into one scenario.",
+        ),
+    ] = None,
+    output: Annotated[
+        str | None,
+        typer.Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
+        ),
+    ] = None,
+    json: Annotated[
+        str | None, typer.Option("--json", metavar="FILE", help="Write the result as JSON to FILE.")
+    ] = None,
+    markdown: Annotated[
+        str | None, typer.Option("--markdown", metavar="FILE", help="Write the result as Markdown to FILE.")
+    ] = None,
+    fail_on: Annotated[
+        str | None,
+        typer.Option(
+            "--fail-on",
+            metavar="LEVEL",
+            help=f"Exit with status 1 if a scenario has this severity or higher ({', '.join(arguments.LEVELS)}).",
+            callback=arguments.check_level,
+        ),
+    ] = None,
+    redact: Redact = False,
+    redact_map: RedactMap = None,
+    now: arguments.Now = None,
+    quiet: arguments.Quiet = False,
+    verbose: Annotated[
+        bool,
+        typer.Option(
+            "-v",
+            "--verbose",
+            help="Also show the failures that do not end badly, and print skipped files and notes to standard error.",
+        ),
+    ] = False,
+) -> None:
+    """Predict what happens if a node, link, QDevice or storage fails.
+
+    Without --fail, every single failure is simulated. The bundle needs the cluster configuration, but no logs.
+    To write an output to standard output, use '-' as its file name.
+    """
+    from pveforensics.model import Options
+    from pveforensics.pipeline import predict_failures
+    from pveforensics.rulepack import load_pack
+    from pveforensics.sources.workers import cores
+
+    output, markdown = reports.sort_by_name(output, markdown)
+    output, json, markdown = map(outputs.home_of, (output, json, markdown))
+    reports.reject_json_name(output)
+    redaction = Redaction(bundles, redact_map, output or _DEFAULT_MAP_STEM, redact=redact, verbose=verbose)
+    redaction.hide_in_messages(_nodes_in(fail or ()))
+    check_outputs([output, json, markdown, redaction.map_path], bundles)
+    pack = load_pack((), examples=False)
+    with redaction.reading(quiet=quiet) as progress:
+        document = predict_failures(
+            bundles,
+            pack,
+            fail or (),
+            Options(now=now, jobs=cores()),
+            progress=progress.show_path,
+            redactor=redaction.redactor,
+            show_bytes=progress.show_bytes,
+        )
+    with redaction.writing() as files:
+        _write_files(files, document, page=output, json=json, markdown=markdown)
+    if not quiet and STDOUT not in (output, json, markdown):
+        _print_summary(document, output, redaction, verbose=verbose)
+    if verbose:
+        _print_details(document)
+    if any(arguments.reaches_level(scenario.criticality, fail_on) for scenario in document.scenarios):
+        raise typer.Exit(EXIT_FOUND)
+    raise typer.Exit(0 if document.complete else outputs.EXIT_PARTIAL)
+
+
+def _nodes_in(failures: Sequence[str]) -> list[str]:
+    """Return the names in the values of --fail, which an error message may repeat."""
+    names = (each.replace("@", ":").rpartition(":")[2] for each in failures)
+    return [name for name in names if name and not name.isdecimal() and name != "qdevice"]
+
+
+def _write_files(
+    files: OutputSet, document: "WhatIfDocument", *, page: str | None, json: str | None, markdown: str | None
+) -> None:
+    """Write the outputs that were asked for. Each renderer is imported only if it is needed."""
+    if json:
+        from pveforensics.case.document import document_pieces
+
+        files.write(json, document_pieces(document))
+    if page:
+        from pveforensics.report.whatif.html import whatif_html
+
+        files.write(page, whatif_html(document).encode("utf-8", "backslashreplace"))
+    if markdown:
+        from pveforensics.report.whatif.markdown import whatif_markdown
+
+        files.write(markdown, whatif_markdown(document).encode("utf-8", "backslashreplace"))
+
+
+def _print_summary(document: "WhatIfDocument", page: str | None, redaction: Redaction, *, verbose: bool) -> None:
+    import shutil
+
+    from pveforensics.report.whatif.terminal import whatif_terminal
+
+    width = shutil.get_terminal_size().columns
+    text = whatif_terminal(document, width, verbose=verbose, colour=outputs.wants_colour())
+    outputs.print_text(redaction.checked(text))
+    reports.print_file_names(page, redaction)
+
+
+def _print_details(document: "WhatIfDocument") -> None:
+    from pveforensics.report.inventory import describe_skipped
+
+    outputs.print_notices([*describe_skipped(document.not_read, ()), *(f"note: {note}" for note in document.notes)])
