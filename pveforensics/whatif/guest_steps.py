@@ -1,0 +1,146 @@
+"""Describes step by step what a scenario does to a guest: where HA moves it, why, and how the start ends."""
+
+from collections.abc import Iterable, Iterator
+
+from pveforensics.case.document import CitedLines
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
+from pveforensics.model import Evidence, join_names
+from pveforensics.whatif.outcome import DownCause, Fate, GuestMove, GuestOutcome, MoveReason, StartAttempt
+from pveforensics.whatif.phrases import final_start, name_target
+from pveforensics.whatif.schema import ScenarioStep
+from pveforensics.wording import list_guests
+
+_MOVES = {
+    MoveReason.RECOVERY: "HA recovers {guest} on {target}",
+    MoveReason.MAINTENANCE: "HA moves {guest} from {source} to {target}",
+    MoveReason.RULE: "HA moves {guest} from {source} to {target}",
+    MoveReason.FAILED_START: "HA tries to relocate {guest} to {target}",
+}
+_CHOICES = {
+    ChoiceReason.ONLY_NODE: "no other node is available",
+    ChoiceReason.RULE: "{rule} selects that node",
+    ChoiceReason.APART: "it must be kept apart from {related}",
+    ChoiceReason.TOGETHER: "it must be kept together with {related}",
+    ChoiceReason.MAINTENANCE_ENDED: "it ran there before the maintenance",
+    ChoiceReason.FEWEST_GUESTS: "that node has the fewest guests of the eligible nodes",
+    ChoiceReason.FIRST_NAME: "that node is first by name among the eligible nodes with the fewest guests",
+    ChoiceReason.SCHEDULER: "the scheduler selects by load",
+    ChoiceReason.NONE_ONLINE: "no other node is available",
+    ChoiceReason.NONE_ALLOWED: "{rule} allows no available node",
+    ChoiceReason.NONE_APART: "it must be kept apart from {related} on the eligible nodes",
+    ChoiceReason.NONE_TOGETHER: "it must be kept together with {related} on a node that it cannot use",
+    ChoiceReason.NONE_UNTRIED: "the start has failed on all nodes of the highest priority",
+}
+_STARTS = {
+    "ok": "HA starts {guest} on {node}.",
+    "stale": "HA starts {guest} on {node} from a replica. {why}.",
+    "unknown": "It is unknown whether the start on {node} succeeds. {why}.",
+    "start_fails": "The start on {node} fails. {why}.",
+    "wrong_data": "HA starts {guest} on {node} with a wrong disk or device. {why}.",
+}
+_CANDIDATE_STARTS = {
+    "stale": "On {node}, {guest} would start from a replica. {why}.",
+    "unknown": "It is unknown whether a start on {node} would succeed. {why}.",
+    "start_fails": "A start on {node} would fail. {why}.",
+    "wrong_data": "On {node}, {guest} would start with a wrong disk or device. {why}.",
+}
+_MOST_CANDIDATE_STARTS = 3
+_ENDINGS_BY_CAUSE = {
+    DownCause.NOT_HA: "{Guest} goes down with {home} and is not recovered, because HA does not manage it.",
+    DownCause.NO_QUORUM: "{Guest} goes down with {home} and stays down until the cluster has quorum again.",
+    DownCause.NO_NODE: "{Guest} stays down until an eligible node is available.",
+    DownCause.FROZEN: "HA does not recover {guest}, which stays down until {home} is back.",
+    DownCause.START_FAILS: "{Guest} stays down on {target}, and HA sets it to the error state.",
+}
+_ENDINGS_BY_FATE = {
+    Fate.STAYS: "{Guest} keeps running on {target}.",
+    Fate.MIGRATES: "{Guest} runs on {target}.",
+    Fate.HANGS: "{Guest} hangs without storage {storages}. HA does not react to a storage failure.",
+    Fate.TWICE: "{Guest} keeps running on {home} while HA starts it in the other partition. This can corrupt its disks.",
+    Fate.OFF: "{Guest} was not running and stays off.",
+    Fate.UNKNOWN: "The bundle does not show what becomes of {guest}.",
+}
+_CAPITALIZED_WORDS = ("the ", "storage ", "replication ", "job ", "it ")
+"""A reason that begins otherwise begins with a name, such as `scsi0` or a node, which keeps its case."""
+
+
+class GuestStepWriter:
+    """Writes the steps of guests. They call the guest `subject`, so that guests with the same result share them."""
+
+    def __init__(self, state: ClusterState, cited: CitedLines, subject: str = "the guest") -> None:
+        self._state = state
+        self._cited = cited
+        self._subject = subject
+
+    def write(self, guest: GuestOutcome) -> list[ScenarioStep]:
+        """Return the steps of one guest in the order in which they happen."""
+        steps = list(self._moves_and_starts(guest))
+        if ending := self._describe_ending(guest):
+            steps.append(self._step(None, ending, () if steps else guest.evidence))
+        return steps
+
+    def _step(self, after_s: int | None, text: str, lines: Iterable[Evidence]) -> ScenarioStep:
+        return ScenarioStep(after_s=after_s, text=text, evidence=self._cited.cite(lines))
+
+    def _moves_and_starts(self, guest: GuestOutcome) -> Iterator[ScenarioStep]:
+        """Yield each move, followed by the attempts to start the guest on the target of that move."""
+        if guest.node is None:
+            yield from self._open_choice(guest)
+            return
+        starts = list(guest.starts)
+        for move in guest.moves:
+            lines = move.obstacle.evidence if move.obstacle else guest.evidence
+            yield self._step(None, self._describe_move(move), lines)
+            while starts and starts[0].node == move.choice.node and not move.obstacle:
+                yield self._start(guest, starts.pop(0))
+        for start in starts:
+            yield self._start(guest, start)
+
+    def _open_choice(self, guest: GuestOutcome) -> Iterator[ScenarioStep]:
+        """Yield the possible nodes of a guest whose node cannot be determined, and the problems on them."""
+        if guest.candidates:
+            text = f"HA assigns {self._subject} to {name_target(guest)}. The bundle does not determine which."
+            yield self._step(guest.after_s, text, guest.evidence)
+        problems = [start for start in guest.starts if start.check.verdict != "ok"]
+        problems.sort(key=lambda start: start.check.verdict == "stale")
+        for start in problems[:_MOST_CANDIDATE_STARTS]:
+            yield self._step(None, self._describe_start(_CANDIDATE_STARTS, start), start.check.evidence)
+
+    def _describe_move(self, move: GuestMove) -> str:
+        reason = self._explain_choice(move.choice)
+        if move.choice.node is None:
+            return f"HA finds no node for {self._subject}, because {reason}."
+        action = _MOVES[move.reason].format(guest=self._subject, source=move.source, target=move.choice.node)
+        if move.obstacle:
+            return f"The migration from {move.source} to {move.choice.node} fails. {_as_sentence(move.obstacle.why)}."
+        return f"{action}, because {reason}."
+
+    def _explain_choice(self, choice: NodeChoice) -> str:
+        is_group = choice.rule in (self._state.estate.groups or ())
+        rule = f"HA {'group' if is_group else 'rule'} '{choice.rule}'" if choice.rule else "its HA rule"
+        return _CHOICES[choice.reason].format(rule=rule, related=list_guests(choice.related) or "other guests")
+
+    def _start(self, guest: GuestOutcome, start: StartAttempt) -> ScenarioStep:
+        after_s = guest.after_s if start is final_start(guest) else None
+        return self._step(after_s, self._describe_start(_STARTS, start), start.check.evidence)
+
+    def _describe_start(self, sentences: dict[str, str], start: StartAttempt) -> str:
+        why = _as_sentence(start.check.why)
+        return sentences[start.check.verdict].format(guest=self._subject, node=start.node, why=why)
+
+    def _describe_ending(self, guest: GuestOutcome) -> str:
+        """Return the sentence about the final state, or nothing if a successful start has already stated it."""
+        sentence = _ENDINGS_BY_CAUSE[guest.cause] if guest.cause else _ENDINGS_BY_FATE.get(guest.fate, "")
+        return sentence.format(
+            guest=self._subject,
+            Guest=self._subject.capitalize(),
+            home=guest.home,
+            target=name_target(guest),
+            storages=join_names(guest.storages),
+        )
+
+
+def _as_sentence(why: str) -> str:
+    """Return the reason of a placement check as a sentence without its period."""
+    return f"{why[0].upper()}{why[1:]}" if why.startswith(_CAPITALIZED_WORDS) else why

@@ -1,0 +1,126 @@
+"""Describes what the bundle leaves open in a scenario, and which file or check would settle it."""
+
+from collections.abc import Iterator
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.placement.checks import PlacementRow
+from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
+from pveforensics.whatif.outcome import Outcome, Uncertainty, UncertaintyKind
+from pveforensics.whatif.phrases import label_guests
+from pveforensics.whatif.severity import has_unknown_age
+from pveforensics.wording import list_nodes
+
+_MOST_START_REASONS = 5
+
+_DOUBTS = {
+    ConnectivityDoubtKind.VOTES: "The votes are unknown. A complete /etc/pve/corosync.conf would show them.",
+    ConnectivityDoubtKind.PARTIAL_MESH: (
+        "The membership that corosync forms is unknown, because {nodes} share no link but still reach another node."
+    ),
+    ConnectivityDoubtKind.SHARED_HARDWARE: (
+        "The other links are assumed to share no switch or cable with link {link}. Only the cabling can confirm that."
+    ),
+    ConnectivityDoubtKind.QDEVICE_HEURISTICS: (
+        "The QDevice selects a partition by heuristics, whose results during the failure cannot be predicted."
+    ),
+    ConnectivityDoubtKind.QDEVICE_ROUTE: (
+        "It is unknown whether the route from {nodes} to the QDevice uses the network of link {link}. "
+        "/etc/network/interfaces and /etc/hosts would show it."
+    ),
+    ConnectivityDoubtKind.STORAGE_ROUTE: (
+        "It is unknown whether the route from {nodes} to storage {storage} uses the network of link {link}. "
+        "/etc/network/interfaces and /etc/hosts would show it."
+    ),
+    ConnectivityDoubtKind.CEPH_ON_NODES: (
+        "It is unknown whether Ceph storage {storage} stays available without {nodes}. "
+        "Run `ceph osd ok-to-stop` with their OSDs to check it."
+    ),
+}
+_UNCERTAINTIES = {
+    UncertaintyKind.SCHEDULER: (
+        "The {subject} scheduler places {guests} by the load of the nodes, so only the candidates are known."
+    ),
+    UncertaintyKind.REBALANCING: "Automatic rebalancing may move guests again afterward.",
+    UncertaintyKind.FENCE_ORDER: "The placement depends on which of {nodes} is fenced first, which is not predictable.",
+    UncertaintyKind.LRM_STATUS: (
+        "Whether HA is active on {nodes} was inferred from the HA guests there. "
+        "/etc/pve/nodes/*/lrm_status would show it."
+    ),
+    UncertaintyKind.MASTER: (
+        "The HA master is unknown. If it is lost, the recovery takes a minute longer. "
+        "/etc/pve/ha/manager_status would show it."
+    ),
+    UncertaintyKind.VERSION: (
+        "The version of pve-ha-manager is unknown. From 5.1.2, guests without HA also affect the placement. "
+        "The output of `pveversion -v` would show it."
+    ),
+    UncertaintyKind.RUNNING_GUESTS: (
+        "The run state of {guests} is unknown. The output of `qm list` and `pct list` would show it."
+    ),
+    UncertaintyKind.HA_CONFIGURATION: (
+        "The HA configuration is missing or incomplete. The files in /etc/pve/ha would show what HA does."
+    ),
+    UncertaintyKind.LOCAL_FILE: (
+        "An ISO image or snippet of {guests} is assumed to be missing on {nodes}. "
+        "Run `pvesm list` for its storage there to check it."
+    ),
+    UncertaintyKind.MEMORY: "The memory size of {nodes} is unknown. /proc/meminfo would show it.",
+    UncertaintyKind.OOM_VICTIM: "It is unknown which guests the OOM killer would terminate on {nodes}.",
+    UncertaintyKind.STORAGE: "It is unknown whether the storage of {guests} stays available.",
+}
+_FILES_FOR_ROW = {
+    PlacementRow.REPLICATED: " /var/lib/pve-manager/pve-replication-state.json or `zfs list -t all` would show it.",
+    PlacementRow.PCI_DEVICE: " The output of `lspci -nn` on both nodes would show it.",
+    PlacementRow.RESOURCE_MAPPING: " The files in /etc/pve/mapping would show it.",
+}
+"""The reasons of the other rows name the missing file themselves, or no file can settle them."""
+
+
+def list_not_known(state: ClusterState, outcome: Outcome) -> list[str]:
+    """Return the distinct sentences about what cannot be determined."""
+    # The checks say more about an unknown start than the uncertainty does.
+    others = (each for each in outcome.unknowns if each.kind is not UncertaintyKind.START)
+    sentences = (
+        *map(_describe_doubt, outcome.connectivity.doubts),
+        *_describe_unknown_starts(state, outcome),
+        *_describe_unknown_ages(state, outcome),
+        *(_describe_uncertainty(state, each) for each in others),
+    )
+    return list(dict.fromkeys(sentences))
+
+
+def _describe_doubt(doubt: ConnectivityDoubt) -> str:
+    nodes = list_nodes(doubt.nodes) or "the nodes"
+    return _DOUBTS[doubt.kind].format(nodes=nodes, link=doubt.link, storage=doubt.storage)
+
+
+def _describe_uncertainty(state: ClusterState, uncertainty: Uncertainty) -> str:
+    return _UNCERTAINTIES[uncertainty.kind].format(
+        nodes=list_nodes(uncertainty.nodes) or "the nodes",
+        guests=label_guests(state, uncertainty.guests, most=3) or "the guests",
+        subject=uncertainty.subject,
+    )
+
+
+def _describe_unknown_starts(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+    """Yield one sentence for each reason why a start has no verdict. Reasons beyond a limit share a sentence."""
+    sids_by_reason = group_by_key(
+        ((start.check.why, start.check.row), sid)
+        for sid, guest in outcome.guests.items()
+        for start in guest.starts
+        if start.check.verdict == "unknown"
+    )
+    reasons = list(sids_by_reason.items())
+    for (why, row), sids in reasons[:_MOST_START_REASONS]:
+        guests = label_guests(state, set(sids), most=3)
+        yield f"It is unknown whether {guests} would start, because {why}.{_FILES_FOR_ROW.get(row, '')}"
+    if rest := {sid for _, sids in reasons[_MOST_START_REASONS:] for sid in sids}:
+        yield f"Further starts of {label_guests(state, rest, most=3)} are not certain. Their steps give the reasons."
+
+
+def _describe_unknown_ages(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+    sids = [sid for sid, guest in outcome.guests.items() if any(has_unknown_age(each.check) for each in guest.starts)]
+    if sids:
+        guests = label_guests(state, sids, most=3)
+        yield f"The age of the replica of {guests} is unknown.{_FILES_FOR_ROW[PlacementRow.REPLICATED]}"

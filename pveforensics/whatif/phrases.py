@@ -1,0 +1,211 @@
+"""The short texts of the document: the title of a scenario, the cell of a guest and the headline."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
+from pveforensics.model import join_names
+from pveforensics.timebase import duration_words
+from pveforensics.whatif.failures import Failure, FailureKind
+from pveforensics.whatif.outcome import DownCause, Fate, GuestOutcome, HarmKind, Outcome, StartAttempt
+from pveforensics.whatif.severity import is_uncertain, lacks_quorum
+from pveforensics.wording import count_words, guest_label, list_guests, list_nodes, sort_names
+
+_MOST_CONSEQUENCES = 2
+_MOST_NAMED_GUESTS = 2
+
+_FAILURE_CLAUSES = {
+    FailureKind.NODE: "{node} fails",
+    FailureKind.CUT: "{node} is cut off from the cluster",
+    FailureKind.REBOOT: "{node} is rebooted",
+    FailureKind.SHUTDOWN: "{node} is shut down",
+    FailureKind.LINK: "corosync link {link} fails",
+    FailureKind.QDEVICE: "the QDevice fails",
+    FailureKind.STORAGE: "storage {storage} fails",
+}
+
+_OBSTACLES = {
+    PlacementRow.SHARED_STORAGE_RESTRICTED: "no storage",
+    PlacementRow.SHARED_STORAGE_INACTIVE: "no storage",
+    PlacementRow.STORAGE_UNDEFINED: "no storage",
+    PlacementRow.LOCAL_IMAGE: "no ISO image",
+    PlacementRow.PCI_DEVICE: "no PCI device",
+    PlacementRow.OTHER_PCI_DEVICE: "wrong PCI device",
+    PlacementRow.RESOURCE_MAPPING: "no mapped device",
+    PlacementRow.UNMANAGED_DATASET: "wrong disk",
+    PlacementRow.FOREIGN_VOLUME: "wrong disk",
+    PlacementRow.BRIDGE_MISSING: "no bridge",
+    PlacementRow.LOCAL_SNIPPET: "no snippet",
+    PlacementRow.LOCK_SURVIVES_RECOVERY: "locked",
+    PlacementRow.LOCAL_MEMORY_IMAGE: "no saved memory",
+}
+"""What is wrong with a start, by the row of its check. The other rows with a failing start concern a missing disk."""
+
+_DOWN_CELLS = {
+    DownCause.NOT_HA: "down, no HA",
+    DownCause.FROZEN: "down, frozen",
+    DownCause.NO_QUORUM: "DOWN",
+    DownCause.NO_NODE: "DOWN: no node",
+}
+_CELLS = {Fate.STAYS: "keeps running", Fate.HANGS: "HANGS", Fate.TWICE: "RUNS TWICE", Fate.UNKNOWN: "unknown"}
+
+_GUEST_HARMS = {
+    HarmKind.TWICE: ("runs twice (split-brain)", "run twice (split-brain)"),
+    HarmKind.WRONG_DATA: ("can start with a wrong disk or device", "can start with a wrong disk or device"),
+    HarmKind.START_FAILS: ("stays down{detail}", "stay down{detail}"),
+    HarmKind.NO_NODE: ("stays down (no eligible node)", "stay down (no eligible node)"),
+    HarmKind.HANGS: ("hangs", "hang"),
+    HarmKind.OLD_REPLICA: ("can lose more than a day of data", "can lose more than a day of data"),
+}
+"""The singular and the plural predicate for each harm to guests, the worst first."""
+
+_DOWN_REASONS = {DownCause.NOT_HA: "not managed by HA", DownCause.FROZEN: "frozen", DownCause.NO_QUORUM: "no quorum"}
+
+
+def describe_failure(failure: Failure) -> str:
+    """Return a clause such as `pve2 fails` or `corosync link 0 fails on pve1`."""
+    clause = _FAILURE_CLAUSES[failure.kind].format(node=failure.node, link=failure.link, storage=failure.storage)
+    return f"{clause} on {failure.node}" if failure.kind is FailureKind.LINK and failure.node else clause
+
+
+def label_guests(state: ClusterState, sids: Collection[str], most: int = _MOST_NAMED_GUESTS) -> str:
+    """Return `VM 100 (db)`, `VM 100 and VM 101` or `12 guests`."""
+    if len(sids) != 1:
+        return list_guests(sids, most)
+    [sid] = sids
+    return guest_label(sid, name_of_guest(state, sid))
+
+
+def name_of_guest(state: ClusterState, sid: str) -> str:
+    """Return the configured name of a guest, or nothing if its configuration is not in the bundle."""
+    guest = state.estate.guests.get(sid)
+    return guest.name if guest else ""
+
+
+def inflect(subjects: Collection[str], singular: str, plural: str) -> str:
+    """Return the form of a predicate that agrees with the number of subjects."""
+    return singular if len(subjects) == 1 else plural
+
+
+def describe_scenario(state: ClusterState, outcome: Outcome) -> str:
+    """Return what follows "If" in the title, such as `pve2 fails, VM 100 (db) stays down (no disk on pve1)`."""
+    condition = join_names([describe_failure(failure) for failure in outcome.failures], None)
+    consequences = list(_harms(state, outcome) if outcome.is_bad else _lesser_effects(state, outcome))
+    if not consequences:
+        consequences = ["the effect on guests is unknown" if is_uncertain(outcome) else "no running guest is affected"]
+    return f"{condition}, {' and '.join(consequences[:_MOST_CONSEQUENCES])}"
+
+
+def _harms(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+    """Yield a clause for each kind of harm, the worst first."""
+    if lacks_quorum(outcome):
+        yield "the cluster loses quorum"
+        if outcome.fenced:
+            verb = inflect(outcome.fenced, "fences itself", "fence themselves")
+            yield f"{list_nodes(outcome.fenced, len(state.nodes))} {verb}"
+    subjects = group_by_key((harm.kind, harm.subject) for harm in outcome.harms)
+    for kind, predicates in _GUEST_HARMS.items():
+        if sids := subjects.get(kind):
+            detail = _shared_obstacle([outcome.guests[sid] for sid in sids])
+            yield f"{label_guests(state, sids)} {inflect(sids, *predicates).format(detail=detail)}"
+    if outcome.waits:
+        yield f"the shutdown of {list_nodes(outcome.waits)} never finishes"
+    if nodes := subjects.get(HarmKind.OVERCOMMITTED):
+        yield f"{list_nodes(nodes)} {inflect(nodes, 'has', 'have')} too little memory"
+
+
+def _shared_obstacle(guests: Sequence[GuestOutcome]) -> str:
+    """Return a text such as ` (no disk on pve1)` if the starts of all guests fail for the same reason."""
+    failed = [start for guest in guests for start in guest.starts if start.check.verdict == "start_fails"]
+    obstacles = {_name_obstacle(start.check) for start in failed}
+    if len(obstacles) != 1:
+        return ""
+    return f" ({obstacles.pop()} on {list_nodes(start.node for start in failed)})"
+
+
+def _lesser_effects(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+    """Yield a clause for each effect of a scenario that does not end badly."""
+    if outcome.connectivity.undecided and not outcome.quorate:
+        yield "it is unknown whether the cluster keeps quorum"
+    by_fate = group_by_key((guest.fate, sid) for sid, guest in outcome.guests.items())
+    if sids := by_fate.get(Fate.UNKNOWN):
+        yield f"the outcome for {label_guests(state, sids)} is unknown"
+    for fate, verb in ((Fate.RESTARTS, "restarts"), (Fate.MIGRATES, "migrates")):
+        if sids := by_fate.get(fate):
+            yield f"HA {verb} {label_guests(state, sids)}"
+    by_cause = group_by_key((guest.cause, sid) for sid, guest in outcome.guests.items())
+    for cause, reason in _DOWN_REASONS.items():
+        if sids := by_cause.get(cause):
+            yield f"{label_guests(state, sids)} {inflect(sids, 'is', 'are')} down ({reason})"
+
+
+def _name_obstacle(check: PlacementCheck) -> str:
+    return _OBSTACLES.get(check.row, "no disk")
+
+
+def final_start(guest: GuestOutcome) -> StartAttempt | None:
+    """Return the last attempt to start a guest on the node where it ends, if there is one."""
+    return next((start for start in reversed(guest.starts) if start.node == guest.node), None)
+
+
+def describe_cell(guest: GuestOutcome) -> str:
+    """Return the few words that the matrix shows for a guest. Capitals mark what is bad."""
+    if guest.fate is Fate.DOWN:
+        return _DOWN_CELLS.get(guest.cause) or _failed_start_cell(guest) if guest.cause else "DOWN"
+    if guest.fate is Fate.RESTARTS:
+        return _restart_cell(guest)
+    if guest.fate is Fate.MIGRATES:
+        return f"migrates to {name_target(guest)}"
+    if guest.fate is Fate.OFF:
+        return "off" if guest.node == guest.home else f"off, moves to {name_target(guest)}"
+    return _CELLS[guest.fate]
+
+
+def name_target(guest: GuestOutcome) -> str:
+    """Return the node where a guest ends, or `pve1 or pve3` or `one of 5 nodes` if that cannot be determined."""
+    if guest.node:
+        return guest.node
+    if len(guest.candidates) > 3:
+        return f"one of {len(guest.candidates)} nodes"
+    return " or ".join(sort_names(guest.candidates)) or "an unknown node"
+
+
+def _failed_start_cell(guest: GuestOutcome) -> str:
+    start = final_start(guest) or next(iter(guest.starts), None)
+    return f"DOWN {name_target(guest)}: {_name_obstacle(start.check) if start else 'start fails'}"
+
+
+def _restart_cell(guest: GuestOutcome) -> str:
+    parts = [name_target(guest)]
+    if guest.after_s is not None:
+        parts.append(f"{max(1, round(guest.after_s / 60))} min")
+    start = final_start(guest)
+    checks = [each.check for each in ([start] if start else guest.starts)]
+    verdicts = {check.verdict for check in checks}
+    ages = [check.age_s for check in checks if check.verdict == "stale" and check.age_s is not None]
+    if "wrong_data" in verdicts:
+        parts.append("WRONG DATA" if start else "WRONG DATA possible")
+    elif ages:
+        parts.append(f"data {'' if start else 'up to '}{_rough_duration(max(ages))} old")
+    elif "stale" in verdicts:
+        parts.append("data age unknown")
+    elif "unknown" in verdicts:
+        parts.append("start not certain")
+    return ", ".join(parts)
+
+
+def _rough_duration(seconds: float) -> str:
+    """Return a duration in its largest unit, such as `9 min` or `40 d`."""
+    return " ".join(duration_words(seconds).split()[:2])
+
+
+def count_bad_failures(bad: int, uncertain: int, total: int) -> str:
+    """Return a clause such as `3 of 11 single failures end badly`, which never denies what is unknown."""
+    failures = count_words(total, "single failure")
+    if bad:
+        clause = f"{bad} of {failures} {'ends' if bad == 1 else 'end'} badly"
+        return f"{clause}, and the outcome of {uncertain} more is not certain" if uncertain else clause
+    if uncertain:
+        return f"the outcome of {uncertain} of {failures} is not certain, and none is known to end badly"
+    return f"none of {failures} ends badly"

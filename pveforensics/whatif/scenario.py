@@ -1,0 +1,90 @@
+"""Turns the outcome of one scenario into its entry in the document."""
+
+from collections.abc import Sequence
+
+from pveforensics.case.document import CitedLines
+from pveforensics.grouping import group_by_key
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.model import join_names
+from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
+from pveforensics.whatif.guest_steps import GuestStepWriter
+from pveforensics.whatif.not_known import list_not_known
+from pveforensics.whatif.outcome import GuestOutcome, Outcome, StartAttempt
+from pveforensics.whatif.phrases import describe_cell, describe_scenario, name_of_guest
+from pveforensics.whatif.schema import PredictedGuest, PredictedStart, Scenario, ScenarioStep
+from pveforensics.whatif.severity import SEVERITIES, is_uncertain, rate_guest, rate_outcome
+from pveforensics.wording import guest_label, sort_names
+
+_MOST_NAMED_GUESTS = 4
+
+
+class ScenarioWriter:
+    """Writes the scenarios of one cluster, and records the lines that they cite."""
+
+    def __init__(self, state: ClusterState, cited: CitedLines) -> None:
+        self._state = state
+        self._cited = cited
+        self._steps_of_one = GuestStepWriter(state, cited)
+        self._steps_of_several = GuestStepWriter(state, cited, "each guest")
+
+    def write(self, outcome: Outcome) -> Scenario:
+        """Return the entry of a scenario, without its fixes."""
+        guests = [self._guest(outcome.guests[sid]) for sid in sort_names(outcome.guests)]
+        guests.sort(key=lambda guest: -SEVERITIES.index(guest.criticality))
+        failures = [str(failure) for failure in outcome.failures]
+        return Scenario(
+            id=" + ".join(failures),
+            fail=failures,
+            criticality=rate_outcome(outcome),
+            title=f"If {describe_scenario(self._state, outcome)}",
+            not_known=list_not_known(self._state, outcome),
+            votes=count_votes(outcome, self._cited),
+            quorate=sort_names(outcome.quorate),
+            fenced=sort_names(outcome.fenced),
+            waits=sort_names(outcome.waits),
+            overcommitted=sort_names(each.node for each in outcome.overcommitted),
+            steps=ClusterStepWriter(self._state, outcome, self._cited).write(),
+            guest_steps=self._shared_steps(outcome, guests),
+            guests=guests,
+            is_uncertain=is_uncertain(outcome),
+        )
+
+    def _guest(self, guest: GuestOutcome) -> PredictedGuest:
+        return PredictedGuest(
+            guest=guest.sid,
+            name=name_of_guest(self._state, guest.sid),
+            from_=guest.home,
+            fate=guest.fate.value,
+            cause=guest.cause.value if guest.cause else None,
+            after_s=guest.after_s,
+            node=guest.node,
+            candidates=sort_names(guest.candidates),
+            starts=[self._start(start) for start in guest.starts],
+            criticality=rate_guest(guest),
+            cell=describe_cell(guest),
+            steps=self._steps_of_one.write(guest),
+        )
+
+    def _start(self, start: StartAttempt) -> PredictedStart:
+        check = start.check
+        return PredictedStart(
+            node=start.node,
+            verdict=check.verdict,
+            row=int(check.row) or None,
+            data_age_s=None if check.age_s is None else round(check.age_s, 3),
+            why=check.why,
+            evidence=self._cited.cite(check.evidence),
+        )
+
+    def _shared_steps(self, outcome: Outcome, guests: Sequence[PredictedGuest]) -> list[ScenarioStep]:
+        """Return one step for each group of guests whose steps read the same."""
+        groups = group_by_key(((guest.after_s, *(step.text for step in guest.steps)), guest) for guest in guests)
+        return [self._shared_step(outcome, group) for group in groups.values()]
+
+    def _shared_step(self, outcome: Outcome, guests: Sequence[PredictedGuest]) -> ScenarioStep:
+        first = guests[0]
+        steps = first.steps if len(guests) == 1 else self._steps_of_several.write(outcome.guests[first.guest])
+        labels = join_names([guest_label(guest.guest, guest.name) for guest in guests], _MOST_NAMED_GUESTS)
+        lines = (key for guest in guests[:_MOST_NAMED_GUESTS] for step in guest.steps for key in step.evidence)
+        text = f"{labels}: {' '.join(step.text for step in steps)}"
+        return ScenarioStep(after_s=first.after_s, text=text, evidence=list(dict.fromkeys(lines)))
