@@ -201,11 +201,11 @@ def _rough_duration(seconds: float) -> str:
 
 
 def count_bad_failures(bad: int, uncertain: int, total: int) -> str:
-    """Return a clause such as `3 of 11 single failures end badly`, which never denies what is unknown."""
+    """Return a sentence such as `3 of 11 single failures end badly`, which never denies what is unknown."""
     failures = count_words(total, "single failure")
     if bad:
         clause = f"{bad} of {failures} {'ends' if bad == 1 else 'end'} badly"
         return f"{clause}, and the outcome of {uncertain} more is not certain" if uncertain else clause
     if uncertain:
-        return f"the outcome of {uncertain} of {failures} is not certain, and none is known to end badly"
-    return f"none of {failures} ends badly"
+        return f"The outcome of {uncertain} of {failures} is not certain, and none is known to end badly"
+    return f"None of {failures} ends badly"

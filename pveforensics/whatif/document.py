@@ -1,0 +1,66 @@
+"""Plays the scenarios through the state of a cluster and writes the document pveforensics.whatif/1."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.case.document import CitedLines, make_document, sorted_evidence
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.masking import collect_secrets, mask_texts
+from pveforensics.model import Case
+from pveforensics.whatif.failures import parse_failures, single_failures
+from pveforensics.whatif.phrases import count_bad_failures, name_of_guest
+from pveforensics.whatif.play import ScenarioPlayer
+from pveforensics.whatif.scenario import ScenarioWriter
+from pveforensics.whatif.schema import SCHEMA, ListedGuest, Scenario, WhatIfDocument
+from pveforensics.whatif.secrets import remove_whatif_secrets
+from pveforensics.whatif.severity import rank_outcome
+from pveforensics.wording import sort_names
+
+
+def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = ()) -> WhatIfDocument:
+    """Return the document for the values of --fail, or for all single failures. It contains no known secret.
+
+    `case` describes the run and its inputs. Raises UsageError if `fail` names something that the cluster lacks.
+    """
+    chosen = parse_failures(state, fail)
+    player = ScenarioPlayer(state)
+    failure_sets = [chosen] if chosen else [(failure,) for failure in single_failures(state)]
+    outcomes = sorted(map(player.play, failure_sets), key=rank_outcome)
+    with collect_secrets() as found:
+        report = make_document(case)
+        cited = CitedLines()
+        writer = ScenarioWriter(state, cited)
+        scenarios = [writer.write(outcome) for outcome in outcomes]
+        options = {"fail": [str(failure) for failure in chosen], "redact": False}
+        zones = {node.timezone for node in report.nodes if node.timezone}
+        document = WhatIfDocument(
+            schema=SCHEMA,
+            generator=replace(report.generator, options=options),
+            complete=report.complete,
+            as_of=state.as_of.iso() if state.as_of else None,
+            timezone=zones.pop() if len(zones) == 1 else None,
+            mode="chosen" if chosen else "single_failures",
+            headline=scenarios[0].title if chosen else _headline(scenarios),
+            criticality=scenarios[0].criticality if scenarios else "info",
+            bundles=report.bundles,
+            cluster=report.cluster,
+            guests=_list_guests(state),
+            scenarios=scenarios,
+            not_read=report.not_read,
+            notes=report.notes,
+        )
+        document = replace(mask_texts(document), evidence=sorted_evidence(cited, report.sources))
+    return remove_whatif_secrets(document, found)
+
+
+def _headline(scenarios: Sequence[Scenario]) -> str:
+    bad = sum(scenario.ends_badly for scenario in scenarios)
+    return count_bad_failures(bad, sum(scenario.is_uncertain for scenario in scenarios), len(scenarios))
+
+
+def _list_guests(state: ClusterState) -> list[ListedGuest]:
+    return [
+        ListedGuest(guest=sid, name=name_of_guest(state, sid), node=state.guests[sid].node)
+        for sid in sort_names(state.guests)
+    ]

@@ -1,0 +1,30 @@
+"""Sums up all single failures in the one line that a post-mortem has about the next failure."""
+
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.model import NextFailure
+from pveforensics.whatif.failures import single_failures
+from pveforensics.whatif.phrases import count_bad_failures, describe_scenario
+from pveforensics.whatif.play import ScenarioPlayer
+from pveforensics.whatif.severity import is_uncertain, rank_outcome, rate_outcome
+
+
+def predict_next_failure(state: ClusterState) -> NextFailure | None:
+    """Return the result of all single failures, or None without the configuration of a cluster with HA guests."""
+    if len(state.nodes) < 2 or not state.estate.resources:
+        return None
+    player = ScenarioPlayer(state)
+    outcomes = [player.play((failure,)) for failure in single_failures(state)]
+    if not outcomes:
+        return None
+    worst = min(outcomes, key=rank_outcome)
+    bad = sum(outcome.is_bad for outcome in outcomes)
+    unknown = sum(map(is_uncertain, outcomes))
+    count = count_bad_failures(bad, unknown, len(outcomes))
+    return NextFailure(
+        text=f"If {describe_scenario(state, worst)}. {count}." if bad else f"{count}.",
+        criticality=rate_outcome(worst),
+        fail=tuple(map(str, worst.failures)) if bad else (),
+        bad=bad,
+        unknown=unknown,
+        total=len(outcomes),
+    )
