@@ -23,6 +23,7 @@ from pveforensics.clocks import date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.manual import resolve_clock_options
+from pveforensics.errors import InputError
 from pveforensics.findings.accept_file import AcceptEntry, load_entries
 from pveforensics.findings.accepted import accept_findings
 from pveforensics.findings.advice import give_advice
@@ -31,10 +32,10 @@ from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.incidents import order_incidents
 from pveforensics.findings.stopwatch import add_stopwatch
 from pveforensics.findings.unexplained import drop_lines_of_successful_tasks, find_unexplained_lines
-from pveforensics.history import reconstruct, reconstruct_boots
+from pveforensics.history import reconstruct_boots, reconstruct_with_state
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
-from pveforensics.model import Case, Facts, History, Options, Timeline
+from pveforensics.model import Case, Facts, History, Options, Timeline, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.signatures import Signature
@@ -45,6 +46,7 @@ from pveforensics.sources.readings import NodeNames
 if TYPE_CHECKING:
     from pveforensics.inventory.stock import Inventory
     from pveforensics.redaction.redactor import Redactor
+    from pveforensics.whatif.schema import WhatIfDocument
 
 Progress = Callable[[str], None]
 
@@ -64,6 +66,20 @@ def analyze(
     that is read, and `show_bytes` the amount of input read so far.
     """
     entries = load_entries(options, pack)  # A mistake in the file must not wait for a long analysis.
+    sources = _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes)
+    return make_case(sources, pack, options, entries)
+
+
+def _read_bundles(
+    paths: Sequence[str],
+    pack: RulePack,
+    options: Options,
+    limits: Limits,
+    progress: Progress,
+    redactor: Redactor | None,
+    show_bytes: ShowBytes | None,
+) -> Sources:
+    """Read all files of the bundles, and let the redactor learn the names in them."""
     with (
         using_errors(pack.added_errors),
         open_bundles(paths, limits, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle,
@@ -73,7 +89,7 @@ def analyze(
         )
     if redactor:
         redactor.learn_sources(sources)
-    return make_case(sources, pack, options, entries)
+    return sources
 
 
 def finish_case(case: Case, redactor: Redactor | None) -> tuple[Case, Document]:
@@ -95,7 +111,8 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     options = resolve_clock_options(options, names)
     dated = date_events(sources, names, options)
     timeline = dated.common
-    history = reconstruct(timeline, names)
+    reconstruction = reconstruct_with_state(timeline, names)
+    history = reconstruction.history
     facts = facts_of(names, timeline, history)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
     verdicts = replace(verdicts, findings=add_stopwatch(verdicts.findings, facts))
@@ -115,6 +132,39 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     findings, steps = give_advice(case.findings, history, case.at_end)
     advised = add_account(replace(case, findings=findings, steps=steps))
     return advised if options.guest is None else restrict_to_guest(advised, case, options.guest)
+
+
+def predict_failures(
+    paths: Sequence[str],
+    pack: RulePack,
+    fail: Sequence[str] = (),
+    options: Options = Options(),
+    limits: Limits = Limits(),
+    progress: Progress = lambda _: None,
+    redactor: Redactor | None = None,
+    show_bytes: ShowBytes | None = None,
+) -> WhatIfDocument:
+    """Return what the cluster would do after the failures in `fail`, or after each single failure. No rule is run.
+
+    Raises InputError if the bundles have no cluster configuration, and UsageError for an invalid failure.
+    """
+    from pveforensics.whatif.document import make_whatif_document  # noqa: PLC0415 - An analysis does not need it.
+
+    sources = _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes)
+    names = name_nodes(sources.logs, sources.documents)
+    timeline = date_events(sources, names, options).common
+    reconstruction = reconstruct_with_state(timeline, names)
+    state = reconstruction.cluster_state()
+    if not state.nodes:
+        raise InputError(
+            "The input has no cluster configuration (/etc/pve/corosync.conf), so no failure can be simulated. "
+            "A standalone node has no failover. For a cluster, create a bundle with `pveforensics collect`."
+        )
+    # The limits of the history concern lists that only the JSON report of an analysis has.
+    history = History(reconstruction.history.cluster, notes=reconstruction.history.notes)
+    case = compile_case(sources, names, replace(timeline, events=()), history, Verdicts(), (), options, pack.sha256)
+    document = make_whatif_document(state, case, fail)
+    return redactor.redact_whatif(document) if redactor else document
 
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:

@@ -10,8 +10,10 @@ STRICT = "PVEFORENSICS_STRICT"
 """If this environment variable is set, as in tests, a failing tracker raises its exception."""
 
 
-def attempt(notes: list[str], nothing: Answer, make: Callable[..., Answer], *given: Any) -> Answer:
-    """Return `make(*given)`. If that fails, add a note that names the function and return `nothing`."""
+def attempt(
+    notes: list[str], nothing: Answer, make: Callable[..., Answer], *given: Any, loss: str = "findings may be missing"
+) -> Answer:
+    """Return `make(*given)`. If that fails, add a note that names the function and the `loss`, and return `nothing`."""
     try:
         found: Any = make(*given)
         # A generator raises its exceptions only when it is consumed.
@@ -20,5 +22,5 @@ def attempt(notes: list[str], nothing: Answer, make: Callable[..., Answer], *giv
         if os.environ.get(STRICT):
             raise
         name = f"{make.__module__.rpartition('.')[2]}.{make.__qualname__}"
-        notes.append(f"The tracker {name} failed ({type(error).__name__}: {error}), so findings may be missing")
+        notes.append(f"The tracker {name} failed ({type(error).__name__}: {error}), so {loss}")
         return nothing

@@ -56,7 +56,9 @@ class ClusterStepWriter:
         ]
 
     def _step(self, after_s: int | None, text: str, *lines: Evidence | None) -> ScenarioStep:
-        return ScenarioStep(after_s=after_s, text=start_with_nodes(text), evidence=self._cited.cite(filter(None, lines)))
+        return ScenarioStep(
+            after_s=after_s, text=start_with_nodes(text), evidence=self._cited.cite(filter(None, lines))
+        )
 
     def _nodes(self, nodes: Sequence[str]) -> str:
         return list_nodes(nodes, len(self._state.nodes))
