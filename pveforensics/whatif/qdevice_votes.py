@@ -1,6 +1,6 @@
 """Determines which nodes reach the QDevice after a failure, and which of them get its votes."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from msgspec import Struct
 
@@ -9,7 +9,9 @@ from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.quorum_votes import QDeviceVote, choose_qdevice_vote
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
 from pveforensics.whatif.failures import Failure, FailureKind
-from pveforensics.whatif.networks import FailedLinks, RouteStatus, route_to_server
+from pveforensics.whatif.networks import FailedLinks, RouteStatus, ServerRoute, route_to_server
+
+_UNSURE_ROUTES = (RouteStatus.UNKNOWN, RouteStatus.VIA_GATEWAY)
 
 
 class QDeviceSupport(Struct, frozen=True):
@@ -62,16 +64,20 @@ def _support_of_running_qdevice(
     supported = best.candidates[0] & clients if is_certain else frozenset()
     possibly_supported = possible_clients.intersection(frozenset().union(*worst.candidates, *best.candidates))
 
-    doubts = []
-    if unsure := [node for node in sorted(possible_clients) if routes[node].status is not RouteStatus.INTACT]:
-        route = routes[unsure[0]]
-        kind = ConnectivityDoubtKind.QDEVICE_ROUTE
-        doubts.append(ConnectivityDoubt(kind, tuple(unsure), route.link, evidence=route.evidence))
+    doubts = _route_doubts(routes)
     if len(best.candidates) > 1:
         kind = ConnectivityDoubtKind.QDEVICE_HEURISTICS if qdevice.has_heuristics else ConnectivityDoubtKind.VOTES
         nodes = tuple(sorted(possibly_supported))
         doubts.append(ConnectivityDoubt(kind, nodes, evidence=distinct_lines(qdevice.evidence)))
     return QDeviceSupport(clients, supported, possibly_supported, is_certain and best.by_tie_breaker, tuple(doubts))
+
+
+def _route_doubts(routes: Mapping[str, ServerRoute]) -> list[ConnectivityDoubt]:
+    unsure = tuple(node for node, route in routes.items() if route.status in _UNSURE_ROUTES)
+    if not unsure:
+        return []
+    first = routes[unsure[0]]
+    return [ConnectivityDoubt(ConnectivityDoubtKind.QDEVICE_ROUTE, unsure, first.link, evidence=first.evidence)]
 
 
 def _vote(

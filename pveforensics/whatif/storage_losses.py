@@ -1,6 +1,6 @@
 """Determines which shared storages each running node loses."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 
 from msgspec import Struct
 
@@ -32,12 +32,11 @@ def find_storage_losses(state: ClusterState, faults: StorageFaults) -> StorageAc
     doubts: list[ConnectivityDoubt] = []
     for storage in state.shared_storages.values():
         users = _nodes_that_use(state, storage, faults.running)
-        layers = _with_bases(state, storage)
-        if any(layer.id in faults.failed_storages for layer in layers):
+        if storage.id in faults.failed_storages or storage.base in faults.failed_storages:
             failure = StorageLoss(storage.id, StorageLossCause.FAILED, evidence=distinct_lines(storage.evidence))
             lost = dict.fromkeys(users, failure)
         else:
-            routes = {node: _route(state, node, layers, faults) for node in users if node in faults.failed_links}
+            routes = {node: _route(state, node, storage, faults) for node in users if node in faults.failed_links}
             lost = _network_losses(storage, routes, faults.cut.intersection(users))
             doubts += _route_doubts(storage, {node: route for node, route in routes.items() if node not in lost})
             doubts += _ceph_doubts(state, storage, faults.running.difference(lost))
@@ -51,23 +50,14 @@ def _nodes_that_use(state: ClusterState, storage: SharedStorage, running: frozen
     return sorted(running & section.nodes if section and section.nodes is not None else running)
 
 
-def _with_bases(state: ClusterState, storage: SharedStorage) -> list[SharedStorage]:
-    """Return the storage and those that it is built on, such as the iSCSI storage below a volume group."""
-    layers = [storage]
-    while (base := state.shared_storages.get(layers[-1].base)) and base not in layers:
-        layers.append(base)
-    return layers
-
-
-def _route(state: ClusterState, node: str, layers: Sequence[SharedStorage], faults: StorageFaults) -> ServerRoute:
+def _route(state: ClusterState, node: str, storage: SharedStorage, faults: StorageFaults) -> ServerRoute:
     """Return the route from a node with a failed link to the servers of a storage, taken together."""
-    servers = [server for layer in layers for server in layer.servers]
-    if not servers:
+    if not storage.servers:
         # A storage without a server, such as LVM on Fibre Channel, uses no network that the bundle shows.
-        if layers[0].is_ceph_on_nodes:
+        if storage.is_ceph_on_nodes:
             return route_to_server(state, node, None, faults.failed_links)
         return ServerRoute(RouteStatus.INTACT)
-    routes = [route_to_server(state, node, server, faults.failed_links) for server in servers]
+    routes = [route_to_server(state, node, server, faults.failed_links) for server in storage.servers]
     affected = [route for route in routes if route.status is not RouteStatus.INTACT]
     if len({route.status for route in routes}) == 1:
         return routes[0]
