@@ -221,16 +221,8 @@ def choose_cluster_configuration(timeline: Timeline, naming: NodeNames) -> Clust
         dump.fields.get("flags", "").split(),
     )
     enabled_options = {field: True for field, flag in _FLAGS.items() if flag in flags}
-    return with_votes_counted(
-        Cluster(
-            dump.fields.get("name", ""),
-            members,
-            expected_votes=expected,
-            quorum=quorum,
-            evidence=dump.evidence,
-            **enabled_options,
-        )
-    )
+    cluster = Cluster(dump.fields.get("name", ""), members, expected, quorum, evidence=dump.evidence)
+    return with_votes_counted(replace(cluster, **enabled_options))
 
 
 def with_votes_counted(cluster: Cluster) -> Cluster:
