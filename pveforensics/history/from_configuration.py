@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.history.bundle_time import newest_time
 from pveforensics.history.estate import (
     Estate,
     diverged_replicas,
@@ -31,6 +31,7 @@ from pveforensics.history.trackers.guest_changes import container_numbers
 from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.history.trackers.tasks import names_in_backup_logs
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
+from pveforensics.timebase import Instant
 
 ABOUT = {
     PlacementRow.LOCAL_IMAGE: "image",
@@ -80,12 +81,8 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     `attempt` and fails only adds a line to `notes`.
     """
     estate = attempt(notes, estate_of_view(view), move_stranded_guests_back, view, estate_of_view(view))
-    # The age of a replica is measured at the latest time in its source node's logs or replication state.
-    state_times_by_node = group_by_key((sync.source, sync.seen) for sync in estate.syncs)
-    now_by_node = {
-        node: max(filter(None, (*state_times_by_node[node], view.last_sign(node))), default=None)
-        for node in dict.fromkeys(guest.node for guest in estate.guests.values())
-    }
+    homes = dict.fromkeys(guest.node for guest in estate.guests.values())
+    now_by_node = {node: _time_of_replica_ages(view, estate, node) for node in homes}
     guest_placements = list(placements(estate, now_by_node))
     new_intervals = [*_placement_intervals(guest_placements)]
     for tracker in CONFIGURATION_TRACKERS:
@@ -120,6 +117,18 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         limits=limits,
         containers=container_numbers(view),
     )
+
+
+def _time_of_replica_ages(view: TimelineIndex, estate: Estate, source: str) -> Instant | None:
+    """Return the time at which to measure the age of a node's replicas, or None if nothing dates the bundle.
+
+    This is the end of the node's logs. If it has none, or has replicated since, it is the newest time in the bundle.
+    """
+    log_end = view.last_sign(source)
+    runs = (sync.seen for sync in estate.syncs if sync.source == source and sync.seen is not None)
+    if log_end is None or any(run.us > log_end.us for run in runs):
+        return newest_time(view)
+    return log_end
 
 
 def _table_row(placement: GuestPlacement) -> Placement:

@@ -26,6 +26,6 @@ def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) ->
         nodes=nodes,
         guests=find_guests(view, estate, ha, nodes),
         ha=ha,
-        qdevice=find_qdevice(view, corosync),
+        qdevice=find_qdevice(view, corosync, intervals),
         shared_storages=find_shared_storages(view, estate),
     )

@@ -2,7 +2,7 @@
 
 import contextlib
 import ipaddress
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.history.cluster_state import (
     IpAddress,
@@ -17,10 +17,10 @@ from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.estate import Estate, Storage, split_words
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Member, Snapshot
+from pveforensics.model import Evidence, Interval, Member, Snapshot
 
 _MOST_LINKS = 8  # Kronosnet supports the links 0 to 7.
-_SERVER_OPTIONS = ("server", "server2", "portal", "monhost")
+_RETRY_S = 30  # corosync-qdevice logs a failed connection every 8 s by default.
 
 
 def links_of_member(view: TimelineIndex, corosync: FileSettings, member: Member) -> dict[int, LinkAddress]:
@@ -86,7 +86,7 @@ def _resolve(view: TimelineIndex, host: str, line: Evidence | None) -> NetworkAd
     return NetworkAddress(host, ips.pop() if len(ips) == 1 else None, line)
 
 
-def find_qdevice(view: TimelineIndex, corosync: FileSettings) -> QDeviceSettings | None:
+def find_qdevice(view: TimelineIndex, corosync: FileSettings, intervals: Sequence[Interval]) -> QDeviceSettings | None:
     """Return the QDevice with the defaults of corosync-qdevice(8), or None if the cluster has none."""
     if not view.cluster.qdevice:
         return None
@@ -99,16 +99,24 @@ def find_qdevice(view: TimelineIndex, corosync: FileSettings) -> QDeviceSettings
         host=_resolve(view, host, host_line) if host else None,
         tie_breaker=corosync.value("quorum.device.net.tie_breaker", "lowest"),
         has_heuristics=has_commands and corosync.value("quorum.device.heuristics.mode", "off") != "off",
-        is_offline=_is_qdevice_offline(view),
+        is_offline=_has_no_vote_in_status(view) or _is_unreachable_in_logs(view, intervals),
         evidence=corosync.line("quorum.device.net.algorithm", "quorum.device.net.host", "quorum.device.model"),
     )
 
 
-def _is_qdevice_offline(view: TimelineIndex) -> bool:
+def _has_no_vote_in_status(view: TimelineIndex) -> bool:
     """Return whether the newest quorum status of each node shows the QDevice without a vote for any member."""
     latest = (newest_dump(view, view.snapshots_of(node, "quorum_status")) for node in view.nodes)
     flags = [row["qdevice"].split(",") for dump in latest if dump for row in dump.rows if row.get("qdevice")]
     return bool(flags) and not any("V" in each for each in flags)
+
+
+def _is_unreachable_in_logs(view: TimelineIndex, intervals: Sequence[Interval]) -> bool:
+    """Return whether each node that has a log was still failing to connect to the QDevice when that log ended."""
+    log_ends = {member.name: end for member in view.cluster.members if (end := view.last_sign(member.name))}
+    outages = (each for each in intervals if each.subject.startswith("qdevice:") and each.node in log_ends)
+    failing = {each.node for each in outages if each.end and log_ends[each.node].seconds_since(each.end) <= _RETRY_S}
+    return bool(failing) and failing == log_ends.keys()
 
 
 def find_shared_storages(view: TimelineIndex, estate: Estate) -> dict[str, SharedStorage]:
@@ -121,8 +129,7 @@ def _shared_storage(view: TimelineIndex, estate: Estate, storage: Storage) -> Sh
     """Return a storage with its own servers, or with those of the storage that it is built on."""
     base = estate.storage(storage.options.get("base", "").partition(":")[0])
     provider = base or storage
-    hosts = split_words(" ".join(provider.options.get(key, "") for key in _SERVER_OPTIONS))
-    servers = tuple(_resolve(view, host, provider.evidence) for host in hosts)
+    servers = tuple(_resolve(view, host, provider.evidence) for host in provider.servers)
     is_ceph = storage.type in ("rbd", "cephfs")
     is_ceph_on_nodes = is_ceph and all(_is_cluster_node(view, server) for server in servers)
     if is_ceph and not servers:

@@ -3,6 +3,8 @@
 import json
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.history.cluster_state import ClusterNode, LrmStatus
 from pveforensics.history.cluster_state.ha_manager import newest_ha_status
 from pveforensics.history.cluster_state.network import links_of_member, subnets_of_node
@@ -143,7 +145,10 @@ def _memory_sizes(view: TimelineIndex, node: str) -> Iterator[Observation[int]]:
     for dump in view.dumps("node_list"):
         for row in dump.rows:
             if row.get("name") == node and (size := whole_number(row.get("maxmem"))):
-                yield Observation(time_of_dump_us(view, dump), size, evidence_of_row(dump, row))
+                # The row cites its uptime, so the citation is put together from the value that matters here.
+                line = evidence_of_row(dump, row)
+                cited = replace(line, text=f"{node}: maxmem {size}", derived=True) if line else None
+                yield Observation(time_of_dump_us(view, dump), size, cited)
     for dump in (*view.snapshots_of(node, "memory_total"), *view.snapshots_of(node, "meminfo")):
         if size := whole_number(dump.fields.get("total_kib")) * 1024:
             yield Observation(time_of_dump_us(view, dump), size, first_line(line_of_field(dump, "total_kib")))

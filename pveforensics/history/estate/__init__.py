@@ -16,6 +16,9 @@ from pveforensics.timebase import Instant
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
+SERVER_OPTIONS = ("server", "portal", "monhost")
+"""The options of a storage that name its servers."""
+
 RECOVERY_CLEARS = frozenset(
     {"backup", "mounted", "migrate", "clone", "rollback", "snapshot", "snapshot-delete", "suspending", "suspended"}
 )
@@ -113,6 +116,11 @@ class Storage(Struct, frozen=True):
         """Whether all nodes see the same content, because of the storage type or the `shared` option."""
         # ZFS pools and thin pools are local even if storage.cfg marks them as shared.
         return self.type in ALWAYS_SHARED or (self.marked_shared and self.type not in ("zfspool", "lvmthin"))
+
+    @property
+    def servers(self) -> tuple[str, ...]:
+        """The addresses or names of the servers, portals or monitors, as storage.cfg writes them."""
+        return split_words(" ".join(self.options.get(key, "") for key in SERVER_OPTIONS))
 
     @property
     def mounted_by_hand(self) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.history.bundle_time import end_of_logs, newest_time
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.estate import Estate, Guest, ReplicationJob, ReplicationState
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole_number
@@ -232,8 +233,9 @@ def _stale(view: TimelineIndex, job: ReplicationJob, sync: ReplicationState, gue
     The level is `never` if all runs have failed, `old` if the last success was more than a day ago, and otherwise
     `late`. A job that is running is not judged.
     """
-    # The age is measured at the latest known time, from either the replication state or the node's logs.
-    now = max(filter(None, (sync.seen, view.last_sign(sync.source))), default=None)
+    # The age is measured at the latest known time, from the replication state and the node's logs or the bundle.
+    known_until = view.last_sign(sync.source) if end_of_logs(view) else newest_time(view)
+    now = max(filter(None, (sync.seen, known_until)), default=None)
     allowed = longest_interval(job.schedule)
     if not sync.last_known or sync.running or now is None:
         return

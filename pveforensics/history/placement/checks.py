@@ -367,10 +367,8 @@ def _last_sync(
 
 def _age_of_replica(last_sync: Instant | None, now: Instant | None) -> tuple[float | None, str]:
     """Return the age of a replica in seconds, if it is known, and a phrase that describes its data."""
-    if last_sync is None:
+    if last_sync is None or now is None or now.us < last_sync.us:
         return None, "the data of the last sync (age unknown)"
-    if now is None or now.us < last_sync.us:
-        return None, "the data of the last sync"
     age = now.seconds_since(last_sync)
     return age, f"the data of the last sync ({duration_words(age)} old)"
 

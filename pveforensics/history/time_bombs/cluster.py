@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.estate import Estate, Storage, split_words
+from pveforensics.history.estate import SERVER_OPTIONS, Estate, Storage, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.time_bombs import time_bomb
 from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings, value_of_setting
@@ -42,7 +42,6 @@ SharedFault = tuple[str, str, Sequence[Evidence], Mapping[str, object]]
 
 _NODE_NAMES = r"nodelist\..+\.name"
 _LINK_ADDRESSES = r"nodelist\..+\.ring\d+_addr"
-_SERVER_OPTIONS = ("server", "portal", "monhost")
 _TWO_NODE = r"quorum\.two_node"
 
 MIXED = re.compile(r"(?:corosync|libknet1(?:t64)?|pve-cluster|pve-ha-manager|libqb\d+(?:t64)?)$")
@@ -410,7 +409,7 @@ def _networks_of_interface(
             yield time_bomb("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
         storages = [each for each in (estate.storages or {}).values() if _addresses_in(_servers_of(each), network)]
         if storages:
-            servers = [lines_of_options(view, each.evidence, *_SERVER_OPTIONS)[:1] for each in storages]
+            servers = [lines_of_options(view, each.evidence, *SERVER_OPTIONS)[:1] for each in storages]
             lines = (*itertools.chain(*servers), *address)
             named = f"storage {', '.join(each.id for each in storages)}"
             yield from _shared_links(view, member, "network", network, named, lines)
@@ -422,8 +421,7 @@ def _lines_of_links(view: TimelineIndex, addresses: Sequence[str]) -> tuple[Evid
 
 def _servers_of(storage: Storage) -> list[str]:
     """Return the addresses or names of a storage's servers, or none if it is disabled and causes no traffic."""
-    servers = [storage.options.get(key, "") for key in _SERVER_OPTIONS if not storage.disabled]
-    return [word for text in servers for word in split_words(text)]
+    return [] if storage.disabled else list(storage.servers)
 
 
 def _networks_with_bulk_traffic(view: TimelineIndex) -> Iterator[tuple[str, str, str, Sequence[Evidence]]]:

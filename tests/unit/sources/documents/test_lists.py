@@ -129,6 +129,8 @@ EVERY = {
     "vmlist": VMLIST,
     "ceph_status": CEPH_TREE,
     "lv_states": LVSCAN,
+    "meminfo": "MemTotal:       65818864 kB\nMemAvailable:   37653040 kB\n",
+    "memory_total": "       total  used  free  shared  buff/cache  available\nMem:    62Gi  9Gi  50Gi  60Mi  3Gi  53Gi\n",
     "btrfs": BTRFS,
     "raid_volumes": "0/1   RAID5 Dgrd  RW     Yes     RWBD  -   ON  1.090 TB data\n",
     "btrfs_subvolume_list": "ID 264 gen 1902 top level 5 path images/104/vm-104-disk-0\n",
