@@ -22,8 +22,9 @@ NAMED_GROUP = re.compile(r"\(\?P<(\w+)>")
 # Readers copy these keys from their input or pass them through a variable, so no statement shows that they are written.
 INDIRECT_KEYS = {
     "/etc/default/pve-ha-manager": {"WATCHDOG_MODULE"},
+    "ceph.conf": {"mon_host"},
     "journald.conf": {"Storage"},
-    "manager_status": {"master_node", "timestamp"},
+    "manager_status": {"disarm", "master_node", "node_request", "timestamp"},
     "pvecm status": {"expected_votes"},
     "timedatectl": {"local_time", "time_zone", "timezone", "universal_time"},
     "zpool": {"cap", "scan"},

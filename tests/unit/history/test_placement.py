@@ -416,8 +416,10 @@ def test_the_age_of_each_disk_is_that_of_its_own_copy():
     files = tree(
         vm(scsi0=ZFS, scsi1="local-zfs:vm-100-disk-1"), jobs=job(), **{STATE: state(last=EPOCH - 600, seen=EPOCH)}
     )
-    files |= {"beta/zfs.txt": snaps, "alpha/etc/pve/ha/manager_status": f'{{"node_status":{{}},"timestamp":{EPOCH}}}'}
-    (beta,) = [each for each in case(files, rules=False).history.placement if each.node == "beta"]
+    files["alpha/etc/pve/ha/manager_status"] = f'{{"node_status":{{}},"timestamp":{EPOCH}}}'
+    (beta,) = [
+        each for each in case({**files, "beta/zfs.txt": snaps}, rules=False).history.placement if each.node == "beta"
+    ]
     assert (beta.verdict, beta.age_s) == ("stale", 1500)
     assert "scsi0 10 min, scsi1 25 min" in beta.why
     (beta,) = [each for each in case(files, rules=False).history.placement if each.node == "beta"]
