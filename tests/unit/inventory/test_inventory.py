@@ -267,6 +267,7 @@ def test_the_document_has_every_part_that_is_promised(take):
         "timezone",
         "timezone_basis",
         "year_basis",
+        "clock_offset_s",
         "coverage",
         "whole",
         "gaps",
