@@ -22,14 +22,13 @@ _CHOICES = {
     ChoiceReason.RULE: "{rule} selects that node",
     ChoiceReason.APART: "it must be kept apart from {related}",
     ChoiceReason.TOGETHER: "it must be kept together with {related}",
-    ChoiceReason.MAINTENANCE_ENDED: "it ran there before the maintenance",
+    ChoiceReason.UNTRIED: "the start has failed on the other nodes of the highest priority",
     ChoiceReason.FEWEST_GUESTS: "that node has the fewest guests of the eligible nodes",
     ChoiceReason.FIRST_NAME: "that node is first by name among the eligible nodes with the fewest guests",
     ChoiceReason.SCHEDULER: "the scheduler selects by load",
     ChoiceReason.NONE_ONLINE: "no other node is available",
     ChoiceReason.NONE_ALLOWED: "{rule} allows no available node",
     ChoiceReason.NONE_APART: "it must be kept apart from {related} on the eligible nodes",
-    ChoiceReason.NONE_TOGETHER: "it must be kept together with {related} on a node that it cannot use",
     ChoiceReason.NONE_UNTRIED: "the start has failed on all nodes of the highest priority",
 }
 _STARTS = {

@@ -74,6 +74,7 @@ class GuestOutcome(Struct, frozen=True):
     `node` has its configuration in the end. If that cannot be determined, `node` is None, `candidates` lists the
     possible nodes, and `starts` has the first attempt on each of them. `after_s` is the time until HA orders the start
     that succeeds. `storages` names the lost storages of a guest that hangs. `evidence` has its HA configuration.
+    `possible_causes` are the reasons why a guest with an unknown fate may stay down.
     """
 
     sid: str
@@ -87,6 +88,7 @@ class GuestOutcome(Struct, frozen=True):
     moves: tuple[GuestMove, ...] = ()
     storages: tuple[str, ...] = ()
     evidence: tuple[Evidence, ...] = ()
+    possible_causes: tuple[DownCause, ...] = ()
 
 
 class Overcommitment(Struct, frozen=True):
@@ -199,11 +201,10 @@ _HARM_OF_CAUSE = {DownCause.NO_NODE: HarmKind.NO_NODE, DownCause.START_FAILS: Ha
 
 def harms_to_guest(guest: GuestOutcome) -> set[HarmKind]:
     """Return the reasons why the fate of a guest is bad. A lack of quorum is a harm to the cluster instead."""
-    harms = set()
+    harms: set[HarmKind] = set()
     if guest.fate in _HARM_OF_FATE:
         harms.add(_HARM_OF_FATE[guest.fate])
-    if guest.cause in _HARM_OF_CAUSE:
-        harms.add(_HARM_OF_CAUSE[guest.cause])
+    harms.update(_HARM_OF_CAUSE[cause] for cause in (guest.cause, *guest.possible_causes) if cause in _HARM_OF_CAUSE)
     for start in guest.starts:
         if start.check.verdict == "wrong_data":
             harms.add(HarmKind.WRONG_DATA)

@@ -1,10 +1,21 @@
 """Plays one scenario through the state of a cluster."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
+from pveforensics.whatif.engine.alternatives import first_assumptions, is_same_result, merge, open_questions
+from pveforensics.whatif.engine.fates import guest_outcomes
+from pveforensics.whatif.engine.index import ClusterIndex
+from pveforensics.whatif.engine.memory import overcommitted_nodes
+from pveforensics.whatif.engine.run import ScenarioRun, stuck_resources
+from pveforensics.whatif.engine.scheduler import Assumptions
+from pveforensics.whatif.engine.uncertainties import uncertainties_about_guests, uncertainties_about_nodes
 from pveforensics.whatif.failures import Failure
-from pveforensics.whatif.outcome import Outcome
+from pveforensics.whatif.outcome import Fate, GuestOutcome, Outcome, Uncertainty
+
+_Results = Mapping[str, GuestOutcome]
 
 
 class ScenarioPlayer:
@@ -12,10 +23,65 @@ class ScenarioPlayer:
 
     def __init__(self, state: ClusterState) -> None:
         self.state = state
+        self._index = ClusterIndex(state)
+        self._first = first_assumptions(self._index)
+        self._stuck = stuck_resources(self._index)
 
     def play(self, failures: Sequence[Failure]) -> Outcome:
         """Return what happens if the planned failures happen first, and then all others at once."""
-        raise NotImplementedError
+        run = self._run(failures, self._first)
+        guests, open_choices = self._compare_alternatives(failures, run)
+        overcommitted = tuple(overcommitted_nodes(self._index, guests))
+        touched = list(guests.values())
+        unknowns = (
+            *open_choices,
+            *uncertainties_about_guests(run, touched),
+            *uncertainties_about_nodes(run, touched, overcommitted),
+        )
+        return Outcome(
+            failures=tuple(failures),
+            connectivity=run.connectivity,
+            quorate=tuple(sorted(run.connectivity.quorate)),
+            stopped=tuple(sorted(run.stopped)),
+            fenced=tuple(sorted(run.fenced)),
+            waits=tuple(sorted(run.waiting)),
+            overcommitted=overcommitted,
+            guests=guests,
+            unknowns=unknowns,
+            delay=run.delay,
+        )
+
+    def _run(self, failures: Sequence[Failure], assumptions: Assumptions) -> ScenarioRun:
+        run = ScenarioRun(self._index, assumptions, self._stuck)
+        run.play(failures)
+        return run
+
+    def _compare_alternatives(
+        self, failures: Sequence[Failure], run: ScenarioRun
+    ) -> tuple[_Results, list[Uncertainty]]:
+        """Play the scenario under the other assumptions too. Return the merged results and what they depend on."""
+        first = guest_outcomes(run)
+        runs: list[_Results] = [first]
+        open_choices = []
+        for uncertainty, alternatives in open_questions(self._first, run):
+            others = [guest_outcomes(self._run(failures, assumptions)) for assumptions in alternatives]
+            if differing := {sid for other in others for sid in self._differences(first, other)}:
+                open_choices.append(replace(uncertainty, guests=uncertainty.guests or tuple(sorted(differing))))
+                runs.extend(others)
+        touched = sorted({sid for results in runs for sid in results})
+        return {sid: merge([self._result(results, sid) for results in runs]) for sid in touched}, open_choices
+
+    def _differences(self, one: _Results, other: _Results) -> list[str]:
+        sids = one.keys() | other.keys()
+        return [sid for sid in sids if not is_same_result(self._result(one, sid), self._result(other, sid))]
+
+    def _result(self, results: _Results, sid: str) -> GuestOutcome:
+        """Return the result of a guest in one run, which may not have touched it."""
+        if sid in results:
+            return results[sid]
+        home = self.state.guests[sid].node
+        is_off = sid in self._index.resources and not self._index.resources[sid].should_run
+        return GuestOutcome(sid, home, Fate.OFF if is_off else Fate.STAYS, home)
 
 
 def play(state: ClusterState, failures: Sequence[Failure]) -> Outcome:

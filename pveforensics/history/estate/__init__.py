@@ -250,6 +250,7 @@ class Estate(Struct, frozen=True, dict=True):
     groups: Mapping[str, AffinityRule] | None = None
     rules: tuple[AffinityRule, ...] | None = None
     apart: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    together: Mapping[str, frozenset[str]] = field(default_factory=dict)
     ignored: tuple[tuple[AffinityRule, str], ...] = ()
     mappings: Collection[tuple[str, str, str]] | None = None
     """The type, name and node of each resource mapping entry. The node may be empty."""

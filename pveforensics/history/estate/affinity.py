@@ -1,6 +1,6 @@
-"""Determines which HA rules apply and which nodes HA may choose for a guest.
+"""Determines which HA rules apply and which nodes they allow for a guest.
 
-This follows pve-ha-manager:src/PVE/HA/Rules and `select_service_node` in Manager.pm.
+This follows pve-ha-manager:src/PVE/HA/Rules. The choice among the nodes is in `placement.selection`.
 """
 
 from collections import Counter, defaultdict
@@ -12,18 +12,6 @@ from msgspec.structs import replace
 from pveforensics.history.estate import AffinityRule, Estate, HaResource, is_set, split_words
 from pveforensics.history.evidence import whole_number
 from pveforensics.model import Evidence, join_names
-
-
-class HaTarget(NamedTuple):
-    """A node that HA may choose for a guest.
-
-    `first` is true if HA tries the node when only the guest's own node fails. `listed` is false if the guest has a
-    group or rule that does not name the node.
-    """
-
-    node: str
-    first: bool
-    listed: bool
 
 
 def read_affinity_rules(lines: Iterable[tuple[Mapping[str, str], Evidence | None]]) -> list[AffinityRule]:
@@ -196,6 +184,11 @@ def guests_bound_to_nodes(valid: Sequence[AffinityRule]) -> tuple[AffinityRule, 
     )
 
 
+def guests_kept_together(valid: Sequence[AffinityRule]) -> dict[str, frozenset[str]]:
+    """Return, for each HA resource, the other resources that must run on the same node."""
+    return {sid: group - {sid} for group in _kept_together(valid) for sid in group}
+
+
 def guests_kept_apart(valid: Sequence[AffinityRule]) -> dict[str, frozenset[str]]:
     """Return, for each HA resource, the resources that must not run on the same node.
 
@@ -232,25 +225,18 @@ def nodes_taken_by_others(estate: Estate, resource: HaResource) -> Mapping[str, 
     return {estate.guests[sid].node: sid for sid in others}
 
 
-def ha_targets(estate: Estate, resource: HaResource, home: str) -> tuple[HaTarget, ...]:
-    """Return the nodes to which HA may recover a guest from its own node `home`, highest priority first.
-
-    Nodes that host a guest that must be kept apart from this one are excluded. Only the nodes with the highest
-    priority are marked as `first`, because HA never moves on to a lower priority after a failed start. A node is
-    `listed` unless the guest has a rule or group that does not name it.
-    """
-    rule = affinity_of(estate, resource)
-    taken = nodes_taken_by_others(estate, resource)
-    candidates = [node for node in estate.nodes if node != home and node not in taken]
+def node_priorities(rule: AffinityRule | None, nodes: Iterable[str]) -> dict[str, int]:
+    """Return those of the nodes that a group or node affinity rule allows, each with its priority."""
     if rule is None:
-        priorities = dict.fromkeys(candidates, 0)
-    elif rule.strict:
-        priorities = {node: rule.nodes[node] for node in candidates if node in rule.nodes}
-    else:
-        # A node that the group or rule does not name has the lowest priority (NodeAffinity.pm).
-        priorities = {node: rule.nodes.get(node, -1) for node in candidates}
-    highest = max(priorities.values(), default=0)
-    ranked = sorted(priorities, key=lambda node: (-priorities[node], node))
-    return tuple(
-        HaTarget(node, first=priorities[node] == highest, listed=rule is None or node in rule.nodes) for node in ranked
-    )
+        return dict.fromkeys(nodes, 0)
+    if rule.strict:
+        return {node: rule.nodes[node] for node in nodes if node in rule.nodes}
+    # A node that the group or rule does not name has the lowest priority (NodeAffinity.pm).
+    return {node: rule.nodes.get(node, -1) for node in nodes}
+
+
+def possible_nodes(estate: Estate, resource: HaResource, home: str) -> dict[str, int]:
+    """Return the nodes other than `home` that the rules of a guest allow at all, each with its priority."""
+    taken = nodes_taken_by_others(estate, resource)
+    free = (node for node in estate.nodes if node != home and node not in taken)
+    return node_priorities(affinity_of(estate, resource), free)

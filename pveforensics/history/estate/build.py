@@ -26,6 +26,7 @@ from pveforensics.history.estate import (
 from pveforensics.history.estate.affinity import (
     guests_bound_to_nodes,
     guests_kept_apart,
+    guests_kept_together,
     ignored_rules,
     invert_negative_rules,
     priorities,
@@ -65,6 +66,7 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         groups=groups,
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
         apart=guests_kept_apart(valid_rules),
+        together=guests_kept_together(valid_rules),
         ignored=ignored,
         mappings=_resource_mappings(copies),
         listings=_read_by_node(copies, "zfs_list", _merge_zfs_lists),

@@ -21,7 +21,7 @@ from pveforensics.history.estate import (
     copied_runs,
     replication_snapshot_time,
 )
-from pveforensics.history.estate.affinity import ha_targets
+from pveforensics.history.estate.affinity import possible_nodes
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
@@ -120,7 +120,7 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
     for guest in estate.guests.values():
         ha_nodes = set()
         if guest.sid in started:
-            ha_nodes = {target.node for target in ha_targets(estate, started[guest.sid], guest.node)}
+            ha_nodes = set(possible_nodes(estate, started[guest.sid], guest.node))
         for target in estate.nodes:
             if target != guest.node:
                 yield from _faults_on_target(view, estate, guest, target, ha="yes" if target in ha_nodes else "no")

@@ -10,15 +10,16 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import AffinityRule, Estate, Guest, HaResource, ReplicationJob
-from pveforensics.history.estate.affinity import (
-    HaTarget,
-    affinity_of,
-    are_all_targets_known,
-    ha_targets,
-    nodes_taken_by_others,
-)
+from pveforensics.history.estate.affinity import affinity_of, are_all_targets_known, nodes_taken_by_others
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.placement.checks import PlacementCheck, PlacementRow, check_guest, decisive_check
+from pveforensics.history.placement.checks import (
+    PlacementCheck,
+    PlacementRow,
+    check_guest,
+    decisive_check,
+    overall_check,
+)
+from pveforensics.history.placement.selection import HaTarget, ha_targets
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import guest_changes
 from pveforensics.model import Evidence
@@ -68,7 +69,7 @@ def _placements_of_guest(
     """Yield, for each node that HA may choose for a guest, whether the guest would start there.
 
     If the guest's HA group is not defined in the bundle, the result is `unknown` for all other nodes. If its rules
-    leave no other node, a single `start_fails` result is yielded for its own node.
+    leave no node to try, a `start_fails` result is yielded for its own node.
     """
     bound = affinity_of(estate, resource)
     if resource.group and bound is None:
@@ -81,8 +82,8 @@ def _placements_of_guest(
     lines = distinct_lines(resource.evidence, bound.evidence if bound is not None else None)
     targets = ha_targets(estate, resource, guest.node)
     taken = nodes_taken_by_others(estate, resource)
-    if not targets and _is_confined(estate, bound, taken):
-        why = _why_no_node_is_left(guest, bound, taken)
+    if not any(target.first for target in targets) and _is_confined(estate, bound, taken):
+        why = _why_no_node_is_left(guest, bound, taken, has_lower_priorities=bool(targets))
         verdict = PlacementCheck(PlacementRow.NO_OTHER_NODE, "start_fails", why, lines)
         yield GuestPlacement(guest, guest.node, verdict, (verdict,))
     yield from _with_untried_nodes([_judge_node(estate, guest, bound, target, lines, now) for target in targets])
@@ -101,11 +102,17 @@ def _is_confined(estate: Estate, bound: AffinityRule | None, taken: Mapping[str,
     return (bound is not None or bool(taken)) and are_all_targets_known(estate, bound)
 
 
-def _why_no_node_is_left(guest: Guest, bound: AffinityRule | None, taken: Mapping[str, str]) -> str:
+def _why_no_node_is_left(
+    guest: Guest, bound: AffinityRule | None, taken: Mapping[str, str], *, has_lower_priorities: bool
+) -> str:
     """Return the clause that explains why HA has no target. `taken` maps nodes to guests that must be kept apart."""
     rest = f"the guest stays down if {guest.node} fails"
     if taken:
         others = ", ".join(f"{name_guests(sid)} on {node}" for node, sid in sorted(taken.items()))
+        if has_lower_priorities:
+            return (
+                f"the guest must be kept apart from {others}, and HA does not try nodes of a lower priority, so {rest}"
+            )
         return f"the guest must be kept apart from {others}, which leaves only {guest.node}, so {rest}"
     if bound is not None and bound.avoided:
         return f"{bound.id} excludes all other nodes, so {rest}"
@@ -132,9 +139,7 @@ def _judge_node(
     in age, or if HA has already moved the guest there (`landed`).
     """
     checks = check_guest(estate, guest, candidate.node, now)
-    worst = decisive_check(checks) or PlacementCheck(
-        PlacementRow.SHARED_STORAGE, "ok", "the guest does not depend on any local resources"
-    )
+    worst = overall_check(checks)
     lacks_disk = worst.verdict == "start_fails" and worst.row in _DISK_IS_MISSING
     # The disk was never meant to be on a node outside the rule, so the fault is that the rule is not strict.
     if lacks_disk and not candidate.listed and bound is not None:

@@ -112,6 +112,14 @@ def decisive_check(verdicts: Iterable[PlacementCheck]) -> PlacementCheck | None:
     return replace(top, evidence=distinct_lines(*(line for each in same for line in each.evidence))[:12], age_s=age)
 
 
+def overall_check(checks: Iterable[PlacementCheck]) -> PlacementCheck:
+    """Return the decisive check of a guest on a node. A guest with nothing to check can start."""
+    nothing_local = PlacementCheck(
+        PlacementRow.SHARED_STORAGE, "ok", "the guest does not depend on any local resources"
+    )
+    return decisive_check(checks) or nothing_local
+
+
 def _check_result(
     about: Disk | str, row: PlacementRow, verdict: str, why: str, *lines: Evidence | None, **more: Any
 ) -> PlacementCheck:

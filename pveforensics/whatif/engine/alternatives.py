@@ -1,0 +1,104 @@
+"""Finds what a scenario depends on but the bundle does not show, and merges the results of the alternatives."""
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.history.placement.selection import ChoiceReason
+from pveforensics.whatif.engine.index import ClusterIndex
+from pveforensics.whatif.engine.run import ScenarioRun
+from pveforensics.whatif.engine.scheduler import COUNTS_ALL_GUESTS_SINCE, Assumptions
+from pveforensics.whatif.outcome import Fate, GuestOutcome, Uncertainty, UncertaintyKind
+
+_MOST_NODES_TO_PERMUTE = 4
+
+
+class OpenQuestion(NamedTuple):
+    """Something that the bundle does not show, with the other assumptions under which to play the scenario."""
+
+    uncertainty: Uncertainty
+    alternatives: Sequence[Assumptions]
+
+
+def first_assumptions(index: ClusterIndex) -> Assumptions:
+    """Return the assumptions of the first run of every scenario."""
+    ha = index.state.ha
+    counts_all = ha.version is not None and ha.version >= COUNTS_ALL_GUESTS_SINCE
+    return Assumptions(counts_all, ranking=() if ha.scheduler == "basic" else index.online)
+
+
+def open_questions(first: Assumptions, run: ScenarioRun) -> Iterator[OpenQuestion]:
+    """Yield the questions whose answers could have changed a choice in the first run."""
+    index, ha = run.index, run.index.state.ha
+    lost = run.lost_together
+    if len(lost) > _MOST_NODES_TO_PERMUTE:
+        # With this many orders, any node that the rules leave may be the one with the fewest guests.
+        yield OpenQuestion(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), _rankings(first, run))
+    elif len(lost) > 1:
+        orders = [replace(first, fence_order=order) for order in permutations(lost)]
+        yield OpenQuestion(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), orders)
+    if not run.stack.scheduler.has_compared_load:
+        return
+    if ha.scheduler != "basic":
+        yield OpenQuestion(Uncertainty(UncertaintyKind.SCHEDULER, subject=ha.scheduler), _rankings(first, run))
+        return
+    may_count_all = first.counts_guests_without_ha or _may_count_all_guests(index)
+    counting_all = replace(first, counts_guests_without_ha=True)
+    if may_count_all and ha.version is None:
+        yield OpenQuestion(Uncertainty(UncertaintyKind.VERSION), [counting_all])
+    if may_count_all and index.possibly_running:
+        uncertainty = Uncertainty(UncertaintyKind.RUNNING_GUESTS, guests=index.possibly_running)
+        yield OpenQuestion(uncertainty, [replace(counting_all, unknown_guests_run=True)])
+
+
+def _may_count_all_guests(index: ClusterIndex) -> bool:
+    """Return whether the version is unknown and may be a recent one. Those convert HA groups to rules."""
+    return index.state.ha.version is None and not index.state.estate.groups
+
+
+def _rankings(first: Assumptions, run: ScenarioRun) -> list[Assumptions]:
+    """Return assumptions in which each node that was a candidate is the least loaded once."""
+    choices = [move.choice for service in run.stack.services.values() for move in service.moves]
+    candidates = {node for choice in choices for node in choice.candidates}
+    orders = [run.index.online]
+    # Guests that are kept apart also need the second place, so it must go to more than one neighbor.
+    if not run.index.state.estate.apart.keys().isdisjoint(run.stack.services):
+        orders.append(run.index.online[::-1])
+    return [
+        replace(first, ranking=order[start:] + order[:start])
+        for order in orders
+        for start, node in enumerate(order)
+        if node in candidates
+    ]
+
+
+def is_same_result(one: GuestOutcome, other: GuestOutcome) -> bool:
+    """Return whether a guest ends up alike in two runs."""
+    return (one.fate, one.node, one.cause) == (other.fate, other.node, other.cause)
+
+
+def merge(results: Sequence[GuestOutcome]) -> GuestOutcome:
+    """Return what can be said about a guest that has these results in the runs of a scenario."""
+    first = results[0]
+    if all(is_same_result(first, other) for other in results):
+        return first
+    nodes = {node for each in results for node in ([each.node] if each.node else each.candidates)}
+    first_starts = {each.starts[0].node: each.starts[0] for each in reversed(results) if each.starts}
+    merged = replace(first, starts=tuple(first_starts[node] for node in sorted(first_starts)))
+    if len(nodes) > 1:
+        merged = replace(_without_choices(merged), node=None, candidates=tuple(sorted(nodes)))
+    if all((each.fate, each.cause) == (first.fate, first.cause) for each in results):
+        return merged
+    causes = {cause for each in results for cause in (each.cause, *each.possible_causes) if cause is not None}
+    return replace(merged, fate=Fate.UNKNOWN, cause=None, after_s=None, possible_causes=tuple(sorted(causes)))
+
+
+def _without_choices(guest: GuestOutcome) -> GuestOutcome:
+    """Keep only the first move of a guest, and leave its target open, because the runs do not agree on it."""
+    if not guest.moves:
+        return guest
+    move = guest.moves[0]
+    choice = replace(move.choice, node=None, reason=ChoiceReason.SCHEDULER, guests=0, related=())
+    return replace(guest, moves=(replace(move, choice=choice, obstacle=None),))
