@@ -16,7 +16,7 @@ from pveforensics.wording import count_words, guest_label, list_guests, list_nod
 
 _MOST_FAILURES_PER_FIX = 3
 
-_NODE_FAILURES = {"node": "dies", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
+_NODE_FAILURES = {"node": "fails", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
 
 
 class GuestsWithResult(Struct, frozen=True):
@@ -94,7 +94,7 @@ class WhatIfContent:
 
 
 def failure_clause(scenario: Scenario) -> str:
-    """Return the failures as they follow "if", such as `pve2 dies and link 0 fails`."""
+    """Return the failures as they follow "if", such as `pve2 fails and link 0 fails`."""
     return join_names([_clause_of(failure) for failure in scenario.fail], None)
 
 
