@@ -15,6 +15,7 @@ from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder
 from pveforensics.whatif.schema import Scenario, WhatIfDocument
 
 _MOST_COLUMNS = 5
+_MOST_HEADLINE_WORDS = 30
 _MOST_OPEN_ROWS = 12  # More rows would not fit four screens of a phone.
 
 
@@ -26,7 +27,7 @@ class PageLimits(Struct, frozen=True):
     first_unknowns: int = 2
     unknowns: int = 100
     steps: int = 30
-    lines_per_step: int = 4
+    lines_per_step: int = 8
     line_length: int = 300
     results: int = 30
     names_per_result: int = 40
@@ -53,6 +54,7 @@ def whatif_html(document: WhatIfDocument) -> str:
         markdown=whatif_markdown(document),
         extra_style="whatif/whatif.css",
         doc=document,
+        headline=_short_headline(content),
         content=content,
         matrix=_matrix_of(document, first),
         folds=folds,
@@ -63,6 +65,16 @@ def whatif_html(document: WhatIfDocument) -> str:
         location_of=location_of,
         shorten=shorten,
     )
+
+
+def _short_headline(content: wording.WhatIfContent) -> str:
+    """Return the headline. That of several combined failures can be too long, and is then reduced to its verdict."""
+    headline = content.document.headline
+    if len(headline.split()) <= _MOST_HEADLINE_WORDS or not content.chosen:
+        return headline
+    if content.uncertain:
+        return "The outcome of this scenario is not certain"
+    return "This scenario ends badly" if content.bad else "This scenario does not end badly"
 
 
 def _split_rows(content: wording.WhatIfContent) -> list[list[Scenario]]:

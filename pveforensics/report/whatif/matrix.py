@@ -17,18 +17,19 @@ _TONES: tuple[Tone, ...] = ("bad", "unknown", "down", "fine", "untouched")
 _RANKS = {severity.value: severity.rank for severity in Criticality}
 _MOST_RESETS_NAMED = 2
 
-# A cell with different results counts them with these words, in this order.
+# A cell with different results counts them with these words, in this order. Capitals mark what is bad.
 _COUNTED_RESULTS = {
-    "twice": "DUPLICATED",
+    "twice": "running TWICE",
     "wrong_data": "with WRONG DATA",
-    "hangs": "HUNG",
+    "hangs": "HANGING",
     "down": "DOWN",
     "old_data": "with OLD DATA",
     "unknown": "unknown",
+    "expected_down": "down as configured",
     "restarts": "restarted",
     "migrates": "migrated",
     "stays": "running",
-    "off": "stopped",
+    "off": "off",
 }
 
 
@@ -145,7 +146,10 @@ def count_results(results: Sequence[PredictedGuest]) -> str:
 
 
 def _kind_of_result(result: PredictedGuest) -> str:
-    if result.fate == "restarts" and result.criticality in BAD_SEVERITIES:
+    is_bad = result.criticality in BAD_SEVERITIES
+    if result.fate == "down" and not is_bad:
+        return "expected_down"
+    if result.fate == "restarts" and is_bad:
         verdicts = {start.verdict for start in result.starts}
         if "wrong_data" in verdicts:
             return "wrong_data"

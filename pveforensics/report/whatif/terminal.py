@@ -26,7 +26,8 @@ from pveforensics.wording import count_words
 _NARROWEST, _WIDEST_PROSE = 40, 100
 _MOST_COLUMNS = 8
 _FEWEST_COLUMNS = 3  # With fewer columns of guests, a list says more than a matrix.
-_CELL_WIDTHS = (30, 20, 14)  # Cells are wrapped to the first of these widths at which enough columns fit.
+_CELL_WIDTHS = (30, 18)  # Cells are wrapped to the first of these widths at which the columns fit.
+_NARROWEST_CELL = 12  # Cells are wrapped to this width only as the last alternative to a list.
 _GAP = "  "
 
 # These limits apply without -v.
@@ -36,7 +37,7 @@ _MOST_RESULTS = 15
 _MOST_NAMES = 6
 _MOST_FIXES = 5
 _MOST_UNKNOWNS = 4
-_MOST_LINES = 8
+_MOST_LINES = 12
 
 
 def whatif_terminal(
@@ -66,11 +67,12 @@ class _WhatIfScreen:
 
     def headline(self) -> Iterator[str]:
         name = self.document.cluster.name
-        headline = f"{self.document.headline} ({self.content.as_of})"
+        scenario = self.content.chosen
+        headline = self.document.headline if scenario else f"{self.document.headline} ({self.content.as_of})"
         for line in self._wrap(f"{name}: {headline}" if name else headline):
             yield self._paint(line, BOLD)
-        if scenario := self.content.chosen:
-            yield from self._wrap(f"Severity: {severity_label(scenario)}. {self.content.describe_votes(scenario)}")
+        if scenario:
+            yield from self._wrap(f"Severity: {severity_label(scenario)} ({self.content.as_of})")
         elif self.content.bad:
             yield from self._wrap(as_sentence(self.content.bad[0].title), "Worst case: ")
         for warning in self.content.warnings:
@@ -150,13 +152,13 @@ class _WhatIfScreen:
         """Return the matrix with as many columns as fit, or nothing if the terminal is too narrow for it."""
         builder = MatrixBuilder(self.document, scenarios)
         counts = range(min(builder.group_count, _MOST_COLUMNS), min(builder.group_count, _FEWEST_COLUMNS) - 1, -1)
-        grids = [_grid_of(builder.build(count)) for count in counts]
-        for cell_width, grid in itertools.product(_CELL_WIDTHS, grids):
+        grids = [_grid_of(builder.build(count), has_severity=self.verbose) for count in counts]
+        for grid, cell_width in (*itertools.product(grids, _CELL_WIDTHS), (grids[-1], _NARROWEST_CELL)):
             widths = [_column_width(column, cell_width) for column in zip(*grid, strict=True)]
             widths[0] = max(len(as_one_line(cells[0].text)) for cells in grid)  # Failures are copied to --fail.
             if sum(widths) + len(_GAP) * (len(widths) - 1) <= self.width:
                 lines = [line for cells in grid for line in self._table_row(cells, widths)]
-                return lines + list(self._node_problems(scenarios))
+                return lines + list(self._footnotes(scenarios))
         return []
 
     def _table_row(self, cells: Sequence[MatrixCell], widths: Sequence[int]) -> Iterator[str]:
@@ -168,10 +170,12 @@ class _WhatIfScreen:
             )
             yield _GAP.join(padded).rstrip()
 
-    def _node_problems(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
+    def _footnotes(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
         for scenario in scenarios:
             if problems := describe_node_problems(scenario):
                 yield from self._wrap(f"{scenario.id}: {problems}.", "*  ")
+        if any(severity_label(scenario) == "unknown" for scenario in scenarios):
+            yield from self._wrap("The bundle does not show whether this failure ends badly.", "?  ")
 
     def _list(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
         for scenario in scenarios:
@@ -195,19 +199,25 @@ class _WhatIfScreen:
         return f"{style}{text}{PLAIN}" if self.colour and text else text
 
 
-def _grid_of(matrix: FailureMatrix) -> list[list[MatrixCell]]:
-    """Return the header and the rows. The severity has a column only if some rows do not end badly."""
-    has_severity = not all(row.scenario.ends_badly for row in matrix.rows)
+def _grid_of(matrix: FailureMatrix, *, has_severity: bool) -> list[list[MatrixCell]]:
+    """Return the lines of the header, and the rows."""
     titles = ["failure", *["severity"] * has_severity, "quorum", "resets"]
-    grid = [[MatrixCell(title) for title in titles + [column.heading for column in matrix.columns]]]
+    grid = [[MatrixCell(title) for title in titles + [column.title for column in matrix.columns]]]
+    grid.append([MatrixCell()] * len(titles) + [MatrixCell(column.detail) for column in matrix.columns])
     for row in matrix.rows:
         scenario = row.scenario
-        failure = MatrixCell(scenario.id + (" *" if describe_node_problems(scenario) else ""))
+        failure = MatrixCell(scenario.id + _footnote_mark(scenario))
         severity = [MatrixCell(severity_label(scenario))] * has_severity
         resets = row.resets if row.resets.text else MatrixCell("-")
         guests = [cell if cell.text else MatrixCell(".") for cell in row.cells]
         grid.append([failure, *severity, row.quorum, resets, *guests])
     return grid
+
+
+def _footnote_mark(scenario: Scenario) -> str:
+    if describe_node_problems(scenario):
+        return " *"
+    return " ?" if severity_label(scenario) == "unknown" else ""
 
 
 def _column_width(cells: Sequence[MatrixCell], wrap_at: int) -> int:

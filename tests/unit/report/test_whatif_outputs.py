@@ -10,7 +10,7 @@ from pveforensics.model import NotRead
 from pveforensics.report.html import policy_hash
 from pveforensics.report.whatif.html import whatif_html
 from pveforensics.report.whatif.markdown import whatif_markdown
-from pveforensics.report.whatif.matrix import MatrixBuilder
+from pveforensics.report.whatif.matrix import MatrixBuilder, count_results
 from pveforensics.report.whatif.terminal import whatif_terminal
 from pveforensics.whatif import schema
 from tests.fixtures.whatif_documents import (
@@ -66,8 +66,9 @@ def test_a_counted_cell_does_not_hide_a_start_with_wrong_data():
 def test_the_terminal_shows_the_bad_failures_as_a_matrix():
     lines = whatif_terminal(west(), 100).splitlines()
     assert lines[0] == "west: 3 of 5 single failures end badly (as of 2026-03-02 14:07 CET)"
-    assert lines[3:8] == [
-        "failure    quorum  resets  VM 100 db           VM 101 web   CT 200 and 3 more",
+    assert lines[3:9] == [
+        "failure    quorum  resets  VM 100              VM 101       CT 200",
+        "                           db                  web          and 3 more",
         "link:0     LOST    all     DOWN                DOWN         DOWN",
         "node:pve2  kept    -       DOWN pve1: no disk  pve3, 2 min  .",
         "cut:pve2   kept    pve2    DOWN pve1: no disk  pve3, 2 min  .",
@@ -99,7 +100,7 @@ def test_color_changes_no_text():
 @OUTPUTS
 def test_a_chosen_failure_shows_steps_times_and_configuration_lines(render):
     text = render(west(scenarios=[loss_of_pve2()], mode="chosen"))
-    for expected in ("+2 min 5 s", "fails to start on pve1", DISK_LINE, "100.conf, line 7", "2 of 3 votes, 2 needed"):
+    for expected in ("+2 min 5 s", "fails to start on pve1", DISK_LINE, "100.conf, line 7"):
         assert expected in text
 
 
@@ -127,9 +128,21 @@ def test_input_that_was_read_in_part_is_named(render):
     assert "read only in part (a.tar)" in render(west(complete=False, not_read=[NotRead("a.tar", "truncated")]))
 
 
+def test_the_first_sentence_of_the_page_is_short_even_for_many_combined_failures():
+    long = "If " + " and ".join(f"pve{number} fails" for number in range(12))
+    page = visible_page(west(scenarios=[replace(loss_of_pve2(), title=long)], mode="chosen", headline=long))
+    assert "<h1><b>This scenario ends badly.</b></h1>" in page
+    assert long in page
+
+
+def test_guests_that_are_down_as_expected_are_counted_apart_from_the_others():
+    guests = [result("vm:100", "down", "DOWN: no node", "high"), result("vm:101", "down", "down, no HA")]
+    assert count_results(guests) == "1 DOWN, 1 down as configured"
+
+
 def test_an_uncertain_failure_is_never_called_harmless():
     doc = document([scenario("node:pve1", "low", "Title"), scenario("node:pve2", "low", "Title", is_uncertain=True)])
-    assert "node:pve2 unknown" in flat_terminal(doc)
+    assert "node:pve2 ? kept" in flat_terminal(doc)
     assert "No action required" not in visible_page(doc)
 
 
