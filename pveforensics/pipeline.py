@@ -32,10 +32,11 @@ from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.incidents import order_incidents
 from pveforensics.findings.stopwatch import add_stopwatch
 from pveforensics.findings.unexplained import drop_lines_of_successful_tasks, find_unexplained_lines
-from pveforensics.history import reconstruct_boots, reconstruct_with_state
+from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
+from pveforensics.history.tracker_runs import attempt
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
-from pveforensics.model import Case, Facts, History, Options, Timeline, Verdicts
+from pveforensics.model import Case, Facts, History, NextFailure, Options, Timeline, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.signatures import Signature
@@ -131,7 +132,24 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     case = accept_findings(case, entries)
     findings, steps = give_advice(case.findings, history, case.at_end)
     advised = add_account(replace(case, findings=findings, steps=steps))
-    return advised if options.guest is None else restrict_to_guest(advised, case, options.guest)
+    if options.guest is not None:
+        return restrict_to_guest(advised, case, options.guest)
+    return _add_next_failure(advised, reconstruction)
+
+
+def _add_next_failure(case: Case, reconstruction: Reconstruction) -> Case:
+    """Return the case with the line about the next failure. If the prediction fails, the case only gains a note."""
+    if len(case.history.cluster.members) < 2:
+        return case
+    notes = list(case.notes)
+    line = attempt(notes, None, _predict_next_failure, reconstruction, loss="the next failure was not predicted")
+    return replace(case, next_failure=line, notes=tuple(notes))
+
+
+def _predict_next_failure(reconstruction: Reconstruction) -> NextFailure | None:
+    from pveforensics.whatif.next_failure import predict_next_failure  # noqa: PLC0415 - Only clusters need it.
+
+    return predict_next_failure(reconstruction.cluster_state())
 
 
 def predict_failures(

@@ -8,7 +8,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Evidence
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
 from pveforensics.whatif.failures import Failure, FailureKind
-from pveforensics.whatif.outcome import Outcome
+from pveforensics.whatif.outcome import Outcome, UncertaintyKind
 from pveforensics.whatif.phrases import describe_failure, inflect, label_guests
 from pveforensics.whatif.schema import ScenarioStep, ScenarioVotes
 from pveforensics.whatif.severity import lacks_quorum
@@ -129,7 +129,8 @@ class ClusterStepWriter:
             verb = inflect(outcome.fenced, "is reset by its watchdog", "are reset by their watchdogs")
             text = f"{self._nodes(outcome.fenced)} {verb}, because HA is active there without quorum."
             yield self._step(_WATCHDOG_S, text, *self._lrm_lines(outcome.fenced))
-        spared = sorted(outcome.connectivity.inquorate - set(outcome.fenced))
+        undetermined = (each.nodes for each in outcome.unknowns if each.kind is UncertaintyKind.LRM_STATUS)
+        spared = sorted(outcome.connectivity.inquorate.difference(outcome.fenced, *undetermined))
         if spared and state.estate.resources is not None:
             verb = inflect(spared, "keeps", "keep")
             text = f"{self._nodes(spared)} {verb} running with a read-only /etc/pve, because HA is idle there."

@@ -30,8 +30,7 @@ def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = 
     with collect_secrets() as found:
         report = make_document(case)
         cited = CitedLines()
-        writer = ScenarioWriter(state, cited)
-        scenarios = [writer.write(outcome) for outcome in outcomes]
+        scenarios = [ScenarioWriter(state, outcome, cited).write() for outcome in outcomes]
         options = {"fail": [str(failure) for failure in chosen], "redact": False}
         zones = {node.timezone for node in report.nodes if node.timezone}
         document = WhatIfDocument(

@@ -6,7 +6,8 @@ from pveforensics.case.document import CitedLines
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
-from pveforensics.whatif.outcome import DownCause, Fate, GuestMove, GuestOutcome, MoveReason, StartAttempt
+from pveforensics.whatif.engine.timing import DELAY_S
+from pveforensics.whatif.outcome import DownCause, Fate, GuestMove, GuestOutcome, MoveReason, Outcome, StartAttempt
 from pveforensics.whatif.phrases import final_start, name_target
 from pveforensics.whatif.schema import ScenarioStep
 from pveforensics.wording import list_guests
@@ -46,10 +47,10 @@ _CANDIDATE_STARTS = {
 }
 _MOST_CANDIDATE_STARTS = 3
 _ENDINGS_BY_CAUSE = {
-    DownCause.NOT_HA: "{Guest} goes down with {home} and is not recovered, because HA does not manage it.",
-    DownCause.NO_QUORUM: "{Guest} goes down with {home} and stays down until the cluster has quorum again.",
+    DownCause.NOT_HA: "{Guest} goes down with {target} and is not recovered, because HA does not manage it.",
+    DownCause.NO_QUORUM: "{Guest} goes down with {target} and stays down until the cluster has quorum again.",
     DownCause.NO_NODE: "{Guest} stays down until an eligible node is available.",
-    DownCause.FROZEN: "HA does not recover {guest}, which stays down until {home} is back.",
+    DownCause.FROZEN: "HA does not recover {guest}, which stays down until {target} is back.",
     DownCause.START_FAILS: "{Guest} stays down on {target}, and HA sets it to the error state.",
 }
 _ENDINGS_BY_FATE = {
@@ -67,8 +68,9 @@ _CAPITALIZED_WORDS = ("the ", "storage ", "replication ", "job ", "it ")
 class GuestStepWriter:
     """Writes the steps of guests. They call the guest `subject`, so that guests with the same result share them."""
 
-    def __init__(self, state: ClusterState, cited: CitedLines, subject: str = "the guest") -> None:
+    def __init__(self, state: ClusterState, outcome: Outcome, cited: CitedLines, subject: str = "the guest") -> None:
         self._state = state
+        self._recovery_s = DELAY_S[outcome.delay] if outcome.delay else None
         self._cited = cited
         self._subject = subject
 
@@ -84,17 +86,26 @@ class GuestStepWriter:
 
     def _moves_and_starts(self, guest: GuestOutcome) -> Iterator[ScenarioStep]:
         """Yield each move, followed by the attempts to start the guest on the target of that move."""
+        if guest.fate is Fate.TWICE:
+            return
         if guest.node is None:
             yield from self._open_choice(guest)
             return
         starts = list(guest.starts)
         for move in guest.moves:
             lines = move.obstacle.evidence if move.obstacle else guest.evidence
-            yield self._step(None, self._describe_move(move), lines)
+            yield self._step(self._time_of(move, guest), self._describe_move(move), lines)
             while starts and starts[0].node == move.choice.node and not move.obstacle:
                 yield self._start(guest, starts.pop(0))
         for start in starts:
             yield self._start(guest, start)
+
+    def _time_of(self, move: GuestMove, guest: GuestOutcome) -> int | None:
+        """Return when HA recovers a guest. Other moves have no known time."""
+        if move.reason is not MoveReason.RECOVERY or self._recovery_s is None:
+            return None
+        # A guest that fails over after a planned stop is recovered before the nodes that are lost later.
+        return self._recovery_s if guest.after_s is None else min(self._recovery_s, guest.after_s)
 
     def _open_choice(self, guest: GuestOutcome) -> Iterator[ScenarioStep]:
         """Yield the possible nodes of a guest whose node cannot be determined, and the problems on them."""
@@ -131,6 +142,10 @@ class GuestStepWriter:
     def _describe_ending(self, guest: GuestOutcome) -> str:
         """Return the sentence about the final state, or nothing if a successful start has already stated it."""
         sentence = _ENDINGS_BY_CAUSE[guest.cause] if guest.cause else _ENDINGS_BY_FATE.get(guest.fate, "")
+        if guest.cause is DownCause.NOT_HA and self._is_in_error_state(guest.sid):
+            sentence = "{Guest} goes down with {target} and is not recovered, because it is in the HA error state."
+        elif guest.fate is Fate.UNKNOWN and guest.possible_causes:
+            sentence = "{Guest} may stay down."
         return sentence.format(
             guest=self._subject,
             Guest=self._subject.capitalize(),
@@ -138,6 +153,10 @@ class GuestStepWriter:
             target=name_target(guest),
             storages=join_names(guest.storages),
         )
+
+    def _is_in_error_state(self, sid: str) -> bool:
+        status = (self._state.ha.services or {}).get(sid)
+        return status is not None and status.state == "error"
 
 
 def _as_sentence(why: str) -> str:

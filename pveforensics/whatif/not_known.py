@@ -19,7 +19,7 @@ _DOUBTS = {
         "The membership that corosync forms is unknown, because {nodes} share no link but still reach another node."
     ),
     ConnectivityDoubtKind.SHARED_HARDWARE: (
-        "The other links are assumed to share no switch or cable with link {link}. Only the cabling can confirm that."
+        "The corosync links are assumed to share no switch or cable. Check the cabling to confirm that."
     ),
     ConnectivityDoubtKind.QDEVICE_HEURISTICS: (
         "The QDevice selects a partition by heuristics, whose results during the failure cannot be predicted."
@@ -44,7 +44,7 @@ _UNCERTAINTIES = {
     UncertaintyKind.REBALANCING: "Automatic rebalancing may move guests again afterward.",
     UncertaintyKind.FENCE_ORDER: "The placement depends on which of {nodes} is fenced first, which is not predictable.",
     UncertaintyKind.LRM_STATUS: (
-        "Whether HA is active on {nodes} was inferred from the HA guests there. "
+        "It is unknown whether HA is active on {nodes}, which would cause a reset by the watchdog. "
         "/etc/pve/nodes/*/lrm_status would show it."
     ),
     UncertaintyKind.MASTER: (
@@ -62,12 +62,12 @@ _UNCERTAINTIES = {
         "The HA configuration is missing or incomplete. The files in /etc/pve/ha would show what HA does."
     ),
     UncertaintyKind.LOCAL_FILE: (
-        "An ISO image or snippet of {guests} is assumed to be missing on {nodes}. "
+        "It is unknown whether the local ISO image or snippet of {guests} also exists on {nodes}. "
         "Run `pvesm list` for its storage there to check it."
     ),
     UncertaintyKind.MEMORY: "The memory size of {nodes} is unknown. /proc/meminfo would show it.",
     UncertaintyKind.OOM_VICTIM: "It is unknown which guests the OOM killer would terminate on {nodes}.",
-    UncertaintyKind.STORAGE: "It is unknown whether the storage of {guests} stays available.",
+    UncertaintyKind.STORAGE: "It is unknown whether storage {subject} of {guests} stays available.",
 }
 _FILES_FOR_ROW = {
     PlacementRow.REPLICATED: " /var/lib/pve-manager/pve-replication-state.json or `zfs list -t all` would show it.",

@@ -8,7 +8,16 @@ from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.model import join_names
 from pveforensics.timebase import duration_words
 from pveforensics.whatif.failures import Failure, FailureKind
-from pveforensics.whatif.outcome import DownCause, Fate, GuestOutcome, HarmKind, Outcome, StartAttempt
+from pveforensics.whatif.outcome import (
+    DownCause,
+    Fate,
+    GuestOutcome,
+    HarmKind,
+    Outcome,
+    StartAttempt,
+    UncertaintyKind,
+    harms_to_guest,
+)
 from pveforensics.whatif.severity import is_uncertain, lacks_quorum
 from pveforensics.wording import count_words, guest_label, list_guests, list_nodes, sort_names
 
@@ -49,18 +58,19 @@ _DOWN_CELLS = {
     DownCause.NO_NODE: "DOWN: no node",
 }
 _CELLS = {Fate.STAYS: "keeps running", Fate.HANGS: "HANGS", Fate.TWICE: "RUNS TWICE", Fate.UNKNOWN: "unknown"}
+_KEEPS_DOWN = frozenset({HarmKind.START_FAILS, HarmKind.NO_NODE})
 
 _GUEST_HARMS = {
-    HarmKind.TWICE: ("runs twice (split-brain)", "run twice (split-brain)"),
-    HarmKind.WRONG_DATA: ("can start with a wrong disk or device", "can start with a wrong disk or device"),
-    HarmKind.START_FAILS: ("stays down{detail}", "stay down{detail}"),
-    HarmKind.NO_NODE: ("stays down (no eligible node)", "stay down (no eligible node)"),
-    HarmKind.HANGS: ("hangs", "hang"),
-    HarmKind.OLD_REPLICA: ("can lose more than a day of data", "can lose more than a day of data"),
+    HarmKind.TWICE: ("run", " twice (split-brain)"),
+    HarmKind.WRONG_DATA: ("start", " with a wrong disk or device"),
+    HarmKind.START_FAILS: ("stay", " down{obstacle}"),
+    HarmKind.NO_NODE: ("stay", " down (no eligible node)"),
+    HarmKind.HANGS: ("hang", ""),
+    HarmKind.OLD_REPLICA: ("start", " from a replica that is more than a day old"),
 }
-"""The singular and the plural predicate for each harm to guests, the worst first."""
+"""The verb and the rest of the clause for each harm to guests, the worst first."""
 
-_DOWN_REASONS = {DownCause.NOT_HA: "not managed by HA", DownCause.FROZEN: "frozen", DownCause.NO_QUORUM: "no quorum"}
+_DOWN_REASONS = {DownCause.NOT_HA: "no HA recovery", DownCause.FROZEN: "frozen", DownCause.NO_QUORUM: "no quorum"}
 
 
 def describe_failure(failure: Failure) -> str:
@@ -94,7 +104,7 @@ def describe_scenario(state: ClusterState, outcome: Outcome) -> str:
     consequences = list(_harms(state, outcome) if outcome.is_bad else _lesser_effects(state, outcome))
     if not consequences:
         consequences = ["the effect on guests is unknown" if is_uncertain(outcome) else "no running guest is affected"]
-    return f"{condition}, {' and '.join(consequences[:_MOST_CONSEQUENCES])}"
+    return f"{condition}, {', and '.join(consequences[:_MOST_CONSEQUENCES])}"
 
 
 def _harms(state: ClusterState, outcome: Outcome) -> Iterator[str]:
@@ -105,14 +115,29 @@ def _harms(state: ClusterState, outcome: Outcome) -> Iterator[str]:
             verb = inflect(outcome.fenced, "fences itself", "fence themselves")
             yield f"{list_nodes(outcome.fenced, len(state.nodes))} {verb}"
     subjects = group_by_key((harm.kind, harm.subject) for harm in outcome.harms)
-    for kind, predicates in _GUEST_HARMS.items():
-        if sids := subjects.get(kind):
-            detail = _shared_obstacle([outcome.guests[sid] for sid in sids])
-            yield f"{label_guests(state, sids)} {inflect(sids, *predicates).format(detail=detail)}"
+    harmed = {kind: [outcome.guests[sid] for sid in subjects[kind]] for kind in _GUEST_HARMS}
+    for is_certain in (True, False):
+        for kind, guests in harmed.items():
+            if selected := [guest for guest in guests if _is_certain(guest, kind) is is_certain]:
+                yield _harm_to_guests(state, kind, selected, is_certain=is_certain)
     if outcome.waits:
         yield f"the shutdown of {list_nodes(outcome.waits)} never finishes"
     if nodes := subjects.get(HarmKind.OVERCOMMITTED):
         yield f"{list_nodes(nodes)} {inflect(nodes, 'has', 'have')} too little memory"
+
+
+def _is_certain(guest: GuestOutcome, kind: HarmKind) -> bool:
+    """Return whether a harm happens whichever node HA chooses, and whatever the missing files contain."""
+    if kind in (HarmKind.WRONG_DATA, HarmKind.OLD_REPLICA):
+        return guest.node is not None and guest.fate is Fate.RESTARTS
+    return guest.fate is not Fate.UNKNOWN
+
+
+def _harm_to_guests(state: ClusterState, kind: HarmKind, guests: Sequence[GuestOutcome], *, is_certain: bool) -> str:
+    verb, rest = _GUEST_HARMS[kind]
+    sids = [guest.sid for guest in guests]
+    predicate = inflect(sids, f"{verb}s", verb) if is_certain else f"may {verb}"
+    return f"{label_guests(state, sids)} {predicate}{rest.format(obstacle=_shared_obstacle(guests))}"
 
 
 def _shared_obstacle(guests: Sequence[GuestOutcome]) -> str:
@@ -134,6 +159,9 @@ def _lesser_effects(state: ClusterState, outcome: Outcome) -> Iterator[str]:
     for fate, verb in ((Fate.RESTARTS, "restarts"), (Fate.MIGRATES, "migrates")):
         if sids := by_fate.get(fate):
             yield f"HA {verb} {label_guests(state, sids)}"
+    for each in outcome.unknowns:
+        if each.kind is UncertaintyKind.MEMORY:
+            yield f"the memory size of {list_nodes(each.nodes)} is unknown"
     by_cause = group_by_key((guest.cause, sid) for sid, guest in outcome.guests.items())
     for cause, reason in _DOWN_REASONS.items():
         if sids := by_cause.get(cause):
@@ -151,15 +179,17 @@ def final_start(guest: GuestOutcome) -> StartAttempt | None:
 
 def describe_cell(guest: GuestOutcome) -> str:
     """Return the few words that the matrix shows for a guest. Capitals mark what is bad."""
-    if guest.fate is Fate.DOWN:
-        return _DOWN_CELLS.get(guest.cause) or _failed_start_cell(guest) if guest.cause else "DOWN"
+    if guest.cause is DownCause.START_FAILS:
+        return _failed_start_cell(guest)
+    if guest.cause is not None:
+        return _DOWN_CELLS[guest.cause]
     if guest.fate is Fate.RESTARTS:
         return _restart_cell(guest)
     if guest.fate is Fate.MIGRATES:
         return f"migrates to {name_target(guest)}"
     if guest.fate is Fate.OFF:
         return "off" if guest.node == guest.home else f"off, moves to {name_target(guest)}"
-    return _CELLS[guest.fate]
+    return "unknown, may stay DOWN" if harms_to_guest(guest) & _KEEPS_DOWN else _CELLS[guest.fate]
 
 
 def name_target(guest: GuestOutcome) -> str:

@@ -19,16 +19,18 @@ _MOST_NAMED_GUESTS = 4
 
 
 class ScenarioWriter:
-    """Writes the scenarios of one cluster, and records the lines that they cite."""
+    """Writes one scenario, and records the lines that it cites."""
 
-    def __init__(self, state: ClusterState, cited: CitedLines) -> None:
+    def __init__(self, state: ClusterState, outcome: Outcome, cited: CitedLines) -> None:
         self._state = state
+        self._outcome = outcome
         self._cited = cited
-        self._steps_of_one = GuestStepWriter(state, cited)
-        self._steps_of_several = GuestStepWriter(state, cited, "each guest")
+        self._steps_of_one = GuestStepWriter(state, outcome, cited)
+        self._steps_of_several = GuestStepWriter(state, outcome, cited, "each guest")
 
-    def write(self, outcome: Outcome) -> Scenario:
-        """Return the entry of a scenario, without its fixes."""
+    def write(self) -> Scenario:
+        """Return the entry of the scenario, without its fixes."""
+        outcome = self._outcome
         guests = [self._guest(outcome.guests[sid]) for sid in sort_names(outcome.guests)]
         guests.sort(key=lambda guest: -SEVERITIES.index(guest.criticality))
         failures = [str(failure) for failure in outcome.failures]
@@ -44,7 +46,7 @@ class ScenarioWriter:
             waits=sort_names(outcome.waits),
             overcommitted=sort_names(each.node for each in outcome.overcommitted),
             steps=ClusterStepWriter(self._state, outcome, self._cited).write(),
-            guest_steps=self._shared_steps(outcome, guests),
+            guest_steps=self._shared_steps(guests),
             guests=guests,
             is_uncertain=is_uncertain(outcome),
         )
@@ -76,15 +78,16 @@ class ScenarioWriter:
             evidence=self._cited.cite(check.evidence),
         )
 
-    def _shared_steps(self, outcome: Outcome, guests: Sequence[PredictedGuest]) -> list[ScenarioStep]:
+    def _shared_steps(self, guests: Sequence[PredictedGuest]) -> list[ScenarioStep]:
         """Return one step for each group of guests whose steps read the same."""
         groups = group_by_key(((guest.after_s, *(step.text for step in guest.steps)), guest) for guest in guests)
-        return [self._shared_step(outcome, group) for group in groups.values()]
+        return [self._shared_step(group) for group in groups.values()]
 
-    def _shared_step(self, outcome: Outcome, guests: Sequence[PredictedGuest]) -> ScenarioStep:
+    def _shared_step(self, guests: Sequence[PredictedGuest]) -> ScenarioStep:
         first = guests[0]
-        steps = first.steps if len(guests) == 1 else self._steps_of_several.write(outcome.guests[first.guest])
+        steps = first.steps if len(guests) == 1 else self._steps_of_several.write(self._outcome.guests[first.guest])
         labels = join_names([guest_label(guest.guest, guest.name) for guest in guests], _MOST_NAMED_GUESTS)
         lines = (key for guest in guests[:_MOST_NAMED_GUESTS] for step in guest.steps for key in step.evidence)
         text = f"{labels}: {' '.join(step.text for step in steps)}"
-        return ScenarioStep(after_s=first.after_s, text=text, evidence=list(dict.fromkeys(lines)))
+        times = [step.after_s for step in steps if step.after_s is not None]
+        return ScenarioStep(after_s=max(times, default=None), text=text, evidence=list(dict.fromkeys(lines)))

@@ -28,7 +28,8 @@ _SEVERITY_OF_FATE = {Fate.STAYS: "info", Fate.OFF: "info", Fate.MIGRATES: "low"}
 def rate_guest(guest: GuestOutcome) -> str:
     """Return the severity of what happens to one guest."""
     harms = harms_to_guest(guest)
-    if guest.cause is DownCause.NO_QUORUM or harms - _LESSER_HARMS:
+    is_lost = guest.cause is DownCause.NO_QUORUM or bool(harms - _LESSER_HARMS)
+    if is_lost and guest.fate is not Fate.UNKNOWN:
         return "catastrophic"
     return "high" if harms else _SEVERITY_OF_FATE.get(guest.fate, "medium")
 

@@ -1,0 +1,130 @@
+"""The document of `whatif` and the post-mortem's line: titles, severities, steps, order and what is unknown."""
+
+import json
+
+import pytest
+from msgspec.structs import replace
+from whatif_clusters import SampleCluster, SampleGuest
+
+import pveforensics as pf
+from pveforensics.history.tracker_runs import STRICT
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.whatif.phrases import count_bad_failures
+from pveforensics.whatif.play import ScenarioPlayer
+
+DAY = 86_400
+GUESTS = (
+    SampleGuest("vm:100", "pve2", "db", storage="local-zfs", replicas={"pve3": 540}),
+    SampleGuest("vm:101", "pve3", "web"),
+    SampleGuest("ct:200", "pve3", "dns", ha=""),
+)
+REPLICATED = SampleGuest("vm:100", "pve2", "db", storage="local-zfs", replicas={"pve1": 540, "pve3": 540})
+WITHOUT_NAS = "zfspool: local-zfs\n\tpool rpool/data\n\tcontent images,rootdir\n"
+LINE = "If corosync link 0 fails, the cluster loses quorum"
+
+
+@pytest.fixture(scope="module")
+def bundle(tmp_path_factory):
+    return SampleCluster(guests=GUESTS).write(tmp_path_factory.mktemp("bundle"))
+
+
+@pytest.fixture(scope="module")
+def document(bundle):
+    return pf.whatif(bundle).document
+
+
+def scenario_of(document, failure):
+    return next(each for each in document.scenarios if each.id == failure)
+
+
+def test_the_worst_scenario_comes_first_and_the_headline_counts_the_bad_ones(document):
+    bad = [each.id for each in document.scenarios if each.ends_badly]
+    assert bad == ["link:0", "storage:nas", "node:pve2", "cut:pve2"]
+    assert [each.id for each in document.scenarios[:4]] == bad
+    assert document.headline == "4 of 11 single failures end badly"
+    assert (document.criticality, document.as_of) == ("catastrophic", "2026-03-02T14:07:00.000Z")
+
+
+def test_a_failing_start_has_a_title_a_cell_and_the_lines_that_prove_it(document):
+    scenario = scenario_of(document, "node:pve2")
+    [guest] = scenario.guests
+    assert scenario.title == "If pve2 fails, VM 100 (db) stays down (no disk on pve1)"
+    assert (guest.fate, guest.cause, guest.cell) == ("down", "start_fails", "DOWN pve1: no disk")
+    assert (scenario.votes.quorum, scenario.votes.remaining, scenario.votes.total) == ("kept", 2, 3)
+    lines = [document.evidence[key].text for step in guest.steps for key in step.evidence]
+    assert any("local-zfs:vm-100-disk-0" in line for line in lines)
+
+
+def test_a_recovery_and_a_guest_without_ha_are_medium(document):
+    scenario = scenario_of(document, "node:pve3")
+    assert scenario.criticality == "medium"
+    assert {guest.guest: guest.cell for guest in scenario.guests} == {"ct:200": "down, no HA", "vm:101": "pve1, 2 min"}
+
+
+def test_only_nodes_with_active_ha_are_reset_without_quorum(document):
+    steps = [(step.after_s, step.text) for step in scenario_of(document, "link:0").steps]
+    assert (0, "All 3 nodes lose quorum with 1 of 3 votes each (2 needed).") in steps
+    assert (60, "pve2 and pve3 are reset by their watchdogs, because HA is active there without quorum.") in steps
+
+
+@pytest.mark.parametrize(("age_s", "severity", "cell"), [(540, "medium", "9 min"), (40 * DAY, "high", "40 d")])
+def test_a_replica_is_bad_once_it_is_older_than_a_day(tmp_path, age_s, severity, cell):
+    guest = SampleGuest("vm:100", "pve2", storage="local-zfs", replicas={"pve1": age_s})
+    [scenario] = pf.whatif(SampleCluster(guests=(guest,)).write(tmp_path), fail="node:pve2").scenarios
+    assert (scenario.criticality, scenario.guests[0].cell) == (severity, f"pve1, 2 min, data {cell} old")
+
+
+def test_a_start_that_fails_on_only_one_candidate_is_not_stated_as_a_fact(tmp_path):
+    cluster = SampleCluster(guests=GUESTS[:1], datacenter="crs: ha=static\n")
+    [scenario] = pf.whatif(cluster.write(tmp_path), fail="node:pve2").scenarios
+    assert scenario.title == "If pve2 fails, VM 100 (db) may stay down (no disk on pve1)"
+    assert (scenario.criticality, scenario.guests[0].candidates) == ("high", ["pve1", "pve3"])
+    assert any("static scheduler" in sentence for sentence in scenario.not_known)
+
+
+def test_a_missing_file_is_named_and_the_line_does_not_claim_that_all_is_well(tmp_path):
+    cluster = SampleCluster(guests=(REPLICATED,), links=2, files={"pve1/etc/pve/storage.cfg": None})
+    [scenario] = pf.whatif(cluster.write(tmp_path), fail="node:pve2").scenarios
+    assert scenario.is_uncertain
+    assert any("storage.cfg" in sentence for sentence in scenario.not_known)
+    assert "is not certain" in pf.analyze(tmp_path).document.next_failure.text
+
+
+@pytest.mark.parametrize(
+    ("bad", "uncertain", "sentence"),
+    [
+        (1, 0, "1 of 9 single failures ends badly"),
+        (2, 3, "2 of 9 single failures end badly, and the outcome of 3 more is not certain"),
+        (0, 3, "The outcome of 3 of 9 single failures is not certain, and none is known to end badly"),
+    ],
+)
+def test_uncertain_failures_are_counted_separately(bad, uncertain, sentence):
+    assert count_bad_failures(bad, uncertain, 9) == sentence
+
+
+def test_every_form_of_the_post_mortem_has_the_line(bundle):
+    case = pf.analyze(bundle)
+    assert json.loads(case.to_json())["next_failure"]["fail"] == ["link:0"]
+    terminal = " ".join(terminal_summary(case.document).split())
+    for text in (case.to_html(), case.to_markdown(), case.to_jira(), case.to_postmortem(), terminal):
+        assert "Next time:" in text
+        assert LINE in text
+    assert "Next time" not in terminal_summary(replace(case.document, next_failure=None))
+
+
+def test_the_line_says_so_if_no_failure_ends_badly(tmp_path):
+    SampleCluster(guests=(REPLICATED,), links=2, storages=WITHOUT_NAS).write(tmp_path)
+    assert pf.analyze(tmp_path).document.next_failure.text == "None of 11 single failures ends badly."
+
+
+def test_there_is_no_line_without_the_ha_configuration(tmp_path):
+    missing = dict.fromkeys(("pve1/etc/pve/ha/resources.cfg", "pve1/etc/pve/ha/manager_status"))
+    assert pf.analyze(SampleCluster(guests=GUESTS, files=missing).write(tmp_path)).document.next_failure is None
+
+
+def test_a_failure_of_the_engine_only_adds_a_note(bundle, monkeypatch):
+    monkeypatch.delenv(STRICT, raising=False)
+    monkeypatch.setattr(ScenarioPlayer, "play", lambda *_: 1 / 0)
+    document = pf.analyze(bundle).document
+    assert document.next_failure is None
+    assert any("the next failure was not predicted" in note for note in document.notes)
