@@ -25,7 +25,7 @@ _COUNTED_RESULTS = {
     "down": "DOWN",
     "old_data": "with OLD DATA",
     "unknown": "unknown",
-    "expected_down": "down as configured",
+    "expected_down": "down",
     "restarts": "restarted",
     "migrates": "migrated",
     "stays": "running",

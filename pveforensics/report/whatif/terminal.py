@@ -25,9 +25,11 @@ from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
 _MOST_COLUMNS = 8
-_FEWEST_COLUMNS = 3  # With fewer columns of guests, a list says more than a matrix.
-_CELL_WIDTHS = (30, 18)  # Cells are wrapped to the first of these widths at which the columns fit.
-_NARROWEST_CELL = 12  # Cells are wrapped to this width only as the last alternative to a list.
+_FEWEST_COLUMNS = 2
+_NARROWEST_MATRIX = 70  # A narrower terminal gets a list.
+_CELL_WIDTHS = (44, 30, 18, 12)  # These are the widths at which cells may be wrapped.
+_READABLE_LINES_PER_ROW = 1.5
+_HEADER_LINES = 2
 _GAP = "  "
 
 # These limits apply without -v.
@@ -149,17 +151,28 @@ class _WhatIfScreen:
         yield from self._more(len(unknowns) - len(shown), "item")
 
     def _matrix(self, scenarios: Sequence[Scenario]) -> list[str]:
-        """Return the matrix with as many columns as fit, or nothing if the terminal is too narrow for it."""
+        """Return the matrix with the most columns at which few cells wrap, or nothing if it does not fit at all."""
+        if self.width < _NARROWEST_MATRIX:
+            return []
+        layouts = list(self._layouts(scenarios))
+        if not layouts:
+            return []
+        readable_height = _HEADER_LINES + len(scenarios) * _READABLE_LINES_PER_ROW
+        best = min(layouts, key=lambda lines: max(len(lines), readable_height))
+        return [*best, *self._footnotes(scenarios)]
+
+    def _layouts(self, scenarios: Sequence[Scenario]) -> Iterator[list[str]]:
+        """Yield the lines of each form of the matrix that fits the terminal, those with more columns first."""
         builder = MatrixBuilder(self.document, scenarios)
-        counts = range(min(builder.group_count, _MOST_COLUMNS), min(builder.group_count, _FEWEST_COLUMNS) - 1, -1)
-        grids = [_grid_of(builder.build(count), has_severity=self.verbose) for count in counts]
-        for grid, cell_width in (*itertools.product(grids, _CELL_WIDTHS), (grids[-1], _NARROWEST_CELL)):
-            widths = [_column_width(column, cell_width) for column in zip(*grid, strict=True)]
-            widths[0] = max(len(as_one_line(cells[0].text)) for cells in grid)  # Failures are copied to --fail.
-            if sum(widths) + len(_GAP) * (len(widths) - 1) <= self.width:
-                lines = [line for cells in grid for line in self._table_row(cells, widths)]
-                return lines + list(self._footnotes(scenarios))
-        return []
+        most, fewest = min(builder.group_count, _MOST_COLUMNS), min(builder.group_count, _FEWEST_COLUMNS)
+        for count in range(most, fewest - 1, -1):
+            grid = _grid_of(builder.build(count), has_severity=self.verbose)
+            for cell_width in _CELL_WIDTHS:
+                widths = [_column_width(column, cell_width) for column in zip(*grid, strict=True)]
+                widths[0] = max(len(as_one_line(cells[0].text)) for cells in grid)  # Failures are copied to --fail.
+                if sum(widths) + len(_GAP) * (len(widths) - 1) <= self.width:
+                    yield [line for cells in grid for line in self._table_row(cells, widths)]
+                    break
 
     def _table_row(self, cells: Sequence[MatrixCell], widths: Sequence[int]) -> Iterator[str]:
         wrapped = [wrap_lines(cell.text, width) for cell, width in zip(cells, widths, strict=True)]

@@ -137,7 +137,7 @@ def test_the_first_sentence_of_the_page_is_short_even_for_many_combined_failures
 
 def test_guests_that_are_down_as_expected_are_counted_apart_from_the_others():
     guests = [result("vm:100", "down", "DOWN: no node", "high"), result("vm:101", "down", "down, no HA")]
-    assert count_results(guests) == "1 DOWN, 1 down as configured"
+    assert count_results(guests) == "1 DOWN, 1 down"
 
 
 def test_an_uncertain_failure_is_never_called_harmless():
