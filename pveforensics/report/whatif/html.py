@@ -85,4 +85,7 @@ def _split_rows(content: wording.WhatIfContent) -> list[list[Scenario]]:
 
 
 def _matrix_of(document: WhatIfDocument, scenarios: Sequence[Scenario]) -> FailureMatrix:
-    return MatrixBuilder(document, scenarios).build(_MOST_COLUMNS)
+    builder = MatrixBuilder(document, scenarios)
+    matrix = builder.build(_MOST_COLUMNS)
+    # Long counts get the width of two columns.
+    return builder.build(_MOST_COLUMNS - 1) if matrix.has_long_counts else matrix

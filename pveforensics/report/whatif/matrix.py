@@ -1,11 +1,12 @@
 """The matrix of failures by guests, which the terminal, the page and Markdown all show."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Sequence
 from typing import Literal
 
 from msgspec import Struct
 
+from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality
 from pveforensics.whatif.schema import BAD_SEVERITIES, PredictedGuest, Scenario, WhatIfDocument
 from pveforensics.wording import count_words, guest_label, sort_names
@@ -34,10 +35,14 @@ _COUNTED_RESULTS = {
 
 
 class MatrixCell(Struct, frozen=True):
-    """What happens to the guests of one column in one scenario. The text is empty if they are not affected."""
+    """What happens to the guests of one column in one scenario. The text is empty if they are not affected.
+
+    If the text counts different results, `counts` has each of them with its own tone.
+    """
 
     text: str = ""
     tone: Tone = "untouched"
+    counts: tuple["MatrixCell", ...] = ()
 
 
 class MatrixColumn(Struct, frozen=True):
@@ -67,6 +72,11 @@ class FailureMatrix(Struct, frozen=True):
 
     columns: tuple[MatrixColumn, ...]
     rows: tuple[MatrixRow, ...]
+
+    @property
+    def has_long_counts(self) -> bool:
+        """Whether the last column counts several kinds of results in one cell, and therefore needs more space."""
+        return any(len(cell.counts) > 1 for row in self.rows for cell in row.cells[-1:])
 
 
 class MatrixBuilder:
@@ -141,8 +151,20 @@ def tone_of(result: PredictedGuest) -> Tone:
 
 def count_results(results: Sequence[PredictedGuest]) -> str:
     """Return a text such as `3 DOWN, 12 restarted`."""
-    counts = Counter(map(_kind_of_result, results))
-    return ", ".join(f"{counts[kind]:,} {label}" for kind, label in _COUNTED_RESULTS.items() if counts[kind])
+    return ", ".join(count.text for count in _count_cells(results))
+
+
+def _count_cells(results: Sequence[PredictedGuest]) -> tuple[MatrixCell, ...]:
+    by_kind = group_by_key((_kind_of_result(result), result) for result in results)
+    return tuple(
+        MatrixCell(f"{len(by_kind[kind]):,} {label}", _worst_tone(by_kind[kind]))
+        for kind, label in _COUNTED_RESULTS.items()
+        if kind in by_kind
+    )
+
+
+def _worst_tone(results: Sequence[PredictedGuest]) -> Tone:
+    return min(map(tone_of, results), key=_TONES.index)
 
 
 def _kind_of_result(result: PredictedGuest) -> str:
@@ -165,9 +187,10 @@ def _other_guests(guests: Sequence[str]) -> MatrixColumn:
 def _guest_cell(results: Sequence[PredictedGuest], column_size: int) -> MatrixCell:
     if not results:
         return MatrixCell()
-    tone = min(map(tone_of, results), key=_TONES.index)
     is_uniform = len(results) == column_size and len({result.cell for result in results}) == 1
-    return MatrixCell(results[0].cell if is_uniform else count_results(results), tone)
+    if is_uniform:
+        return MatrixCell(results[0].cell, _worst_tone(results))
+    return MatrixCell(count_results(results), _worst_tone(results), _count_cells(results))
 
 
 def _quorum_cell(scenario: Scenario) -> MatrixCell:
