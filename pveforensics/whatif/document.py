@@ -11,6 +11,7 @@ from pveforensics.model import Case
 from pveforensics.whatif.failures import parse_failures, single_failures
 from pveforensics.whatif.phrases import count_bad_failures, name_of_guest
 from pveforensics.whatif.play import ScenarioPlayer
+from pveforensics.whatif.ranked_fixes import add_fixes
 from pveforensics.whatif.scenario import ScenarioWriter
 from pveforensics.whatif.schema import SCHEMA, ListedGuest, Scenario, WhatIfDocument
 from pveforensics.whatif.secrets import remove_whatif_secrets
@@ -31,6 +32,7 @@ def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = 
         report = make_document(case)
         cited = CitedLines()
         scenarios = [ScenarioWriter(state, outcome, cited).write() for outcome in outcomes]
+        scenarios, fixes = add_fixes(state, outcomes, scenarios)
         options = {"fail": [str(failure) for failure in chosen], "redact": False}
         zones = {node.timezone for node in report.nodes if node.timezone}
         document = WhatIfDocument(
@@ -46,6 +48,7 @@ def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = 
             cluster=report.cluster,
             guests=_list_guests(state),
             scenarios=scenarios,
+            fixes=fixes,
             not_read=report.not_read,
             notes=report.notes,
         )

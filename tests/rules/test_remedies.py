@@ -9,8 +9,11 @@ from pathlib import Path
 import pytest
 import yaml
 
+from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.clauses import RemedyTemplate
+from pveforensics.whatif.fixes.texts import fix_templates
 
 FORMS = yaml.safe_load((Path(__file__).parent.parent / "fixtures" / "command-forms.yaml").read_text())
 KEYWORDS = {"while", "do", "done", "then", "else", "fi", "if", "for", "in", "true", "false", "!"}
@@ -84,6 +87,17 @@ def unknown_parts(command):
 @pytest.mark.parametrize("command", REMEDIES)
 def test_every_command_uses_valid_syntax_for_its_program(command):
     assert list(unknown_parts(command)) == []
+
+
+@pytest.mark.parametrize("key", [key for key, template in fix_templates().items() if template.command])
+def test_the_commands_of_whatif_follow_the_rules_for_remedies(key):
+    template = fix_templates()[key]
+    for tool, disk in (("qm", "scsi1"), ("pct", "mp0")):
+        for line in filter(None, (template.command, template.guest_command)):
+            command = line.replace("{tool}", tool).replace("{key}", disk if "{tool}" in line else "ide2")
+            assert list(unknown_parts(command)) == []
+            assert list(remedy_problems(RemedyTemplate(template.text, command=command, node=template.on))) == []
+            assert template.caution or not why_dangerous(command)
 
 
 def test_invalid_command_syntax_is_detected():

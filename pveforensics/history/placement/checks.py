@@ -443,9 +443,8 @@ def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str)
         return _OptionVerdict(PlacementRow.HOST_PATH, "unknown", why)
     if kind not in _RESOURCE_MAPPING_OPTIONS:
         return None
-    mapping_type, pattern = _RESOURCE_MAPPING_OPTIONS[kind]
-    if mapping := pattern.search(value):
-        return _check_mapping(estate, key, mapping_type, mapping["name"], node)
+    if mapping := resource_mapping_of(key, value):
+        return _check_mapping(estate, key, *mapping, node)
     if kind == "hostpci":
         return _check_pci_device(estate, guest, key, value, node)
     if "host=" in value:
@@ -454,15 +453,28 @@ def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str)
     return None
 
 
+def bridge_of(value: str) -> str:
+    """Return the bridge in the value of an option such as `net0`, or an empty string if it has none."""
+    found = _BRIDGE.search(value)
+    return found["bridge"] if found else ""
+
+
+def resource_mapping_of(key: str, value: str) -> tuple[str, str] | None:
+    """Return the type and the name of the resource mapping that an option uses, or None if it uses none."""
+    mapping_type, pattern = _RESOURCE_MAPPING_OPTIONS[key.rstrip("0123456789")]
+    found = pattern.search(value)
+    return (mapping_type, found["name"]) if found else None
+
+
 def _check_bridge(estate: Estate, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
     """Report a bridge that the guest's own node defines and the target does not. SDN networks are cluster-wide."""
-    found = _BRIDGE.search(value)
-    if found is None or node not in estate.bridges:
+    bridge = bridge_of(value)
+    if not bridge or node not in estate.bridges:
         return None
     missing = estate.bridges.get(guest.node, frozenset()) - estate.bridges[node] - estate.vnets
-    if found["bridge"] not in missing:
+    if bridge not in missing:
         return None
-    why = f"{key} needs bridge {found['bridge']}, which {node} does not have"
+    why = f"{key} needs bridge {bridge}, which {node} does not have"
     return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why)
 
 

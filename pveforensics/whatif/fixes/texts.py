@@ -1,0 +1,102 @@
+"""Turns the steps of a fix into its text, commands and cautions, with the templates in `rules/fixes.yaml`."""
+
+import functools
+import shlex
+import string
+from collections.abc import Iterable, Mapping, Sequence
+
+import msgspec
+from msgspec import Struct
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.estate import Estate
+from pveforensics.model import join_names
+from pveforensics.resources import rules_folder
+from pveforensics.rulepack.yamlfile import load_yaml
+from pveforensics.whatif.fixes.draft import FixStep
+from pveforensics.wording import count_words, guest_label, sort_names
+
+ANY_NODE = "any node"
+_MOST_NAMED_GUESTS = 3
+
+
+class FixTemplate(Struct, frozen=True, forbid_unknown_fields=True):
+    """An entry of `rules/fixes.yaml`. `guest_command` is run for each guest, after `command`."""
+
+    text: str
+    on: str = ANY_NODE
+    command: str = ""
+    guest_command: str = ""
+    caution: str = ""
+
+
+class FixText(Struct, frozen=True):
+    """A fix as it is shown. Each line of `command` is run on `node`. Equal fixes of several scenarios compare equal."""
+
+    text: str
+    node: str = ""
+    command: str = ""
+    caution: str = ""
+
+
+@functools.cache
+def fix_templates() -> Mapping[str, FixTemplate]:
+    """Return the shipped templates by key."""
+    return msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
+
+
+def write_fix(estate: Estate, steps: Sequence[FixStep]) -> FixText:
+    """Return one fix for the steps. Steps that differ only in their guests share a sentence."""
+    sentences = []
+    cautions = []
+    for same in group_by_key((sentence_key(step), step) for step in steps).values():
+        template = fix_templates()[same[0].key]
+        values = {**same[0].values, "guests": _name_guests(estate, (sid for step in same for sid in step.guests))}
+        sentences.append(template.text.format_map(values))
+        cautions.append(template.caution.format_map(values))
+    node, command = _script(steps)
+    return FixText(". ".join(sentences), node, command, " ".join(filter(None, dict.fromkeys(cautions))))
+
+
+def sentence_key(step: FixStep) -> tuple[str, ...]:
+    """Return a key that is equal for steps whose text and caution differ only in their guests."""
+    return step.key, *(step.values[name] for name in _prose_placeholders(step.key))
+
+
+@functools.cache
+def _prose_placeholders(key: str) -> tuple[str, ...]:
+    template = fix_templates()[key]
+    names = (name for _, name, _, _ in string.Formatter().parse(template.text + template.caution))
+    return tuple(name for name in names if name and name != "guests")
+
+
+def _name_guests(estate: Estate, guests: Iterable[str]) -> str:
+    sids = sort_names(guests)
+    if len(sids) > _MOST_NAMED_GUESTS:
+        return count_words(len(sids), "guest")
+    return join_names([guest_label(sid, estate.guests[sid].name if sid in estate.guests else "") for sid in sids], None)
+
+
+def _script(steps: Sequence[FixStep]) -> tuple[str, str]:
+    """Return the node on which to type the commands, and their lines. Commands for further nodes use `ssh`."""
+    commands = [(fix_templates()[step.key].on.format_map(step.values), line) for step in steps for line in _lines(step)]
+    # The later commands depend on the earlier ones, so none is given if one cannot be.
+    if not commands or not all(map(_is_safe_to_type, steps)):
+        return "", ""
+    first_node = next((node for node, _ in commands if node != ANY_NODE), ANY_NODE)
+    lines = (line if node in (first_node, ANY_NODE) else shlex.join(["ssh", node, line]) for node, line in commands)
+    return first_node, "\n".join(dict.fromkeys(lines))
+
+
+def _is_safe_to_type(step: FixStep) -> bool:
+    """Return whether no value from the bundle has a control character or could be read as an option."""
+    return all(value.isprintable() and not value.startswith("-") for value in (*step.values.values(), *step.guests))
+
+
+def _lines(step: FixStep) -> list[str]:
+    template = fix_templates()[step.key]
+    quoted = {name: shlex.quote(value) for name, value in step.values.items()}
+    lines = [template.command.format_map(quoted)]
+    if template.guest_command:
+        lines += (template.guest_command.format_map({**quoted, "guest": shlex.quote(sid)}) for sid in step.guests)
+    return list(filter(None, lines))
