@@ -259,11 +259,14 @@ class _Postmortem:
         if all(each.is_caution for each in report.actions):
             yield report.without_actions
             yield f"- [ ] {_todo('Add any action that you decide on, with its owner and due date.')}"
-        if report.next_failure:
-            yield _labeled("Next time", self._prose(report.next_failure))
+        yield self._next_failure()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
+
+    def _next_failure(self) -> str:
+        line = self.report.next_failure
+        return _labeled("Next time", self._prose(line)) if line else ""
 
     def _task(self, action: Action) -> str:
         """Return a checkbox with its details as a nested list."""
