@@ -109,3 +109,10 @@ def test_the_function_works_before_and_after_the_package_of_the_same_name_is_imp
     )
     command = [sys.executable, "-c", script, str(CLUSTER.write(tmp_path))]
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == "restarts\n"
+
+
+def test_the_quoted_part_of_a_long_status_file_does_not_end_within_a_name(tmp_path):
+    SampleCluster(nodes=tuple(f"quokka-island-{number}" for number in range(1, 8))).write(tmp_path)
+    document = pveforensics.whatif(tmp_path, fail="node:quokka-island-1", redact=True).document
+    [line] = [each.text for each in document.evidence.values() if each.path.endswith("manager_status")]
+    assert line.endswith('"online",')

@@ -89,6 +89,12 @@ def entries_of(value: Any) -> Sequence[Mapping[str, Any]]:
     return [each for each in listed if isinstance(each, dict)] if isinstance(listed, list) else []
 
 
+def _beginning_of(line: str) -> str:
+    """Return the part of a line to quote. It ends at a comma, because --redact does not recognize half of a name."""
+    head = line[:200]
+    return head[: head.rindex(",") + 1] if head != line and "," in head else head
+
+
 def _reading(
     kind: str,
     page: DocumentPage,
@@ -98,7 +104,7 @@ def _reading(
     at: int | None = None,
 ) -> DocumentReading:
     """Return a reading with one snapshot that quotes the first line. Without `at`, the file name may date it."""
-    text = page.lines[0].strip()[:200] if page.lines else ""
+    text = _beginning_of(page.lines[0].strip()) if page.lines else ""
     at = at if at is not None else time_in_file_name(page.path)
     return DocumentReading(
         snapshots=(UndatedSnapshot(kind, 1, text, node=node, epoch_us=at, fields=fields, rows=tuple(rows)),)
