@@ -24,6 +24,7 @@ class PageLimits(Struct, frozen=True):
 
     first_fixes: int = 3
     fixes: int = 200
+    first_commands: int = 5
     first_unknowns: int = 2
     unknowns: int = 100
     steps: int = 30

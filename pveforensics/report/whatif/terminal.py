@@ -20,7 +20,7 @@ from pveforensics.report.whatif.content import (
     steps_of,
 )
 from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, MatrixCell, count_results
-from pveforensics.whatif.schema import Scenario, WhatIfDocument
+from pveforensics.whatif.schema import RankedFix, Scenario, WhatIfDocument
 from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
@@ -133,8 +133,7 @@ class _WhatIfScreen:
             label = f"{fix.number:<2} "
             indent = " " * len(label)
             yield from self._wrap(as_sentence(fix.text), label)
-            where = f"on {as_one_line(fix.node)}:  " if fix.node else ""
-            yield from (f"{VERBATIM}{where}{as_one_line(line)}" for line in fix.command.splitlines())
+            yield from _command_lines(fix)
             if fix.caution:
                 yield from self._wrap(f"Caution: {fix.caution}", indent)
             yield from self._wrap(self.content.describe_fix(fix), indent)
@@ -210,6 +209,15 @@ class _WhatIfScreen:
 
     def _paint(self, text: str, style: str) -> str:
         return f"{style}{text}{PLAIN}" if self.colour and text else text
+
+
+def _command_lines(fix: RankedFix) -> list[str]:
+    """Return the commands of a fix without wrapping them. Several form a block that can be copied as a whole."""
+    commands = [as_one_line(line) for line in fix.command.splitlines()]
+    where = [f"on {as_one_line(fix.node)}:"] if fix.node and commands else []
+    if len(commands) == 1:
+        return [VERBATIM + "  ".join(where + commands)]
+    return [VERBATIM + line for line in where + commands]
 
 
 def _grid_of(matrix: FailureMatrix, *, has_severity: bool) -> list[list[MatrixCell]]:

@@ -140,6 +140,13 @@ def test_guests_that_are_down_as_expected_are_counted_apart_from_the_others():
     assert count_results(guests) == "1 DOWN, 1 down"
 
 
+@OUTPUTS
+def test_every_command_of_a_long_fix_is_shown(render):
+    commands = [f"pvesr schedule-now {number}-0" for number in range(100, 112)]
+    text = render(west(fixes=[replace(west().fixes[0], command="\n".join(commands))]))
+    assert [command for command in commands if command not in text] == []
+
+
 def test_an_uncertain_failure_is_never_called_harmless():
     doc = document([scenario("node:pve1", "low", "Title"), scenario("node:pve2", "low", "Title", is_uncertain=True)])
     assert "node:pve2 ? kept" in flat_terminal(doc)
