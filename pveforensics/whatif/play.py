@@ -63,13 +63,18 @@ class ScenarioPlayer:
         first = guest_outcomes(run)
         runs: list[_Results] = [first]
         open_choices = []
-        for uncertainty, alternatives in open_questions(self._first, run):
+        all_equivalents: dict[str, Sequence[str]] = {}
+        for uncertainty, alternatives, equivalents in open_questions(self._first, run):
             others = [guest_outcomes(self._run(failures, assumptions)) for assumptions in alternatives]
             if differing := {sid for other in others for sid in self._differences(first, other)}:
                 open_choices.append(replace(uncertainty, guests=uncertainty.guests or tuple(sorted(differing))))
                 runs.extend(others)
+                all_equivalents.update(equivalents)
+        if not open_choices:
+            return dict(sorted(first.items())), []
         touched = sorted({sid for results in runs for sid in results})
-        return {sid: merge([self._result(results, sid) for results in runs]) for sid in touched}, open_choices
+        merged = {sid: merge([self._result(results, sid) for results in runs], all_equivalents) for sid in touched}
+        return merged, open_choices
 
     def _differences(self, one: _Results, other: _Results) -> list[str]:
         sids = one.keys() | other.keys()

@@ -114,10 +114,8 @@ def decisive_check(verdicts: Iterable[PlacementCheck]) -> PlacementCheck | None:
 
 def overall_check(checks: Iterable[PlacementCheck]) -> PlacementCheck:
     """Return the decisive check of a guest on a node. A guest with nothing to check can start."""
-    nothing_local = PlacementCheck(
-        PlacementRow.SHARED_STORAGE, "ok", "the guest does not depend on any local resources"
-    )
-    return decisive_check(checks) or nothing_local
+    why = "the guest does not depend on any local resources"
+    return decisive_check(checks) or PlacementCheck(PlacementRow.SHARED_STORAGE, "ok", why)
 
 
 def _check_result(

@@ -1,11 +1,12 @@
 """Finds what a scenario depends on but the bundle does not show, and merges the results of the alternatives."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from itertools import permutations
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.run import ScenarioRun
@@ -13,13 +14,18 @@ from pveforensics.whatif.engine.scheduler import COUNTS_ALL_GUESTS_SINCE, Assump
 from pveforensics.whatif.outcome import Fate, GuestOutcome, Uncertainty, UncertaintyKind
 
 _MOST_NODES_TO_PERMUTE = 4
+_MOST_NODES_TO_TRY = 8
 
 
 class OpenQuestion(NamedTuple):
-    """Something that the bundle does not show, with the other assumptions under which to play the scenario."""
+    """Something that the bundle does not show, with the other assumptions under which to play the scenario.
+
+    `equivalents` maps a node to all nodes that could take its place in these runs.
+    """
 
     uncertainty: Uncertainty
     alternatives: Sequence[Assumptions]
+    equivalents: Mapping[str, Sequence[str]] = {}
 
 
 def first_assumptions(index: ClusterIndex) -> Assumptions:
@@ -35,14 +41,14 @@ def open_questions(first: Assumptions, run: ScenarioRun) -> Iterator[OpenQuestio
     lost = run.lost_together
     if len(lost) > _MOST_NODES_TO_PERMUTE:
         # With this many orders, any node that the rules leave may be the one with the fewest guests.
-        yield OpenQuestion(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), _rankings(first, run))
+        yield _question_of_load(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), first, run)
     elif len(lost) > 1:
         orders = [replace(first, fence_order=order) for order in permutations(lost)]
         yield OpenQuestion(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), orders)
     if not run.stack.scheduler.has_compared_load:
         return
     if ha.scheduler != "basic":
-        yield OpenQuestion(Uncertainty(UncertaintyKind.SCHEDULER, subject=ha.scheduler), _rankings(first, run))
+        yield _question_of_load(Uncertainty(UncertaintyKind.SCHEDULER, subject=ha.scheduler), first, run)
         return
     may_count_all = first.counts_guests_without_ha or _may_count_all_guests(index)
     counting_all = replace(first, counts_guests_without_ha=True)
@@ -58,20 +64,34 @@ def _may_count_all_guests(index: ClusterIndex) -> bool:
     return index.state.ha.version is None and not index.state.estate.groups
 
 
-def _rankings(first: Assumptions, run: ScenarioRun) -> list[Assumptions]:
-    """Return assumptions in which each node that was a candidate is the least loaded once."""
-    choices = [move.choice for service in run.stack.services.values() for move in service.moves]
-    candidates = {node for choice in choices for node in choice.candidates}
+def _question_of_load(uncertainty: Uncertainty, first: Assumptions, run: ScenarioRun) -> OpenQuestion:
+    """Return alternatives in which each candidate, or a node that stands in for it, is the least loaded once."""
+    classes = _interchangeable_nodes(run)
+    # Two nodes of a class show whether the result of a guest depends on the choice within that class.
+    leaders = {node for nodes in classes for node in nodes[:2]}
     orders = [run.index.online]
     # Guests that are kept apart also need the second place, so it must go to more than one neighbor.
     if not run.index.state.estate.apart.keys().isdisjoint(run.stack.services):
         orders.append(run.index.online[::-1])
-    return [
-        replace(first, ranking=order[start:] + order[:start])
-        for order in orders
-        for start, node in enumerate(order)
-        if node in candidates
-    ]
+    rankings = [order[at:] + order[:at] for order in orders for at, node in enumerate(order) if node in leaders]
+    alternatives = [replace(first, ranking=ranking) for ranking in rankings if ranking != first.ranking]
+    return OpenQuestion(uncertainty, alternatives, {node: nodes for nodes in classes for node in nodes})
+
+
+def _interchangeable_nodes(run: ScenarioRun) -> list[list[str]]:
+    """Group the candidates of a run that make no difference to any guest, so that a large cluster needs few runs."""
+    services = run.stack.services.values()
+    choices = [(service.sid, frozenset(move.choice.candidates)) for service in services for move in service.moves]
+    candidates = sorted({node for _, nodes in choices for node in nodes})
+    if len(candidates) <= _MOST_NODES_TO_TRY:
+        return [[node] for node in candidates]
+
+    def effects_of(node: str) -> Hashable:
+        checks = (run.index.checks(sid, node) if node in nodes else None for sid, nodes in choices)
+        verdicts = tuple(each and tuple((check.verdict, check.age_s) for check in each) for each in checks)
+        return verdicts, node in run.stack.scheduler.online, node in run.connectivity.lost_storages
+
+    return list(group_by_key((effects_of(node), node) for node in candidates).values())
 
 
 def is_same_result(one: GuestOutcome, other: GuestOutcome) -> bool:
@@ -79,7 +99,7 @@ def is_same_result(one: GuestOutcome, other: GuestOutcome) -> bool:
     return (one.fate, one.node, one.cause) == (other.fate, other.node, other.cause)
 
 
-def merge(results: Sequence[GuestOutcome]) -> GuestOutcome:
+def merge(results: Sequence[GuestOutcome], equivalents: Mapping[str, Sequence[str]]) -> GuestOutcome:
     """Return what can be said about a guest that has these results in the runs of a scenario."""
     first = results[0]
     if all(is_same_result(first, other) for other in results):
@@ -88,7 +108,8 @@ def merge(results: Sequence[GuestOutcome]) -> GuestOutcome:
     first_starts = {each.starts[0].node: each.starts[0] for each in reversed(results) if each.starts}
     merged = replace(first, starts=tuple(first_starts[node] for node in sorted(first_starts)))
     if len(nodes) > 1:
-        merged = replace(_without_choices(merged), node=None, candidates=tuple(sorted(nodes)))
+        candidates = nodes.union(*(equivalents.get(node, ()) for node in nodes))
+        merged = replace(_without_choices(merged), node=None, candidates=tuple(sorted(candidates)))
     if all((each.fate, each.cause) == (first.fate, first.cause) for each in results):
         return merged
     causes = {cause for each in results for cause in (each.cause, *each.possible_causes) if cause is not None}

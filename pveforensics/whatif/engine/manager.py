@@ -41,10 +41,6 @@ class HaStack:
         self.involve(self.index.guests_on(nodes))
         return [service for service in self.services.values() if service.node in nodes]
 
-    def withdraw(self, nodes: Collection[str]) -> None:
-        """Stop choosing the nodes, because they are lost or in maintenance."""
-        self.scheduler.online = tuple(node for node in self.scheduler.online if node not in nodes)
-
     def change(self, service: ManagedService, state: ServiceState, *, node: str = "", target: str = "") -> None:
         """Put a resource into a new state, and on a new node if one is given."""
         counts = self.scheduler.counts

@@ -39,7 +39,7 @@ def freeze(stack: HaStack, nodes: Collection[str]) -> None:
 
 def evacuate(stack: HaStack, nodes: Collection[str]) -> None:
     """Put the nodes into maintenance, and migrate their running resources."""
-    stack.withdraw(nodes)
+    stack.scheduler.withdraw(nodes)
     stack.involve(stack.index.guests_on(nodes))
     stack.settle()
 

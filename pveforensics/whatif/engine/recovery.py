@@ -12,7 +12,7 @@ def await_fencing(stack: HaStack, lost: Collection[str], in_maintenance: Collect
     Frozen, disabled and failed resources stay. So do the stopped ones of a node in maintenance, unless a started one
     makes the master fence that node, which ends its maintenance state.
     """
-    stack.withdraw(lost)
+    stack.scheduler.withdraw(lost)
     services = stack.services_on(lost)
     with_started = {service.node for service in services if service.is_active}
     spared = set(in_maintenance) - with_started

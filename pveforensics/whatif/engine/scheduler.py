@@ -1,7 +1,7 @@
 """Chooses nodes for HA resources while their number on each node changes."""
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,6 +19,8 @@ from pveforensics.whatif.engine.service import ManagedService
 
 COUNTS_ALL_GUESTS_SINCE = (5, 1, 2)
 """Since this version of pve-ha-manager, running guests without HA count too."""
+
+_NO_RELATED_GUESTS = RelatedGuests()
 
 
 class Assumptions(Struct, frozen=True):
@@ -41,6 +43,7 @@ class NodeScheduler:
         self._estate = index.state.estate
         self._services = services
         self._ranking = assumptions.ranking
+        self._choices_by_rule: dict[int, NodeChoice] = {}
         self.online = index.online
         self.has_compared_load = False
         self.counts = Counter(index.ha_counts)
@@ -49,21 +52,32 @@ class NodeScheduler:
             if assumptions.unknown_guests_run:
                 self.counts.update(index.state.guests[sid].node for sid in index.possibly_running)
 
+    def withdraw(self, nodes: Collection[str]) -> None:
+        """Stop choosing the nodes, because they are lost or in maintenance."""
+        self.online = tuple(node for node in self.online if node not in nodes)
+        self._choices_by_rule.clear()
+
     def choose(self, service: ManagedService, *, avoids_failed_nodes: bool = False) -> NodeChoice:
         """Return the best node for a resource, regardless of where it is."""
         tried = service.failed_nodes if avoids_failed_nodes else ()
-        return self._compare_load(choose_by_rules(service.rule, self.online, self._related(service.sid), tried))
+        return self._compare_load(self._apply_rules(service, self._related(service.sid), tried))
 
     def choose_if_misplaced(self, service: ManagedService) -> NodeChoice | None:
         """Return the node for a started resource that may not stay on its own, or None if it may."""
         related = self._related(service.sid)
-        is_unconstrained = service.rule is None and not related.apart and not related.together
-        if is_unconstrained and service.node in self.online:
-            return None
         if not service.resource.failback and self._is_allowed_to_stay(service, related):
             return None
-        choice = choose_by_rules(service.rule, self.online, related)
+        choice = self._apply_rules(service, related)
         return None if service.node in choice.candidates else self._compare_load(choice)
+
+    def _apply_rules(self, service: ManagedService, related: RelatedGuests, tried: Collection[str] = ()) -> NodeChoice:
+        if tried or related is not _NO_RELATED_GUESTS:
+            return choose_by_rules(service.rule, self.online, related, tried)
+        # A group and a rule can have the same name, and rules are not hashable.
+        key = id(service.rule)
+        if key not in self._choices_by_rule:
+            self._choices_by_rule[key] = choose_by_rules(service.rule, self.online, related)
+        return self._choices_by_rule[key]
 
     def _is_allowed_to_stay(self, service: ManagedService, related: RelatedGuests) -> bool:
         if service.node not in self.online or not node_priorities(service.rule, [service.node]):
@@ -80,6 +94,8 @@ class NodeScheduler:
 
     def _related(self, sid: str) -> RelatedGuests:
         """Return where the related guests are. One that migrates blocks both nodes, but attracts only to its target."""
+        if sid not in self._estate.apart and sid not in self._estate.together:
+            return _NO_RELATED_GUESTS
         apart, together = defaultdict(list), defaultdict(list)
         for other in self._estate.apart.get(sid, ()):
             for node in self._occupied_nodes(other):

@@ -328,6 +328,14 @@ def test_as_many_guests_kept_apart_as_nodes_leave_none_for_a_recovery():
     }
 
 
+def test_a_lower_priority_is_not_tried_if_a_guest_with_negative_affinity_blocks_the_highest():
+    preferred = "node-affinity: near\n\tresources vm:100\n\tnodes alpha,beta\n"
+    rules = rules_cfg(preferred, keep("negative", "vm:100", "vm:101"))
+    files = tree(vm(scsi0="nas:100/a.qcow2"), resources=BOTH, **rules, **OTHER)
+    placement = case(files, rules=False).history.placement
+    assert {(each.node, each.row) for each in placement if each.guest == "vm:100"} == {("alpha", 26), ("gamma", 1)}
+
+
 def test_guests_with_positive_affinity_are_bound_together():
     rules = rules_cfg(bind("vm:101"), keep("positive", "vm:100", "vm:101"))
     assert set(placed(tree(vm(scsi0="nas:100/a.qcow2"), **rules))) == {"beta"}
