@@ -1,5 +1,6 @@
 """The result of `whatif` as a page: a single file in the look of the post-mortem, readable without JavaScript."""
 
+import itertools
 from collections.abc import Sequence
 
 from msgspec import Struct
@@ -11,11 +12,12 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import shorten
 from pveforensics.report.whatif import content as wording
 from pveforensics.report.whatif.markdown import whatif_markdown
-from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder
+from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, count_results
 from pveforensics.whatif.schema import Scenario, WhatIfDocument
 
 _MOST_COLUMNS = 5
 _MOST_HEADLINE_WORDS = 30
+_MOST_OPEN_STEP_CHARACTERS = 1_600  # The steps of a chosen scenario that follow this much text are folded.
 _MOST_OPEN_ROWS = 12  # More rows would not fit four screens of a phone.
 
 
@@ -31,6 +33,8 @@ class PageLimits(Struct, frozen=True):
     lines_per_step: int = 8
     line_length: int = 300
     results: int = 30
+    open_guests: int = 8
+    chosen_items: int = 300  # The only scenario of a page has longer lists of steps and results.
     names_per_result: int = 40
     fixes_per_scenario: int = 10
     unknowns_per_scenario: int = 10
@@ -59,6 +63,8 @@ def whatif_html(document: WhatIfDocument) -> str:
         content=content,
         matrix=_matrix_of(document, first),
         folds=folds,
+        open_steps=_count_open_steps(content),
+        count_results=count_results,
         anchors={scenario.id: f"failure-{number}" for number, scenario in enumerate(document.scenarios, 1)},
         most=PageLimits(),
         wording=wording,
@@ -76,6 +82,15 @@ def _short_headline(content: wording.WhatIfContent) -> str:
     if content.uncertain:
         return "The outcome of this scenario is not certain"
     return "This scenario ends badly" if content.bad else "This scenario does not end badly"
+
+
+def _count_open_steps(content: wording.WhatIfContent) -> int:
+    """Return how many steps of a chosen scenario fit on the page without a fold."""
+    steps = wording.steps_of(content.chosen) if content.chosen else []
+    sizes = (
+        len(step.text) + sum(len(line.text) + len(line.path) for line in content.evidence_of([step])) for step in steps
+    )
+    return max(1, sum(total <= _MOST_OPEN_STEP_CHARACTERS for total in itertools.accumulate(sizes)))
 
 
 def _split_rows(content: wording.WhatIfContent) -> list[list[Scenario]]:

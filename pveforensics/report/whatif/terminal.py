@@ -34,7 +34,7 @@ _GAP = "  "
 
 # These limits apply without -v.
 _MOST_ROWS = 15
-_MOST_STEPS = 25
+_MOST_STEPS = 12
 _MOST_RESULTS = 15
 _MOST_NAMES = 6
 _MOST_FIXES = 5

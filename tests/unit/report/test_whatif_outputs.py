@@ -147,6 +147,12 @@ def test_every_command_of_a_long_fix_is_shown(render):
     assert [command for command in commands if command not in text] == []
 
 
+def test_the_page_folds_the_later_steps_of_a_long_chosen_scenario():
+    steps = [schema.ScenarioStep(text=f"Step {number} " + "word " * 60) for number in range(40)]
+    page = visible_page(west(scenarios=[replace(loss_of_pve2(), steps=steps, guest_steps=[])], mode="chosen"))
+    assert page.index("Step 4 ") < page.index("<summary><b>35 more steps") < page.index("Step 39 ")
+
+
 def test_an_uncertain_failure_is_never_called_harmless():
     doc = document([scenario("node:pve1", "low", "Title"), scenario("node:pve2", "low", "Title", is_uncertain=True)])
     assert "node:pve2 ? kept" in flat_terminal(doc)
