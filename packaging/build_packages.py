@@ -9,9 +9,9 @@ from pathlib import Path
 from packaging.utils import parse_wheel_filename
 from typer.completion import get_completion_script  # type: ignore[attr-defined]
 
+from debian_releases import RELEASES, DebianRelease
 from formats import COMPLETION_PATHS, PackageContent, build_deb, build_single_file, checksum_list
 from libraries import copyright_text, install_libraries
-from targets import RELEASES, DebianRelease
 
 ROOT = Path(__file__).resolve().parent.parent
 

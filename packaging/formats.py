@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from targets import DebianRelease
+from debian_releases import DebianRelease
 
 HERE = Path(__file__).resolve().parent
 MAX_SINGLE_FILE_BYTES = 40_000_000

@@ -11,7 +11,7 @@ from pathlib import Path
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from targets import DebianRelease
+from debian_releases import DebianRelease
 
 HERE = Path(__file__).resolve().parent
 

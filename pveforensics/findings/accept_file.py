@@ -14,7 +14,6 @@ from pveforensics.errors import PveForensicsWarning, RulePackError, UsageError
 from pveforensics.model import Acceptance, Options
 from pveforensics.rulepack import RulePack, fields
 from pveforensics.rulepack.fields import Required, YamlPlace
-from pveforensics.rulepack.yamlfile import YamlList, parse_yaml
 
 _MOST_BYTES = 1 << 20
 
@@ -62,6 +61,8 @@ def _read_file(path: str) -> bytes:
 
 def _parse_entries(data: bytes, path: str, rules: frozenset[str]) -> list[AcceptEntry]:
     """Return the entries of a file, which may have none."""
+    from pveforensics.rulepack.yamlfile import YamlList, parse_yaml  # noqa: PLC0415 - other runs need no YAML parser
+
     items = parse_yaml(data, path)
     if items is None:
         return []

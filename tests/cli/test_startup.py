@@ -91,8 +91,9 @@ def test_a_short_log_needs_no_arrays_and_nothing_that_reads_other_things(loaded,
     (tmp_path / "pve1.log").write_text(LINE)
     loaded("rules", "list")  # keeps the rules
     modules, _ = loaded("analyze", "pve1.log", "-o", "r.html", "--json", "c.json", "--markdown", "m.md")
-    assert {"jinja2", "hyperscan", "pveforensics.sources.logs.scan"} <= modules
+    assert {"jinja2", "pveforensics.sources.logs.scan"} <= modules
     libraries = {
+        "hyperscan",
         "numpy",
         "yaml",
         "pandas",

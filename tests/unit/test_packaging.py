@@ -12,7 +12,7 @@ import launcher
 import libraries
 import pytest
 from build_packages import completion_script
-from targets import RELEASES, DebianRelease
+from debian_releases import RELEASES, DebianRelease
 
 from pveforensics.cli.guide import COMPLETES
 
