@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep
-from pveforensics.whatif.fixes.guest_changes import GuestChange, NodeBinding, StorageExtension
+from pveforensics.whatif.fixes.guest_changes import NodeBinding, StorageExtension
 from pveforensics.whatif.fixes.proof import Failures, ScenarioHarm
 from pveforensics.whatif.fixes.search import FixCandidate, FixSearch, RejectedCandidate
-from pveforensics.whatif.fixes.texts import FixText, sentence_key, write_fix
+from pveforensics.whatif.fixes.texts import FixText, node_to_run_on, sentence_key, write_fix
 from pveforensics.whatif.fixes.unproven import required_step
 from pveforensics.whatif.outcome import DownCause, HarmKind, Outcome
 from pveforensics.wording import sort_names
@@ -42,7 +42,7 @@ def find_fixes(state: ClusterState, outcomes: Sequence[Outcome]) -> list[FoundFi
 
 
 def _proven_fixes(state: ClusterState, search: FixSearch) -> Iterator[tuple[FixText, list[ScenarioHarm]]]:
-    """Yield one fix for all candidates that do the same for guests of the same node."""
+    """Yield one fix for all candidates that differ only in their guests."""
     extensions = _combined_extensions(change for candidate in search.proven for change in candidate.changes)
     for candidates in group_by_key((_likeness(state, each), each) for each in search.proven).values():
         changes = [extensions.get(change, change) for candidate in candidates for change in candidate.changes]
@@ -51,8 +51,8 @@ def _proven_fixes(state: ClusterState, search: FixSearch) -> Iterator[tuple[FixT
 
 
 def _likeness(state: ClusterState, candidate: FixCandidate) -> Hashable:
-    homes = {state.estate.guests[each.sid].node for each in candidate.changes if isinstance(each, GuestChange)}
-    return frozenset(homes), tuple(sentence_key(change.step(state)) for change in candidate.changes)
+    steps = (change.step(state) for change in candidate.changes)
+    return tuple((sentence_key(step), node_to_run_on(step)) for step in steps)
 
 
 def _combined_extensions(changes: Iterable[ConfigurationChange]) -> dict[ConfigurationChange, ConfigurationChange]:

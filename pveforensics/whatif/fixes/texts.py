@@ -63,6 +63,11 @@ def sentence_key(step: FixStep) -> tuple[str, ...]:
     return step.key, *(step.values[name] for name in _prose_placeholders(step.key))
 
 
+def node_to_run_on(step: FixStep) -> str:
+    """Return the node on which the command of a step works, or `ANY_NODE`."""
+    return fix_templates()[step.key].on.format_map(step.values)
+
+
 @functools.cache
 def _prose_placeholders(key: str) -> tuple[str, ...]:
     template = fix_templates()[key]
@@ -79,7 +84,7 @@ def _name_guests(estate: Estate, guests: Iterable[str]) -> str:
 
 def _script(steps: Sequence[FixStep]) -> tuple[str, str]:
     """Return the node on which to type the commands, and their lines. Commands for further nodes use `ssh`."""
-    commands = [(fix_templates()[step.key].on.format_map(step.values), line) for step in steps for line in _lines(step)]
+    commands = [(node_to_run_on(step), line) for step in steps for line in _lines(step)]
     # The later commands depend on the earlier ones, so none is given if one cannot be.
     if not commands or not all(map(_is_safe_to_type, steps)):
         return "", ""
