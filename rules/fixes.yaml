@@ -204,6 +204,9 @@ needs_votes:
   text: Add nodes until those that remain hold more than half of all votes
   caution: Do not lower the expected votes while a missing node may still be running.
 
+needs_more_than_quorum:
+  text: Run `pveforensics whatif` again after you fix the quorum, because quorum alone does not protect {guests}
+
 needs_cluster:
   text: Add two nodes, or one node and a QDevice, so that a quorate node remains
 

@@ -14,7 +14,7 @@ from pveforensics.whatif.fixes.proof import Failures, ScenarioHarm
 from pveforensics.whatif.fixes.search import FixCandidate, FixSearch, RejectedCandidate
 from pveforensics.whatif.fixes.texts import FixText, node_to_run_on, sentence_key, write_fix
 from pveforensics.whatif.fixes.unproven import required_step
-from pveforensics.whatif.outcome import DownCause, HarmKind, Outcome
+from pveforensics.whatif.outcome import Harm, HarmKind, Outcome
 from pveforensics.wording import sort_names
 
 
@@ -79,14 +79,17 @@ def _unproven_fixes(
     state: ClusterState, search: FixSearch, outcomes: Mapping[Failures, Outcome]
 ) -> Iterator[tuple[FixText, list[ScenarioHarm]]]:
     """Yield what it would take to cure the remaining harms. These entries have no commands."""
-    steps: dict[Hashable, list[FixStep]] = defaultdict(list)
-    harms: dict[Hashable, list[ScenarioHarm]] = defaultdict(list)
+    steps: dict[tuple[Hashable, ...], list[FixStep]] = defaultdict(list)
+    harms: dict[tuple[Hashable, ...], list[ScenarioHarm]] = defaultdict(list)
     for each in sorted(search.open_harms, key=lambda each: (each.harm, *map(str, each.failures))):
-        if each in search.rejected:
+        has_quorum_fix = ScenarioHarm(each.failures, Harm(HarmKind.NO_QUORUM)) not in search.open_harms
+        if each.harm.kind is HarmKind.NO_QUORUM and has_quorum_fix:
+            advice = [FixStep("needs_more_than_quorum", guests=(each.harm.subject,))]
+        elif each in search.rejected:
             advice = _steps_with_drawback(state, search.rejected[each])
         else:
             advice = [required_step(state, outcomes[each.failures], each.harm)]
-        key = tuple(dict.fromkeys(map(sentence_key, advice)))
+        key: tuple[Hashable, ...] = tuple(dict.fromkeys(map(sentence_key, advice)))
         steps[key] += advice
         harms[key].append(each)
     for key, same in steps.items():
@@ -112,9 +115,7 @@ def _saved_guests(outcomes: Mapping[Failures, Outcome], harms: Iterable[Scenario
     for each in harms:
         outcome = outcomes[each.failures]
         concerned = guests[each.failures]
-        if each.harm.kind is HarmKind.NO_QUORUM:
-            concerned.update(guest.sid for guest in outcome.guests.values() if guest.cause is DownCause.NO_QUORUM)
-        elif each.harm.kind is HarmKind.OVERCOMMITTED:
+        if each.harm.kind is HarmKind.OVERCOMMITTED:
             concerned.update(
                 sid for load in outcome.overcommitted if load.node == each.harm.subject for sid in load.arrivals
             )

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import count
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
@@ -115,26 +116,37 @@ class GuestCandidates:
     def _binding(self, sid: str, nodes: Collection[str]) -> Changes:
         """Return the change that limits a guest to the nodes. Existing priorities are kept."""
         members = self._members(sid)
-        homes = {self._estate.guests[member].node for member in members if member in self._estate.guests}
-        # Proxmox VE refuses a rule that conflicts with another one, even with one that it ignores.
-        if len(nodes) < 2 or not homes <= set(nodes) or not self._in_ignored_rule.isdisjoint(members):
-            return ()
         rule = self._rule_of(sid)
+        if not self._can_bind(members, rule, nodes):
+            return ()
         old = rule.nodes if rule is not None else {}
         lowest = min(old.values(), default=0)
         priorities = {node: old.get(node, lowest) for node in sorted(nodes)}
-        has_all_nodes = len(nodes) == len(self._state.nodes)
-        if has_all_nodes and (rule is None or rule.avoided):
-            return ()
         has_unsuitable_nodes = len(self._suitable_nodes(members)) < len(self._state.nodes)
-        strict = rule is None or rule.strict or has_unsuitable_nodes or not old.keys() <= priorities.keys()
+        drops_nodes = not old.keys() <= priorities.keys()
+        strict = rule is None or rule.strict or has_unsuitable_nodes or drops_nodes
         if rule is not None and (priorities, strict) == (old, rule.strict):
             return ()
-        is_group = self._uses_groups(sid)
-        is_shared_group = is_group and len(self._group_members.get(self._resources[sid].group, ())) > 1
-        existing_id = "" if rule is None or is_shared_group else rule.id
-        failback = not is_group or self._resources[sid].failback
-        return (NodeBinding(members, tuple(priorities.items()), strict, is_group, existing_id, failback),)
+        binding = NodeBinding(members, tuple(priorities.items()), strict, existing_id=rule.id if rule else "")
+        return (self._as_group(binding, sid) if self._uses_groups(sid) else binding,)
+
+    def _can_bind(self, members: Sequence[str], rule: AffinityRule | None, nodes: Collection[str]) -> bool:
+        """Return whether a rule with these nodes can be written, moves no guest now, and leaves a node to recover to."""
+        # Proxmox VE refuses a rule that conflicts with another one, even with one that it ignores.
+        if not self._in_ignored_rule.isdisjoint(members):
+            return False
+        # A new or negative rule that excludes no node would be empty or have no effect.
+        if len(nodes) == len(self._state.nodes) and (rule is None or rule.avoided):
+            return False
+        homes = {self._estate.guests[member].node for member in members if member in self._estate.guests}
+        return len(nodes) > 1 and homes <= set(nodes)
+
+    def _as_group(self, binding: NodeBinding, sid: str) -> NodeBinding:
+        """Return the binding as an HA group. A guest that shares its group with others gets a new one."""
+        resource = self._resources[sid]
+        is_shared = len(self._group_members.get(resource.group, ())) > 1
+        existing_id = "" if is_shared else binding.existing_id
+        return replace(binding, is_group=True, existing_id=existing_id, failback=resource.failback)
 
     def _rule_of(self, sid: str) -> AffinityRule | None:
         return affinity_of(self._estate, self._resources[sid])

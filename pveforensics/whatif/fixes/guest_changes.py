@@ -24,7 +24,7 @@ class NodeBinding(ConfigurationChange, frozen=True):
     guests: tuple[str, ...]
     nodes: tuple[tuple[str, int], ...]
     strict: bool
-    is_group: bool
+    is_group: bool = False
     existing_id: str = ""
     failback: bool = True
 
@@ -86,7 +86,7 @@ class NodeBinding(ConfigurationChange, frozen=True):
         return name
 
 
-class GuestChange(ConfigurationChange, frozen=True):
+class SingleGuestChange(ConfigurationChange, frozen=True):
     """A change of the configuration or the replicas of one guest."""
 
     sid: str
@@ -97,7 +97,7 @@ class GuestChange(ConfigurationChange, frozen=True):
         return FixStep(key, {"vmid": guest.vmid, "home": guest.node, "tool": tool, **values}, (self.sid,))
 
 
-class ReplicaRefresh(GuestChange, frozen=True):
+class ReplicaRefresh(SingleGuestChange, frozen=True):
     """Creates or repairs the replication job to `target`, and lets it complete one run."""
 
     job_id: str
@@ -135,7 +135,7 @@ class ReplicaRefresh(GuestChange, frozen=True):
         return "repair_job" if job.schedule == DEFAULT_SCHEDULE else "shorten_schedule"
 
 
-class DatasetRename(GuestChange, frozen=True):
+class DatasetRename(SingleGuestChange, frozen=True):
     """Moves a dataset that no job updates, and that has the name of the guest's disk, out of the way on `node`."""
 
     node: str
@@ -157,7 +157,7 @@ class DatasetRename(GuestChange, frozen=True):
         return f"{pool}/old-{name}"
 
 
-class ImageEjection(GuestChange, frozen=True):
+class ImageEjection(SingleGuestChange, frozen=True):
     """Empties the CD/DVD drive `key`."""
 
     key: str
@@ -172,7 +172,7 @@ class ImageEjection(GuestChange, frozen=True):
         return self._step(state, "eject_image", key=self.key)
 
 
-class LockRemoval(GuestChange, frozen=True):
+class LockRemoval(SingleGuestChange, frozen=True):
     """Removes the lock of a guest."""
 
     def apply(self, draft: StateDraft) -> None:
@@ -184,7 +184,7 @@ class LockRemoval(GuestChange, frozen=True):
         return self._step(state, "unlock", lock=state.estate.guests[self.sid].lock)
 
 
-class DiskInclusion(GuestChange, frozen=True):
+class DiskInclusion(SingleGuestChange, frozen=True):
     """Removes `replicate=0` from the disk `key`."""
 
     key: str
@@ -206,7 +206,7 @@ class DiskInclusion(GuestChange, frozen=True):
 _OMITTED_DISK_OPTIONS = ("replicate", "file", "volume")
 
 
-class DiskMove(GuestChange, frozen=True):
+class DiskMove(SingleGuestChange, frozen=True):
     """Moves the disk `key` to another storage."""
 
     key: str

@@ -50,15 +50,17 @@ class ReplayResult(Struct, frozen=True):
 def harms_by_cause(outcome: Outcome) -> frozenset[Harm]:
     """Return the harms to cure. A waiting node is replaced by the guests that keep it waiting.
 
-    A start that fails unless the node has its own copy of a file counts too, because the fix removes that doubt.
+    A lack of quorum is also listed for each guest that it keeps down, since quorum alone may not save them all. A start
+    that fails unless the node has its own copy of a file counts too, because the fix removes that doubt.
     """
     guests = outcome.guests.values()
     doubtful = {
         Harm(HarmKind.START_FAILS, each.sid) for each in guests if DownCause.START_FAILS in each.possible_causes
     }
+    inquorate = {Harm(HarmKind.NO_QUORUM, each.sid) for each in guests if each.cause is DownCause.NO_QUORUM}
     stuck = [guest for guest in guests if guest.home in outcome.waits and _is_stuck(guest)]
     explained = {Harm(HarmKind.WAITS, guest.home) for guest in stuck}
-    return (outcome.harms - explained) | doubtful | {Harm(HarmKind.WAITS, guest.sid) for guest in stuck}
+    return (outcome.harms - explained) | doubtful | inquorate | {Harm(HarmKind.WAITS, guest.sid) for guest in stuck}
 
 
 def _is_stuck(guest: GuestOutcome) -> bool:
@@ -105,8 +107,6 @@ class FixProver:
     @staticmethod
     def _is_safe_now(cure: ScenarioHarm, after: Outcome) -> bool:
         """Return whether a harm that has disappeared was not merely replaced by another one or by uncertainty."""
-        if cure.harm.kind is HarmKind.NO_QUORUM:
-            return bool(after.quorate)
         guest = after.guests.get(cure.harm.subject)
         if guest is None:
             return bool(after.quorate)

@@ -200,7 +200,9 @@ class FixSearch:
 
     def _reject(self, candidate: FixCandidate, regression: Regression) -> None:
         for harm in candidate.harms:
-            self.rejected.setdefault(harm, RejectedCandidate(candidate.changes, regression))
+            # A change that worsens the very scenario that it is meant for is no advice for it.
+            if harm.failures != regression.failures:
+                self.rejected.setdefault(harm, RejectedCandidate(candidate.changes, regression))
 
 
 def _bound_guests(changes: Changes) -> set[str]:

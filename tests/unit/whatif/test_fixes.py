@@ -139,6 +139,14 @@ def test_quorum_is_cured_by_a_link_or_by_votes(fixes_for, scenario, settings, st
     assert fix.wording.text.startswith(start)
 
 
+def test_a_qdevice_is_not_said_to_save_a_guest_that_lacks_its_disk(fixes_for):
+    guests = (SampleGuest("vm:100", "pve1"), on_zfs("vm:101"))
+    qdevice, rest = fixes_for("node:pve2", *guests, nodes=("pve1", "pve2"))
+    assert (qdevice.proven, rest.proven) == (True, False)
+    assert [sids for (failure,), sids in qdevice.defuses.items() if str(failure) == "node:pve2"] == [["vm:100"]]
+    assert rest.wording.text.endswith("quorum alone does not protect VM 101 (guest101)")
+
+
 def test_memory_is_added_only_if_no_rule_helps(fixes_for):
     guest = SampleGuest("vm:100", "pve2", memory_mib=20 * 1024)
     [fix] = fixes_for("node:pve2", guest, memory_gib={"pve1": 16, "pve3": 16})
