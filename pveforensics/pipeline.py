@@ -24,8 +24,7 @@ from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.errors import InputError
-from pveforensics.findings.accept_file import AcceptEntry, load_entries
-from pveforensics.findings.accepted import accept_findings
+from pveforensics.findings.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.idle_rules import report_unknown_names
@@ -66,7 +65,7 @@ def analyze(
     A `redactor` learns the names in the bundles. They are replaced by `finish_case`. `progress` receives each path
     that is read, and `show_bytes` the amount of input read so far.
     """
-    entries = load_entries(options, pack)  # A mistake in the file must not wait for a long analysis.
+    entries = _load_accepted(options, pack)  # A mistake in the file must not wait for a long analysis.
     sources = _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes)
     return make_case(sources, pack, options, entries)
 
@@ -91,6 +90,15 @@ def _read_bundles(
     if redactor:
         redactor.learn_sources(sources)
     return sources
+
+
+def _load_accepted(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
+    """Return the entries of the file of `--accept`, if there is one."""
+    if options.accept is None:
+        return ()
+    from pveforensics.findings.accept_file import load_entries  # noqa: PLC0415 - Other runs need no YAML parser.
+
+    return load_entries(options, pack)
 
 
 def finish_case(case: Case, redactor: Redactor | None) -> tuple[Case, Document]:

@@ -7,24 +7,16 @@ import warnings
 from pathlib import Path
 from typing import Any
 
-from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.errors import PveForensicsWarning, RulePackError, UsageError
+from pveforensics.findings.accepted import AcceptEntry
 from pveforensics.model import Acceptance, Options
 from pveforensics.rulepack import RulePack, fields
 from pveforensics.rulepack.fields import Required, YamlPlace
+from pveforensics.rulepack.yamlfile import YamlList, parse_yaml
 
 _MOST_BYTES = 1 << 20
-
-
-class AcceptEntry(Struct, frozen=True):
-    """One entry of the file. Without `subjects`, it applies to every finding of its rule. `origin` is `FILE:LINE`."""
-
-    rule: str
-    subjects: tuple[str, ...]
-    acceptance: Acceptance
-    origin: str
 
 
 def load_entries(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
@@ -61,8 +53,6 @@ def _read_file(path: str) -> bytes:
 
 def _parse_entries(data: bytes, path: str, rules: frozenset[str]) -> list[AcceptEntry]:
     """Return the entries of a file, which may have none."""
-    from pveforensics.rulepack.yamlfile import YamlList, parse_yaml  # noqa: PLC0415 - other runs need no YAML parser
-
     items = parse_yaml(data, path)
     if items is None:
         return []

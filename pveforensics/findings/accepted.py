@@ -4,15 +4,27 @@ import re
 import warnings
 from collections.abc import Iterator, Sequence
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.errors import PveForensicsWarning
-from pveforensics.findings.accept_file import AcceptEntry
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Acceptance, Case, Finding
 from pveforensics.wording import count_words
 
 OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
+
+
+class AcceptEntry(Struct, frozen=True):
+    """One entry of the file of `--accept`. Without `subjects`, it applies to every finding of its rule.
+
+    `origin` is `FILE:LINE`.
+    """
+
+    rule: str
+    subjects: tuple[str, ...]
+    acceptance: Acceptance
+    origin: str
 
 
 def accept_findings(case: Case, entries: Sequence[AcceptEntry]) -> Case:
