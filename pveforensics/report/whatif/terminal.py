@@ -20,7 +20,7 @@ from pveforensics.report.whatif.content import (
     steps_of,
 )
 from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, MatrixCell, count_results
-from pveforensics.whatif.schema import RankedFix, Scenario, WhatIfDocument
+from pveforensics.whatif.schema import Scenario, WhatIfDocument
 from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
@@ -38,6 +38,7 @@ _MOST_STEPS = 12
 _MOST_RESULTS = 15
 _MOST_NAMES = 6
 _MOST_FIXES = 5
+_MOST_COMMANDS = 12
 _MOST_UNKNOWNS = 4
 _MOST_LINES = 12
 
@@ -133,7 +134,10 @@ class _WhatIfScreen:
             label = f"{fix.number:<2} "
             indent = " " * len(label)
             yield from self._wrap(as_sentence(fix.text), label)
-            yield from _command_lines(fix)
+            commands = fix.command.splitlines()
+            most_commands = self._limit(_MOST_COMMANDS)
+            yield from _command_lines(fix.node, commands[:most_commands])
+            yield from self._more(len(commands[most_commands:]), "command", indent)
             if fix.caution:
                 yield from self._wrap(f"Caution: {fix.caution}", indent)
             yield from self._wrap(self.content.describe_fix(fix), indent)
@@ -200,8 +204,8 @@ class _WhatIfScreen:
     def _limit(self, most: int) -> int:
         return sys.maxsize if self.verbose else most
 
-    def _more(self, count: int, noun: str) -> list[str]:
-        return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.") if count else []
+    def _more(self, count: int, noun: str, indent: str = "") -> list[str]:
+        return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.", indent) if count else []
 
     def _wrap(self, text: str, label: str = "") -> list[str]:
         plain = plain_prose(text, self.content.clock)
@@ -211,10 +215,10 @@ class _WhatIfScreen:
         return f"{style}{text}{PLAIN}" if self.colour and text else text
 
 
-def _command_lines(fix: RankedFix) -> list[str]:
+def _command_lines(node: str, lines: Sequence[str]) -> list[str]:
     """Return the commands of a fix without wrapping them. Several form a block that can be copied as a whole."""
-    commands = [as_one_line(line) for line in fix.command.splitlines()]
-    where = [f"on {as_one_line(fix.node)}:"] if fix.node and commands else []
+    commands = [as_one_line(line) for line in lines]
+    where = [f"on {as_one_line(node)}:"] if node and commands else []
     if len(commands) == 1:
         return [VERBATIM + "  ".join(where + commands)]
     return [VERBATIM + line for line in where + commands]

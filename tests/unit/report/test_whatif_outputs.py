@@ -153,6 +153,12 @@ def test_the_page_folds_the_later_steps_of_a_long_chosen_scenario():
     assert page.index("Step 4 ") < page.index("<summary><b>35 more steps") < page.index("Step 39 ")
 
 
+def test_the_terminal_says_how_many_commands_it_leaves_out():
+    doc = west(fixes=[replace(west().fixes[0], command="\n".join(f"run {number}" for number in range(20)))])
+    assert "run 11 Use -v to show 8 more commands." in flat_terminal(doc)
+    assert "run 19" in flat_terminal(doc, verbose=True)
+
+
 def test_an_uncertain_failure_is_never_called_harmless():
     doc = document([scenario("node:pve1", "low", "Title"), scenario("node:pve2", "low", "Title", is_uncertain=True)])
     assert "node:pve2 ? kept" in flat_terminal(doc)
