@@ -3,6 +3,7 @@
 import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
+import pveforensics
 from pveforensics.history.estate import Estate
 from pveforensics.whatif.failures import parse_failures, single_failures
 from pveforensics.whatif.fixes import find_fixes, proof
@@ -185,3 +186,12 @@ def test_a_fix_has_no_command_if_a_value_could_be_read_as_an_option():
     rename = FixStep("rename_dataset", {"target": "pve1", "dataset": "-r", "aside": "old"})
     job = FixStep("create_job", {"target": "pve1", "job": "100-0"}, ("vm:100",))
     assert write_fix(Estate(), [rename, job]).command == ""
+
+
+def test_redaction_hides_the_pool_in_the_new_name_of_a_dataset(tmp_path):
+    files = {"pve1/zfs-list.txt": "NAME  USED  AVAIL  REFER  MOUNTPOINT\ntank/vm-100-disk-0  1.00G  100G  96K  -\n"}
+    cluster = SampleCluster(guests=(on_zfs(),), storages=STORAGE_CFG.replace("rpool/data", "tank"), files=files)
+    document = pveforensics.whatif(cluster.write(tmp_path), redact=True).document
+    [rename] = [fix.command for fix in document.fixes if "zfs rename" in fix.command]
+    assert "/old-vm-100-disk-0" in rename
+    assert "tank" not in rename
