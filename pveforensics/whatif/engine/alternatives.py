@@ -11,7 +11,7 @@ from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.scheduler import COUNTS_ALL_GUESTS_SINCE, Assumptions
-from pveforensics.whatif.outcome import Fate, GuestOutcome, Uncertainty, UncertaintyKind
+from pveforensics.whatif.outcome import Fate, GuestOutcome, RecoveryDelay, Uncertainty, UncertaintyKind
 
 _MOST_NODES_TO_PERMUTE = 4
 _MOST_NODES_TO_TRY = 8
@@ -38,7 +38,8 @@ def first_assumptions(index: ClusterIndex) -> Assumptions:
 def open_questions(first: Assumptions, run: ScenarioRun) -> Iterator[OpenQuestion]:
     """Yield the questions whose answers could have changed a choice in the first run."""
     index, ha = run.index, run.index.state.ha
-    lost = run.lost_together
+    # By the time that a new master fences, the locks of all lost nodes have expired, so it fences them in one round.
+    lost = () if run.delay is RecoveryDelay.MASTER_LOST else run.lost_together
     if len(lost) > _MOST_NODES_TO_PERMUTE:
         # With this many orders, any node that the rules leave may be the one with the fewest guests.
         yield _question_of_load(Uncertainty(UncertaintyKind.FENCE_ORDER, lost), first, run)

@@ -108,6 +108,9 @@ class ClusterIndex:
         status = (ha.services or {}).get(sid)
         reported = status.state if status is not None else ""
         resource = self.resources[sid]
+        node = self.state.nodes.get(self.state.guests[sid].node)
+        if node is None or node.is_offline:
+            return ServiceState.FENCE  # It was lost before the scenario, which leaves it alone.
         if ha.is_disarmed or reported == "freeze":
             return ServiceState.FREEZE
         if reported == "error" and resource.state != "disabled":

@@ -118,12 +118,8 @@ def stuck_resources(index: ClusterIndex) -> tuple[str, ...]:
     stack.involve(estate.apart)
     stuck = []
     for service in stack.services.values():
-        if service.is_active and not _is_on_offline_node(index, service.node):
+        if service.is_active:
             choice = stack.scheduler.choose_if_misplaced(service)
             if choice is not None and choice.node is None:
                 stuck.append(service.sid)
     return tuple(stuck)
-
-
-def _is_on_offline_node(index: ClusterIndex, node: str) -> bool:
-    return node not in index.state.nodes or index.state.nodes[node].is_offline

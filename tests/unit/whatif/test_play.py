@@ -262,6 +262,17 @@ def test_the_order_of_fencing_leaves_only_the_guests_open_that_depend_on_it(afte
     assert unknowns(outcome) == {UncertaintyKind.FENCE_ORDER}
 
 
+def test_a_new_master_fences_all_lost_nodes_at_once(after):
+    outcome = after("node:pve1 node:pve2", DB, SampleGuest("vm:101", "pve1"), nodes=FIVE)
+    assert fates(outcome) == {"vm:100": "restarts pve3", "vm:101": "restarts pve4"}
+
+
+def test_a_related_guest_on_a_node_that_was_already_offline_is_left_alone(after):
+    rules = keep("negative", "vm:100,vm:101")
+    outcome = after("node:pve2", DB, SampleGuest("vm:101", "pve5"), nodes=FIVE, offline=("pve5",), rules=rules)
+    assert fates(outcome) == {"vm:100": "restarts pve1"}
+
+
 def test_the_static_scheduler_leaves_the_node_open_unless_the_rules_decide(after):
     outcome = after(
         "node:pve2", DB, SampleGuest("vm:101", "pve2"), datacenter=STATIC, rules=bind("vm:101", "pve2,pve3")
