@@ -72,26 +72,29 @@ def choose_by_rules(
     start has failed on all of these nodes (`tried`) or if other guests rule them out.
     """
     rule_id = rule.id if rule is not None else ""
-    priorities = node_priorities(rule, online)
-    if not priorities:
+    preferred = _preferred_nodes(rule, online)
+    if not preferred:
         return NodeChoice(None, ChoiceReason.NONE_ALLOWED if online else ChoiceReason.NONE_ONLINE, rule=rule_id)
-    highest = max(priorities.values())
-    preferred = sorted(node for node, priority in priorities.items() if priority == highest)
     untried = [node for node in preferred if node not in tried]
     if not untried:
         return NodeChoice(None, ChoiceReason.NONE_UNTRIED, rule=rule_id)
     free = tuple(node for node in untried if node not in related.apart)
     if not free:
         return NodeChoice(None, ChoiceReason.NONE_APART, rule=rule_id, related=_guests_on(untried, related.apart))
-    if len(free) < len(untried):
-        choice = NodeChoice(free[0], ChoiceReason.APART, free, rule=rule_id, related=_guests_on(untried, related.apart))
-    elif len(untried) < len(preferred):
-        choice = NodeChoice(free[0], ChoiceReason.UNTRIED, free, rule=rule_id)
-    else:
-        choice = NodeChoice(
-            free[0], ChoiceReason.RULE if len(online) > 1 else ChoiceReason.ONLY_NODE, free, rule=rule_id
-        )
-    return choice if len(free) == 1 else _join_partners(free, related.together, rule_id)
+    if len(free) > 1:
+        return _join_partners(free, related.together, rule_id)
+    if len(untried) > 1:
+        return NodeChoice(free[0], ChoiceReason.APART, free, rule=rule_id, related=_guests_on(untried, related.apart))
+    if len(preferred) > 1:
+        return NodeChoice(free[0], ChoiceReason.UNTRIED, free, rule=rule_id)
+    return NodeChoice(free[0], ChoiceReason.RULE if len(online) > 1 else ChoiceReason.ONLY_NODE, free, rule=rule_id)
+
+
+def _preferred_nodes(rule: AffinityRule | None, online: Iterable[str]) -> list[str]:
+    """Return the online nodes of the highest priority, sorted by name."""
+    priorities = node_priorities(rule, online)
+    highest = max(priorities.values(), default=0)
+    return sorted(node for node, priority in priorities.items() if priority == highest)
 
 
 def _guests_on(nodes: Iterable[str], guests: Mapping[str, Sequence[str]]) -> tuple[str, ...]:

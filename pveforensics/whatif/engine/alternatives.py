@@ -11,7 +11,7 @@ from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.scheduler import COUNTS_ALL_GUESTS_SINCE, Assumptions
-from pveforensics.whatif.outcome import Fate, GuestOutcome, RecoveryDelay, Uncertainty, UncertaintyKind
+from pveforensics.whatif.outcome import Fate, GuestOutcome, RecoveryDelay, StartAttempt, Uncertainty, UncertaintyKind
 
 _MOST_NODES_TO_PERMUTE = 4
 _MOST_NODES_TO_TRY = 8
@@ -88,11 +88,14 @@ def _interchangeable_nodes(run: ScenarioRun) -> list[list[str]]:
         return [[node] for node in candidates]
 
     def effects_of(node: str) -> Hashable:
-        checks = (run.index.checks(sid, node) if node in nodes else None for sid, nodes in choices)
-        verdicts = tuple(each and tuple((check.verdict, check.age_s) for check in each) for each in checks)
+        verdicts = tuple(_verdicts(run.index, sid, node) if node in nodes else None for sid, nodes in choices)
         return verdicts, node in run.stack.scheduler.online, node in run.connectivity.lost_storages
 
     return list(group_by_key((effects_of(node), node) for node in candidates).values())
+
+
+def _verdicts(index: ClusterIndex, sid: str, node: str) -> Hashable:
+    return tuple((check.verdict, check.age_s) for check in index.checks(sid, node))
 
 
 def is_same_result(one: GuestOutcome, other: GuestOutcome) -> bool:
@@ -106,8 +109,7 @@ def merge(results: Sequence[GuestOutcome], equivalents: Mapping[str, Sequence[st
     if all(is_same_result(first, other) for other in results):
         return first
     nodes = {node for each in results for node in ([each.node] if each.node else each.candidates)}
-    first_starts = {each.starts[0].node: each.starts[0] for each in reversed(results) if each.starts}
-    merged = replace(first, starts=tuple(first_starts[node] for node in sorted(first_starts)))
+    merged = replace(first, starts=_first_starts(results))
     if len(nodes) > 1:
         candidates = nodes.union(*(equivalents.get(node, ()) for node in nodes))
         merged = replace(_without_choices(merged), node=None, candidates=tuple(sorted(candidates)))
@@ -115,6 +117,12 @@ def merge(results: Sequence[GuestOutcome], equivalents: Mapping[str, Sequence[st
         return merged
     causes = {cause for each in results for cause in (each.cause, *each.possible_causes) if cause is not None}
     return replace(merged, fate=Fate.UNKNOWN, cause=None, after_s=None, possible_causes=tuple(sorted(causes)))
+
+
+def _first_starts(results: Sequence[GuestOutcome]) -> tuple[StartAttempt, ...]:
+    """Return the first start of each run, once per node."""
+    starts = {each.starts[0].node: each.starts[0] for each in reversed(results) if each.starts}
+    return tuple(starts[node] for node in sorted(starts))
 
 
 def _without_choices(guest: GuestOutcome) -> GuestOutcome:

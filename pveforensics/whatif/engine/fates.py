@@ -1,6 +1,6 @@
 """Reads the fate of each touched guest from a finished run."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -11,7 +11,7 @@ from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
 from pveforensics.whatif.outcome import DownCause, Fate, GuestOutcome, StartAttempt
 
-RUNNING_FATES = frozenset({Fate.STAYS, Fate.RESTARTS, Fate.MIGRATES, Fate.HANGS})
+_RUNNING_FATES = frozenset({Fate.STAYS, Fate.RESTARTS, Fate.MIGRATES, Fate.HANGS})
 _LOCAL_FILES = frozenset({PlacementRow.LOCAL_IMAGE, PlacementRow.LOCAL_SNIPPET})
 
 
@@ -120,17 +120,25 @@ def _add_storage_losses(run: ScenarioRun, outcomes: dict[str, GuestOutcome]) -> 
     doubted = {each.storage for each in connectivity.doubts if each.kind is ConnectivityDoubtKind.CEPH_ON_NODES}
     for sid in {sid for storage in lost | doubted for sid in index.guests_by_storage.get(storage, ())}:
         guest = outcomes.get(sid) or _untouched(run, sid)
-        if guest is None or guest.node is None or guest.fate not in RUNNING_FATES:
+        if guest is None or guest.node is None or guest.fate not in _RUNNING_FATES:
             continue
-        used = index.storages_of(sid)
-        missing = tuple(sorted(used.intersection(connectivity.lost_storages.get(guest.node, ()))))
-        if missing:
-            # A guest that may not be running cannot be said to hang.
-            is_certain = sid in index.resources or index.state.guests[sid].is_running
-            fate = Fate.HANGS if is_certain else Fate.UNKNOWN
-            outcomes[sid] = replace(guest, fate=fate, storages=missing, after_s=None)
-        elif used & doubted:
-            outcomes[sid] = replace(guest, fate=Fate.UNKNOWN, storages=tuple(sorted(used & doubted)))
+        affected = _without_storage(run, guest, connectivity.lost_storages.get(guest.node, {}), doubted)
+        if affected is not None:
+            outcomes[sid] = affected
+
+
+def _without_storage(
+    run: ScenarioRun, guest: GuestOutcome, lost: Iterable[str], doubted: set[str]
+) -> GuestOutcome | None:
+    """Return the outcome of a guest that uses a storage that is lost or may be, or None if it uses none."""
+    used = run.index.storages_of(guest.sid)
+    if missing := tuple(sorted(used.intersection(lost))):
+        # A guest that may not be running cannot be said to hang.
+        is_certain = guest.sid in run.index.resources or run.index.state.guests[guest.sid].is_running
+        return replace(guest, fate=Fate.HANGS if is_certain else Fate.UNKNOWN, storages=missing, after_s=None)
+    if used & doubted:
+        return replace(guest, fate=Fate.UNKNOWN, storages=tuple(sorted(used & doubted)))
+    return None
 
 
 def _untouched(run: ScenarioRun, sid: str) -> GuestOutcome | None:

@@ -40,8 +40,11 @@ def _questions_about(run: ScenarioRun, guest: GuestOutcome) -> Iterator[Uncertai
         yield Uncertainty(UncertaintyKind.START)
     if nodes := tuple(start.node for start in guest.starts if fails_only_for_local_files(start)):
         yield Uncertainty(UncertaintyKind.LOCAL_FILE, nodes)
-    if guest.fate is not Fate.UNKNOWN:
-        return
+    if guest.fate is Fate.UNKNOWN:
+        yield from _reasons_for_unknown_fate(run, guest)
+
+
+def _reasons_for_unknown_fate(run: ScenarioRun, guest: GuestOutcome) -> Iterator[Uncertainty]:
     index = run.index
     resource = index.resources.get(guest.sid)
     if index.state.estate.resources is None and guest.node is None:
