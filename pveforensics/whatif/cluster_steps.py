@@ -8,7 +8,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Evidence
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
 from pveforensics.whatif.failures import Failure, FailureKind
-from pveforensics.whatif.outcome import Outcome, UncertaintyKind
+from pveforensics.whatif.outcome import ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.phrases import describe_failure, inflect, label_guests
 from pveforensics.whatif.schema import ScenarioStep, ScenarioVotes
 from pveforensics.whatif.severity import lacks_quorum
@@ -18,7 +18,7 @@ _WATCHDOG_S = 60
 _GIB = 1 << 30
 
 
-def count_votes(outcome: Outcome, cited: CitedLines) -> ScenarioVotes:
+def count_votes(outcome: ScenarioOutcome, cited: CitedLines) -> ScenarioVotes:
     """Return the votes of the largest partition and what becomes of the quorum."""
     connectivity = outcome.connectivity
     quorate_partitions = [each for each in connectivity.partitions if set(each.nodes) & set(outcome.quorate)]
@@ -38,7 +38,7 @@ def count_votes(outcome: Outcome, cited: CitedLines) -> ScenarioVotes:
 class ClusterStepWriter:
     """Writes the steps of one scenario that concern no single guest."""
 
-    def __init__(self, state: ClusterState, outcome: Outcome, cited: CitedLines) -> None:
+    def __init__(self, state: ClusterState, outcome: ScenarioOutcome, cited: CitedLines) -> None:
         self._state = state
         self._outcome = outcome
         self._cited = cited

@@ -7,7 +7,15 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
 from pveforensics.whatif.engine.timing import DELAY_S
-from pveforensics.whatif.outcome import DownCause, Fate, GuestMove, GuestOutcome, MoveReason, Outcome, StartAttempt
+from pveforensics.whatif.outcome import (
+    DownCause,
+    Fate,
+    GuestMove,
+    GuestOutcome,
+    MoveReason,
+    ScenarioOutcome,
+    StartAttempt,
+)
 from pveforensics.whatif.phrases import final_start, name_target
 from pveforensics.whatif.schema import ScenarioStep
 from pveforensics.wording import list_guests
@@ -68,7 +76,9 @@ _CAPITALIZED_WORDS = ("the ", "storage ", "replication ", "job ", "it ")
 class GuestStepWriter:
     """Writes the steps of guests. They call the guest `subject`, so that guests with the same result share them."""
 
-    def __init__(self, state: ClusterState, outcome: Outcome, cited: CitedLines, subject: str = "the guest") -> None:
+    def __init__(
+        self, state: ClusterState, outcome: ScenarioOutcome, cited: CitedLines, subject: str = "the guest"
+    ) -> None:
         self._state = state
         self._recovery_s = DELAY_S[outcome.delay] if outcome.delay else None
         self._cited = cited

@@ -6,7 +6,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
-from pveforensics.whatif.outcome import Outcome, Uncertainty, UncertaintyKind
+from pveforensics.whatif.outcome import ScenarioOutcome, Uncertainty, UncertaintyKind
 from pveforensics.whatif.phrases import label_guests
 from pveforensics.whatif.severity import has_unknown_age
 from pveforensics.wording import list_nodes
@@ -77,7 +77,7 @@ _FILES_FOR_ROW = {
 """The reasons of the other rows name the missing file themselves, or no file can settle them."""
 
 
-def list_not_known(state: ClusterState, outcome: Outcome) -> list[str]:
+def list_not_known(state: ClusterState, outcome: ScenarioOutcome) -> list[str]:
     """Return the distinct sentences about what cannot be determined."""
     # The checks say more about an unknown start than the uncertainty does.
     others = (each for each in outcome.unknowns if each.kind is not UncertaintyKind.START)
@@ -103,7 +103,7 @@ def _describe_uncertainty(state: ClusterState, uncertainty: Uncertainty) -> str:
     )
 
 
-def _describe_unknown_starts(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+def _describe_unknown_starts(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     """Yield one sentence for each reason why a start has no verdict. Reasons beyond a limit share a sentence."""
     sids_by_reason = group_by_key(
         ((start.check.why, start.check.row), sid)
@@ -119,7 +119,7 @@ def _describe_unknown_starts(state: ClusterState, outcome: Outcome) -> Iterator[
         yield f"Further starts of {label_guests(state, rest, most=3)} are not certain. Their steps give the reasons."
 
 
-def _describe_unknown_ages(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+def _describe_unknown_ages(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     sids = [sid for sid, guest in outcome.guests.items() if any(has_unknown_age(each.check) for each in guest.starts)]
     if sids:
         guests = label_guests(state, sids, most=3)

@@ -160,7 +160,7 @@ class RecoveryDelay(StrEnum):
     PLANNED_STOP = "planned_stop"
 
 
-class Outcome(Struct, frozen=True, dict=True):
+class ScenarioOutcome(Struct, frozen=True, dict=True):
     """The result of one scenario. `guests` has only the guests that it touches, sorted by their IDs as text.
 
     `stopped` are the nodes that die or are stopped by plan. `fenced` nodes reset themselves, and nodes in `waits`

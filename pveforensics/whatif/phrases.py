@@ -13,7 +13,7 @@ from pveforensics.whatif.outcome import (
     Fate,
     GuestOutcome,
     HarmKind,
-    Outcome,
+    ScenarioOutcome,
     StartAttempt,
     UncertaintyKind,
     harms_to_guest,
@@ -98,7 +98,7 @@ def inflect(subjects: Collection[str], singular: str, plural: str) -> str:
     return singular if len(subjects) == 1 else plural
 
 
-def describe_scenario(state: ClusterState, outcome: Outcome) -> str:
+def describe_scenario(state: ClusterState, outcome: ScenarioOutcome) -> str:
     """Return what follows "If" in the title, such as `pve2 fails, VM 100 (db) stays down (no disk on pve1)`."""
     condition = join_names([describe_failure(failure) for failure in outcome.failures], None)
     consequences = list(_harms(state, outcome) if outcome.is_bad else _lesser_effects(state, outcome))
@@ -107,7 +107,7 @@ def describe_scenario(state: ClusterState, outcome: Outcome) -> str:
     return f"{condition}, {', and '.join(consequences[:_MOST_CONSEQUENCES])}"
 
 
-def _harms(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+def _harms(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     """Yield a clause for each kind of harm, the worst first."""
     if lacks_quorum(outcome):
         yield "the cluster loses quorum"
@@ -149,7 +149,7 @@ def _shared_obstacle(guests: Sequence[GuestOutcome]) -> str:
     return f" ({obstacles.pop()} on {list_nodes(start.node for start in failed)})"
 
 
-def _lesser_effects(state: ClusterState, outcome: Outcome) -> Iterator[str]:
+def _lesser_effects(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     """Yield a clause for each effect of a scenario that does not end badly."""
     if outcome.connectivity.undecided and not outcome.quorate:
         yield "it is unknown whether the cluster keeps quorum"

@@ -13,7 +13,7 @@ from pveforensics.whatif.engine.run import ScenarioRun, stuck_resources
 from pveforensics.whatif.engine.scheduler import Assumptions
 from pveforensics.whatif.engine.uncertainties import uncertainties_about_guests, uncertainties_about_nodes
 from pveforensics.whatif.failures import Failure
-from pveforensics.whatif.outcome import Fate, GuestOutcome, Outcome, Uncertainty
+from pveforensics.whatif.outcome import Fate, GuestOutcome, ScenarioOutcome, Uncertainty
 
 _Results = Mapping[str, GuestOutcome]
 
@@ -27,7 +27,7 @@ class ScenarioPlayer:
         self._first = first_assumptions(self._index)
         self._stuck = stuck_resources(self._index)
 
-    def play(self, failures: Sequence[Failure]) -> Outcome:
+    def play(self, failures: Sequence[Failure]) -> ScenarioOutcome:
         """Return what happens if the planned failures happen first, and then all others at once."""
         run = self._run(failures, self._first)
         guests, open_choices = self._compare_alternatives(failures, run)
@@ -38,7 +38,7 @@ class ScenarioPlayer:
             *uncertainties_about_guests(run, touched),
             *uncertainties_about_nodes(run, touched, overcommitted),
         )
-        return Outcome(
+        return ScenarioOutcome(
             failures=tuple(failures),
             connectivity=run.connectivity,
             quorate=tuple(sorted(run.connectivity.quorate)),
@@ -89,6 +89,6 @@ class ScenarioPlayer:
         return GuestOutcome(sid, home, Fate.OFF if is_off else Fate.STAYS, home)
 
 
-def play(state: ClusterState, failures: Sequence[Failure]) -> Outcome:
+def play(state: ClusterState, failures: Sequence[Failure]) -> ScenarioOutcome:
     """Return the outcome of one scenario. Use a `ScenarioPlayer` for several."""
     return ScenarioPlayer(state).play(failures)

@@ -6,13 +6,13 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.whatif.fixes import FoundFix, find_fixes
-from pveforensics.whatif.outcome import Outcome
+from pveforensics.whatif.outcome import ScenarioOutcome
 from pveforensics.whatif.schema import RankedFix, Scenario, ScenarioFix
 from pveforensics.wording import sort_names
 
 
 def add_fixes(
-    state: ClusterState, outcomes: Sequence[Outcome], scenarios: Sequence[Scenario]
+    state: ClusterState, outcomes: Sequence[ScenarioOutcome], scenarios: Sequence[Scenario]
 ) -> tuple[list[Scenario], list[RankedFix]]:
     """Return the scenarios with their fixes, and the distinct fixes. Both inputs are in the same order, worst first.
 

@@ -9,7 +9,7 @@ from pveforensics.model import join_names
 from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
 from pveforensics.whatif.guest_steps import GuestStepWriter
 from pveforensics.whatif.not_known import list_not_known
-from pveforensics.whatif.outcome import GuestOutcome, Outcome, StartAttempt
+from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, StartAttempt
 from pveforensics.whatif.phrases import describe_cell, describe_scenario, name_of_guest
 from pveforensics.whatif.schema import PredictedGuest, PredictedStart, Scenario, ScenarioStep
 from pveforensics.whatif.severity import SEVERITIES, is_uncertain, rate_guest, rate_outcome
@@ -21,7 +21,7 @@ _MOST_NAMED_GUESTS = 4
 class ScenarioWriter:
     """Writes one scenario, and records the lines that it cites."""
 
-    def __init__(self, state: ClusterState, outcome: Outcome, cited: CitedLines) -> None:
+    def __init__(self, state: ClusterState, outcome: ScenarioOutcome, cited: CitedLines) -> None:
         self._state = state
         self._outcome = outcome
         self._cited = cited

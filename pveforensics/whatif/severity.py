@@ -9,7 +9,7 @@ from pveforensics.whatif.outcome import (
     GuestOutcome,
     Harm,
     HarmKind,
-    Outcome,
+    ScenarioOutcome,
     UncertaintyKind,
     harms_to_guest,
 )
@@ -34,7 +34,7 @@ def rate_guest(guest: GuestOutcome) -> str:
     return "high" if harms else _SEVERITY_OF_FATE.get(guest.fate, "medium")
 
 
-def rate_outcome(outcome: Outcome) -> str:
+def rate_outcome(outcome: ScenarioOutcome) -> str:
     """Return the severity of a scenario. It is `high` or `catastrophic` exactly if the outcome is bad."""
     worst = max(map(rate_guest, outcome.guests.values()), key=SEVERITIES.index, default="info")
     if outcome.is_bad:
@@ -46,12 +46,12 @@ def rate_outcome(outcome: Outcome) -> str:
     return min(worst, "low" if is_planned else "medium", key=SEVERITIES.index)
 
 
-def lacks_quorum(outcome: Outcome) -> bool:
+def lacks_quorum(outcome: ScenarioOutcome) -> bool:
     """Return whether it is certain that no node keeps quorum."""
     return Harm(HarmKind.NO_QUORUM) in outcome.harms
 
 
-def is_uncertain(outcome: Outcome) -> bool:
+def is_uncertain(outcome: ScenarioOutcome) -> bool:
     """Return whether a scenario is not known to end badly, but could for a reason that the bundle leaves open."""
     if outcome.is_bad:
         return False
@@ -71,7 +71,7 @@ def has_unknown_age(check: PlacementCheck) -> bool:
     return check.verdict == "stale" and check.age_s is None
 
 
-def rank_outcome(outcome: Outcome) -> tuple[int, ...]:
+def rank_outcome(outcome: ScenarioOutcome) -> tuple[int, ...]:
     """Return a sort key that puts the worst outcome first. Equal ones are ordered by the kind of failure."""
     severities = [rate_guest(guest) for guest in outcome.guests.values()]
     return (

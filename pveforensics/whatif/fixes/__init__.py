@@ -14,7 +14,7 @@ from pveforensics.whatif.fixes.proof import Failures, ScenarioHarm
 from pveforensics.whatif.fixes.search import FixCandidate, FixSearch, RejectedCandidate
 from pveforensics.whatif.fixes.texts import FixText, node_to_run_on, sentence_key, write_fix
 from pveforensics.whatif.fixes.unproven import required_step
-from pveforensics.whatif.outcome import Harm, HarmKind, Outcome
+from pveforensics.whatif.outcome import Harm, HarmKind, ScenarioOutcome
 from pveforensics.wording import sort_names
 
 
@@ -26,7 +26,7 @@ class FoundFix(Struct, frozen=True):
     defuses: Mapping[Failures, Sequence[str]]
 
 
-def find_fixes(state: ClusterState, outcomes: Sequence[Outcome]) -> list[FoundFix]:
+def find_fixes(state: ClusterState, outcomes: Sequence[ScenarioOutcome]) -> list[FoundFix]:
     """Return the distinct fixes for the outcomes, the proven ones first. Every bad outcome has at least one."""
     search = FixSearch(state, outcomes)
     search.run()
@@ -76,7 +76,7 @@ def _with_bindings_merged(changes: Sequence[ConfigurationChange]) -> list[Config
 
 
 def _unproven_fixes(
-    state: ClusterState, search: FixSearch, outcomes: Mapping[Failures, Outcome]
+    state: ClusterState, search: FixSearch, outcomes: Mapping[Failures, ScenarioOutcome]
 ) -> Iterator[tuple[FixText, list[ScenarioHarm]]]:
     """Yield what it would take to cure the remaining harms. These entries have no commands."""
     steps: dict[tuple[Hashable, ...], list[FixStep]] = defaultdict(list)
@@ -109,7 +109,9 @@ def _steps_with_drawback(state: ClusterState, rejected: RejectedCandidate) -> li
     return [*(change.step(state) for change in rejected.changes), drawback]
 
 
-def _saved_guests(outcomes: Mapping[Failures, Outcome], harms: Iterable[ScenarioHarm]) -> dict[Failures, list[str]]:
+def _saved_guests(
+    outcomes: Mapping[Failures, ScenarioOutcome], harms: Iterable[ScenarioHarm]
+) -> dict[Failures, list[str]]:
     """Return the guests that the harms concern in each scenario."""
     guests: dict[Failures, set[str]] = defaultdict(set)
     for each in harms:

@@ -9,7 +9,7 @@ from pveforensics.history.cluster_state import ClusterState, LinkAddress, Networ
 from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
-from pveforensics.whatif.outcome import HarmKind, Outcome
+from pveforensics.whatif.outcome import HarmKind, ScenarioOutcome
 from pveforensics.wording import sort_names
 
 GIB = 2**30
@@ -131,7 +131,7 @@ CHANGES_BY_INTRUSIVENESS = (
 )
 
 
-def cluster_changes(state: ClusterState, outcome: Outcome) -> Iterator[ConfigurationChange]:
+def cluster_changes(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[ConfigurationChange]:
     """Yield the changes of the whole cluster that may help in a scenario."""
     kinds = {harm.kind for harm in outcome.harms}
     if _offline_voters(state) and kinds - {HarmKind.HANGS}:

@@ -15,7 +15,7 @@ from pveforensics.whatif.outcome import (
     Harm,
     HarmKind,
     MoveReason,
-    Outcome,
+    ScenarioOutcome,
     harms_to_guest,
 )
 from pveforensics.whatif.play import ScenarioPlayer
@@ -47,7 +47,7 @@ class ReplayResult(Struct, frozen=True):
     regressions: tuple[Regression, ...] = ()
 
 
-def harms_by_cause(outcome: Outcome) -> frozenset[Harm]:
+def harms_by_cause(outcome: ScenarioOutcome) -> frozenset[Harm]:
     """Return the harms to cure. A waiting node is replaced by the guests that keep it waiting.
 
     A lack of quorum is also listed for each guest that it keeps down, since quorum alone may not save them all. A start
@@ -71,7 +71,7 @@ def _is_stuck(guest: GuestOutcome) -> bool:
 class FixProver:
     """Tries changes against all single failures and the scenarios of the given outcomes."""
 
-    def __init__(self, state: ClusterState, outcomes: Iterable[Outcome]) -> None:
+    def __init__(self, state: ClusterState, outcomes: Iterable[ScenarioOutcome]) -> None:
         self._state = state
         self._outcomes = {outcome.failures: outcome for outcome in outcomes}
         self._asked = list(self._outcomes)
@@ -105,7 +105,7 @@ class FixProver:
         return ReplayResult(cured, tuple(regressions))
 
     @staticmethod
-    def _is_safe_now(cure: ScenarioHarm, after: Outcome) -> bool:
+    def _is_safe_now(cure: ScenarioHarm, after: ScenarioOutcome) -> bool:
         """Return whether a harm that has disappeared was not merely replaced by another one or by uncertainty."""
         guest = after.guests.get(cure.harm.subject)
         if guest is None:
@@ -118,7 +118,7 @@ class FixProver:
         """Return the scenarios to play, which include the failure of a link or QDevice that a change has added."""
         return list(dict.fromkeys([*self._asked, *((failure,) for failure in single_failures(state))]))
 
-    def _before(self, failures: Failures) -> Outcome:
+    def _before(self, failures: Failures) -> ScenarioOutcome:
         """Return the original outcome. The failure of something new is compared with no failure at all."""
         if failures not in self._original_scenarios:
             failures = ()
@@ -127,7 +127,7 @@ class FixProver:
         return self._outcomes[failures]
 
 
-def _worsened(before: Outcome, after: Outcome) -> Iterator[str]:
+def _worsened(before: ScenarioOutcome, after: ScenarioOutcome) -> Iterator[str]:
     """Yield the guests and nodes that fare worse than before, and an empty string if the cluster does."""
     if before.quorate and not after.quorate:
         yield ""
@@ -143,7 +143,7 @@ def _worsened(before: Outcome, after: Outcome) -> Iterator[str]:
             yield sid
 
 
-def _was_hidden(harm: Harm, before: Outcome) -> bool:
+def _was_hidden(harm: Harm, before: ScenarioOutcome) -> bool:
     """Return whether a new harm only shows now because a worse one is gone.
 
     For example, a guest that stayed down for lack of quorum loses nothing if its start now fails instead.

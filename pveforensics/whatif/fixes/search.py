@@ -14,7 +14,7 @@ from pveforensics.whatif.fixes.cluster_changes import CHANGES_BY_INTRUSIVENESS, 
 from pveforensics.whatif.fixes.guest_candidates import Changes, GuestCandidates, GuestTrouble
 from pveforensics.whatif.fixes.guest_changes import NodeBinding
 from pveforensics.whatif.fixes.proof import FixProver, Regression, ReplayResult, ScenarioHarm, harms_by_cause
-from pveforensics.whatif.outcome import GuestOutcome, HarmKind, Outcome
+from pveforensics.whatif.outcome import GuestOutcome, HarmKind, ScenarioOutcome
 
 _HARMS_OF_PLACEMENT = frozenset(
     {HarmKind.START_FAILS, HarmKind.NO_NODE, HarmKind.WRONG_DATA, HarmKind.OLD_REPLICA, HarmKind.WAITS}
@@ -48,7 +48,7 @@ class FixSearch:
     changed by only one fix, so that the commands do not contradict each other.
     """
 
-    def __init__(self, state: ClusterState, outcomes: Sequence[Outcome]) -> None:
+    def __init__(self, state: ClusterState, outcomes: Sequence[ScenarioOutcome]) -> None:
         self._state = state
         self._outcomes = {outcome.failures: outcome for outcome in outcomes}
         self._prover = FixProver(state, outcomes)

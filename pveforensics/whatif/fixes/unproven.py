@@ -7,7 +7,7 @@ from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import FixStep
 from pveforensics.whatif.fixes.guest_candidates import is_obstacle
-from pveforensics.whatif.outcome import GuestOutcome, Harm, HarmKind, Outcome
+from pveforensics.whatif.outcome import GuestOutcome, Harm, HarmKind, ScenarioOutcome
 
 _KEY_OF_ROW = {
     PlacementRow.SHARED_STORAGE_INACTIVE: "needs_active_storage",
@@ -26,7 +26,7 @@ _KEY_OF_REASON = {
 }
 
 
-def required_step(state: ClusterState, outcome: Outcome, harm: Harm) -> FixStep:
+def required_step(state: ClusterState, outcome: ScenarioOutcome, harm: Harm) -> FixStep:
     """Return the general advice for a harm."""
     if harm.kind is HarmKind.NO_QUORUM:
         return FixStep(_quorum_key(state, outcome))
@@ -44,7 +44,7 @@ def required_step(state: ClusterState, outcome: Outcome, harm: Harm) -> FixStep:
     return FixStep(_placement_key(guest), guests=(guest.sid,))
 
 
-def _quorum_key(state: ClusterState, outcome: Outcome) -> str:
+def _quorum_key(state: ClusterState, outcome: ScenarioOutcome) -> str:
     if any(failure.kind is FailureKind.LINK for failure in outcome.failures):
         return "needs_independent_links"
     return "needs_cluster" if len(state.nodes) == 1 else "needs_votes"

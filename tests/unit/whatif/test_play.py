@@ -6,7 +6,7 @@ from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.whatif.failures import parse_failures
-from pveforensics.whatif.outcome import Harm, HarmKind, MoveReason, Outcome, UncertaintyKind
+from pveforensics.whatif.outcome import Harm, HarmKind, MoveReason, ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.play import play
 
 FOUR = ("pve1", "pve2", "pve3", "pve4")
@@ -20,14 +20,14 @@ DB = SampleGuest("vm:100", "pve2")
 def after(tmp_path):
     """Return a function that builds a cluster of the guests and plays the space-separated failures."""
 
-    def play_cluster(failures: str, *guests: SampleGuest, **settings) -> Outcome:
+    def play_cluster(failures: str, *guests: SampleGuest, **settings) -> ScenarioOutcome:
         state = SampleCluster(guests=guests, **settings).state(tmp_path)
         return play(state, parse_failures(state, failures.split()))
 
     return play_cluster
 
 
-def fates(outcome: Outcome) -> dict[str, str]:
+def fates(outcome: ScenarioOutcome) -> dict[str, str]:
     """Return the fate, the node or the candidates, and the cause of each touched guest."""
     return {
         sid: " ".join(filter(None, (guest.fate, guest.node or "|".join(guest.candidates), guest.cause)))
@@ -35,7 +35,7 @@ def fates(outcome: Outcome) -> dict[str, str]:
     }
 
 
-def unknowns(outcome: Outcome) -> set[UncertaintyKind]:
+def unknowns(outcome: ScenarioOutcome) -> set[UncertaintyKind]:
     return {each.kind for each in outcome.unknowns}
 
 
