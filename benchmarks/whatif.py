@@ -8,6 +8,7 @@ The commands run alternately, because the speed of most machines changes during 
 
 import argparse
 import json
+import shlex
 import statistics
 import subprocess
 import sys
@@ -16,6 +17,8 @@ from pathlib import Path
 
 from large_cluster import write_cluster
 from scan import measure
+
+EXIT_PARTIAL = 4
 
 
 def command_line(command: str, bundle: Path, outputs: Path) -> list[str]:
@@ -29,7 +32,9 @@ def compare_commands(bundle: Path, outputs: Path, rounds: int) -> None:
     commands = {name: command_line(name, bundle, outputs) for name in ("analyze", "whatif")}
     # The first run compiles the rules, and proves that a command that fails early is not measured as a fast one.
     for command in commands.values():
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        code = subprocess.run(command, check=False, stdout=subprocess.DEVNULL).returncode
+        if code not in (0, EXIT_PARTIAL):  # At this size, `analyze` shortens its placement table.
+            sys.exit(f"{shlex.join(command)} ended with exit code {code}")
     scenarios = json.loads((outputs / "whatif.json").read_bytes())["scenarios"]
     with_fixes = sum(bool(scenario["fixes"]) for scenario in scenarios)
     sys.stdout.write(f"{len(scenarios)} single failures, {with_fixes} with fixes\n")
