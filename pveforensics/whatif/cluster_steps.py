@@ -14,7 +14,7 @@ from pveforensics.whatif.schema import ScenarioStep, ScenarioVotes
 from pveforensics.whatif.severity import lacks_quorum
 from pveforensics.wording import count_words, list_nodes, start_with_nodes
 
-_WATCHDOG_S = 60
+WATCHDOG_S = 60
 _GIB = 1 << 30
 
 
@@ -123,20 +123,20 @@ class ClusterStepWriter:
     def _fencing(self) -> Iterator[ScenarioStep]:
         outcome, state = self._outcome, self._state
         if state.ha.is_disarmed:
-            yield self._step(None, "HA is disarmed, so no node is fenced and no guest is recovered.", state.ha.evidence)
+            yield self._step(0, "HA is disarmed, so no node is fenced and no guest is recovered.", state.ha.evidence)
             return
         if outcome.fenced:
             verb = inflect(outcome.fenced, "is reset by its watchdog", "are reset by their watchdogs")
             text = f"{self._nodes(outcome.fenced)} {verb}, because HA is active there without quorum."
-            yield self._step(_WATCHDOG_S, text, *self._lrm_lines(outcome.fenced))
+            yield self._step(WATCHDOG_S, text, *self._lrm_lines(outcome.fenced))
         undetermined = (each.nodes for each in outcome.unknowns if each.kind is UncertaintyKind.LRM_STATUS)
         spared = sorted(outcome.connectivity.inquorate.difference(outcome.fenced, *undetermined))
         if spared and state.estate.resources is not None:
             verb = inflect(spared, "keeps", "keep")
             text = f"{self._nodes(spared)} {verb} running with a read-only /etc/pve, because HA is idle there."
-            yield self._step(None, text, *self._lrm_lines(spared))
+            yield self._step(0, text, *self._lrm_lines(spared))
         if lacks_quorum(outcome) and state.estate.resources:
-            yield self._step(None, "Without quorum, HA recovers no guest.")
+            yield self._step(WATCHDOG_S if outcome.fenced else 0, "Without quorum, HA recovers no guest.")
 
     def _lrm_lines(self, nodes: Sequence[str]) -> list[Evidence | None]:
         return [status.evidence for node in nodes if (status := self._state.nodes[node].lrm)]

@@ -9,6 +9,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case
 from pveforensics.whatif.failures import parse_failures, single_failures
+from pveforensics.whatif.not_known import describe_unchecked_memory, summarize_not_known
 from pveforensics.whatif.phrases import count_bad_failures, name_of_guest
 from pveforensics.whatif.play import ScenarioPlayer
 from pveforensics.whatif.ranked_fixes import add_fixes
@@ -33,6 +34,7 @@ def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = 
         cited = CitedLines()
         scenarios = [ScenarioWriter(state, outcome, cited).write() for outcome in outcomes]
         scenarios, fixes = add_fixes(state, outcomes, scenarios)
+        memory_note = describe_unchecked_memory(outcomes)
         options = {"fail": [str(failure) for failure in chosen], "redact": False}
         zones = {node.timezone for node in report.nodes if node.timezone}
         document = WhatIfDocument(
@@ -42,23 +44,25 @@ def make_whatif_document(state: ClusterState, case: Case, fail: Sequence[str] = 
             as_of=state.as_of.iso() if state.as_of else None,
             timezone=zones.pop() if len(zones) == 1 else None,
             mode="chosen" if chosen else "single_failures",
-            headline=scenarios[0].title if chosen else _headline(scenarios),
+            headline=scenarios[0].title if chosen else _headline(scenarios, is_memory_checked=not memory_note),
             criticality=scenarios[0].criticality if scenarios else "info",
             bundles=report.bundles,
             cluster=report.cluster,
             guests=_list_guests(state),
             scenarios=scenarios,
             fixes=fixes,
+            not_known=summarize_not_known(state, outcomes),
             not_read=report.not_read,
-            notes=report.notes,
+            notes=[*report.notes, memory_note] if memory_note else report.notes,
         )
         document = replace(mask_texts(document), evidence=sorted_evidence(cited, report.sources))
     return remove_whatif_secrets(document, found)
 
 
-def _headline(scenarios: Sequence[Scenario]) -> str:
+def _headline(scenarios: Sequence[Scenario], *, is_memory_checked: bool) -> str:
     bad = sum(scenario.ends_badly for scenario in scenarios)
-    return count_bad_failures(bad, sum(scenario.is_uncertain for scenario in scenarios), len(scenarios))
+    uncertain = sum(scenario.is_uncertain for scenario in scenarios)
+    return count_bad_failures(bad, uncertain, len(scenarios), is_memory_checked=is_memory_checked)
 
 
 def _list_guests(state: ClusterState) -> list[ListedGuest]:

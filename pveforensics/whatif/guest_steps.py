@@ -4,8 +4,10 @@ from collections.abc import Iterable, Iterator
 
 from pveforensics.case.document import CitedLines
 from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
+from pveforensics.whatif.cluster_steps import WATCHDOG_S
 from pveforensics.whatif.engine.timing import DELAY_S
 from pveforensics.whatif.outcome import (
     DownCause,
@@ -16,7 +18,7 @@ from pveforensics.whatif.outcome import (
     ScenarioOutcome,
     StartAttempt,
 )
-from pveforensics.whatif.phrases import final_start, name_target
+from pveforensics.whatif.phrases import final_start, name_target, name_wrong_part
 from pveforensics.whatif.schema import ScenarioStep
 from pveforensics.wording import list_guests
 
@@ -45,13 +47,13 @@ _STARTS = {
     "stale": "HA starts {guest} on {node} from a replica. {why}.",
     "unknown": "It is unknown whether the start on {node} succeeds. {why}.",
     "start_fails": "The start on {node} fails. {why}.",
-    "wrong_data": "HA starts {guest} on {node} with a wrong disk or device. {why}.",
+    "wrong_data": "HA starts {guest} on {node} with {wrong}. {why}.",
 }
 _CANDIDATE_STARTS = {
     "stale": "On {node}, {guest} would start from a replica. {why}.",
     "unknown": "It is unknown whether a start on {node} would succeed. {why}.",
     "start_fails": "A start on {node} would fail. {why}.",
-    "wrong_data": "On {node}, {guest} would start with a wrong disk or device. {why}.",
+    "wrong_data": "On {node}, {guest} would start with {wrong}. {why}.",
 }
 _MOST_CANDIDATE_STARTS = 3
 _ENDINGS_BY_CAUSE = {
@@ -81,6 +83,7 @@ class GuestStepWriter:
     ) -> None:
         self._state = state
         self._recovery_s = DELAY_S[outcome.delay] if outcome.delay else None
+        self._fenced = outcome.fenced
         self._cited = cited
         self._subject = subject
 
@@ -88,8 +91,15 @@ class GuestStepWriter:
         """Return the steps of one guest in the order in which they happen."""
         steps = list(self._moves_and_starts(guest))
         if ending := self._describe_ending(guest):
-            steps.append(self._step(None, ending, () if steps else guest.evidence))
+            after_s = steps[-1].after_s if steps else self._time_of_fate(guest)
+            steps.append(self._step(after_s, ending, () if steps else guest.evidence))
         return steps
+
+    def _time_of_fate(self, guest: GuestOutcome) -> int | None:
+        """Return when the final state of a guest begins if HA neither moves nor starts it."""
+        if guest.fate is Fate.TWICE:
+            return self._recovery_s
+        return WATCHDOG_S if guest.fate is Fate.DOWN and guest.node in self._fenced else 0
 
     def _step(self, after_s: int | None, text: str, lines: Iterable[Evidence]) -> ScenarioStep:
         return ScenarioStep(after_s=after_s, text=text, evidence=self._cited.cite(lines))
@@ -102,16 +112,22 @@ class GuestStepWriter:
             yield from self._open_choice(guest)
             return
         starts = list(guest.starts)
+        last_why = ""
         for move in guest.moves:
             lines = move.obstacle.evidence if move.obstacle else guest.evidence
-            yield self._step(self._time_of(move, guest), self._describe_move(move), lines)
+            yield self._step(self._time_of(move, guest), self._describe_move(move, last_why), lines)
+            last_why = move.obstacle.why if move.obstacle else last_why
             while starts and starts[0].node == move.choice.node and not move.obstacle:
-                yield self._start(guest, starts.pop(0))
+                yield self._start(guest, starts[0], last_why)
+                last_why = starts.pop(0).check.why
         for start in starts:
-            yield self._start(guest, start)
+            yield self._start(guest, start, last_why)
+            last_why = start.check.why
 
     def _time_of(self, move: GuestMove, guest: GuestOutcome) -> int | None:
-        """Return when HA recovers a guest. Other moves have no known time."""
+        """Return when HA recovers a guest or begins to move it off a node that stops. Other moves have no known time."""
+        if move.reason is MoveReason.MAINTENANCE:
+            return 0
         if move.reason is not MoveReason.RECOVERY or self._recovery_s is None:
             return None
         # A guest that fails over after a planned stop is recovered before the nodes that are lost later.
@@ -121,17 +137,20 @@ class GuestStepWriter:
         """Yield the possible nodes of a guest whose node cannot be determined, and the problems on them."""
         if guest.candidates:
             text = f"HA assigns {self._subject} to {name_target(guest)}. The bundle does not determine which."
-            yield self._step(guest.after_s, text, guest.evidence)
+            after_s = self._time_of(guest.moves[0], guest) if guest.moves else self._recovery_s
+            yield self._step(guest.after_s or after_s, text, guest.evidence)
         problems = [start for start in guest.starts if start.check.verdict != "ok"]
         problems.sort(key=lambda start: start.check.verdict == "stale")
         for start in problems[:_MOST_CANDIDATE_STARTS]:
             yield self._step(None, self._describe_start(_CANDIDATE_STARTS, start), start.check.evidence)
 
-    def _describe_move(self, move: GuestMove) -> str:
+    def _describe_move(self, move: GuestMove, last_why: str) -> str:
         reason = self._explain_choice(move.choice)
         if move.choice.node is None:
             return f"HA finds no node for {self._subject}, because {reason}."
         action = _MOVES[move.reason].format(guest=self._subject, source=move.source, target=move.choice.node)
+        if move.obstacle and move.obstacle.why == last_why:
+            return f"The migration from {move.source} to {move.choice.node} fails for the same reason."
         if move.obstacle:
             return f"The migration from {move.source} to {move.choice.node} fails. {_as_sentence(move.obstacle.why)}."
         return f"{action}, because {reason}."
@@ -141,13 +160,16 @@ class GuestStepWriter:
         rule = f"HA {'group' if is_group else 'rule'} '{choice.rule}'" if choice.rule else "its HA rule"
         return _CHOICES[choice.reason].format(rule=rule, related=list_guests(choice.related) or "other guests")
 
-    def _start(self, guest: GuestOutcome, start: StartAttempt) -> ScenarioStep:
+    def _start(self, guest: GuestOutcome, start: StartAttempt, last_why: str) -> ScenarioStep:
         after_s = guest.after_s if start is final_start(guest) else None
+        if start.check.verdict == "start_fails" and start.check.why == last_why:
+            return self._step(after_s, f"The start on {start.node} fails for the same reason.", start.check.evidence)
         return self._step(after_s, self._describe_start(_STARTS, start), start.check.evidence)
 
     def _describe_start(self, sentences: dict[str, str], start: StartAttempt) -> str:
         why = _as_sentence(start.check.why)
-        return sentences[start.check.verdict].format(guest=self._subject, node=start.node, why=why)
+        wrong = name_wrong_part(is_device=start.check.row == PlacementRow.OTHER_PCI_DEVICE)
+        return sentences[start.check.verdict].format(guest=self._subject, node=start.node, why=why, wrong=wrong)
 
     def _describe_ending(self, guest: GuestOutcome) -> str:
         """Return the sentence about the final state, or nothing if a successful start has already stated it."""

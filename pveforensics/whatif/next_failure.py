@@ -3,6 +3,7 @@
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import NextFailure
 from pveforensics.whatif.failures import single_failures
+from pveforensics.whatif.not_known import describe_unchecked_memory
 from pveforensics.whatif.phrases import count_bad_failures, describe_scenario
 from pveforensics.whatif.play import ScenarioPlayer
 from pveforensics.whatif.severity import is_uncertain, rank_outcome, rate_outcome
@@ -19,9 +20,11 @@ def predict_next_failure(state: ClusterState) -> NextFailure | None:
     worst = min(outcomes, key=rank_outcome)
     bad = sum(outcome.is_bad for outcome in outcomes)
     unknown = sum(map(is_uncertain, outcomes))
-    count = count_bad_failures(bad, unknown, len(outcomes))
+    memory_note = describe_unchecked_memory(outcomes)
+    count = count_bad_failures(bad, unknown, len(outcomes), is_memory_checked=not memory_note)
+    result = f"If {describe_scenario(state, worst)}. {count}." if bad else f"{count}."
     return NextFailure(
-        text=f"If {describe_scenario(state, worst)}. {count}." if bad else f"{count}.",
+        text=f"{result} {memory_note}".rstrip(),
         criticality=rate_outcome(worst),
         fail=tuple(map(str, worst.failures)) if bad else (),
         bad=bad,

@@ -1,17 +1,29 @@
 """Describes what the bundle leaves open in a scenario, and which file or check would settle it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
-from pveforensics.whatif.outcome import ScenarioOutcome, Uncertainty, UncertaintyKind
-from pveforensics.whatif.phrases import label_guests
+from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, Uncertainty, UncertaintyKind
+from pveforensics.whatif.phrases import inflect, label_guests
 from pveforensics.whatif.severity import has_unknown_age
 from pveforensics.wording import list_nodes
 
 _MOST_START_REASONS = 5
+
+_ABOUT_NODE_SETS = frozenset(
+    {
+        ConnectivityDoubtKind.PARTIAL_MESH,
+        ConnectivityDoubtKind.CEPH_ON_NODES,
+        UncertaintyKind.FENCE_ORDER,
+        UncertaintyKind.LOCAL_FILE,
+    }
+)
+"""The sentences of these kinds hold only for exactly their nodes, so different sets of nodes are not merged."""
 
 _DOUBTS = {
     ConnectivityDoubtKind.VOTES: "The votes are unknown. A complete /etc/pve/corosync.conf would show them.",
@@ -79,15 +91,60 @@ _FILES_FOR_ROW = {
 
 def list_not_known(state: ClusterState, outcome: ScenarioOutcome) -> list[str]:
     """Return the distinct sentences about what cannot be determined."""
+    return _list_sentences(state, [outcome], outcome.unknowns)
+
+
+def summarize_not_known(state: ClusterState, outcomes: Sequence[ScenarioOutcome]) -> list[str]:
+    """Return the sentences for all scenarios together. Memory is left to `describe_unchecked_memory`."""
+    unknowns = [each for outcome in outcomes for each in outcome.unknowns if each.kind is not UncertaintyKind.MEMORY]
+    return _list_sentences(state, outcomes, unknowns)
+
+
+def describe_unchecked_memory(outcomes: Iterable[ScenarioOutcome]) -> str:
+    """Return a sentence on the nodes that receive guests and whose memory size is unknown, or an empty string."""
+    unknowns = (each for outcome in outcomes for each in outcome.unknowns if each.kind is UncertaintyKind.MEMORY)
+    nodes = {node for each in unknowns for node in each.nodes}
+    if not nodes:
+        return ""
+    subject = f"{list_nodes(nodes)} {inflect(nodes, 'has', 'have')}"
+    return f"It was not checked whether {subject} enough memory for more guests, because /proc/meminfo is missing."
+
+
+def _list_sentences(
+    state: ClusterState, outcomes: Sequence[ScenarioOutcome], unknowns: Iterable[Uncertainty]
+) -> list[str]:
     # The checks say more about an unknown start than the uncertainty does.
-    others = (each for each in outcome.unknowns if each.kind is not UncertaintyKind.START)
+    others = (each for each in unknowns if each.kind is not UncertaintyKind.START)
+    doubts = (doubt for outcome in outcomes for doubt in outcome.connectivity.doubts)
+    guests = [guest for outcome in outcomes for guest in outcome.guests.values()]
     sentences = (
-        *map(_describe_doubt, outcome.connectivity.doubts),
-        *_describe_unknown_starts(state, outcome),
-        *_describe_unknown_ages(state, outcome),
-        *(_describe_uncertainty(state, each) for each in others),
+        *_describe_unknown_starts(state, guests),
+        *_describe_unknown_ages(state, guests),
+        *(_describe_uncertainty(state, each) for each in _merge_uncertainties(others)),
+        *map(_describe_doubt, _merge_doubts(doubts)),
     )
     return list(dict.fromkeys(sentences))
+
+
+def _merge_doubts(doubts: Iterable[ConnectivityDoubt]) -> Iterator[ConnectivityDoubt]:
+    groups = group_by_key(((each.kind, each.link, each.storage, _fixed_nodes(each)), each) for each in doubts)
+    for group in groups.values():
+        yield replace(group[0], nodes=_union(each.nodes for each in group))
+
+
+def _merge_uncertainties(unknowns: Iterable[Uncertainty]) -> Iterator[Uncertainty]:
+    groups = group_by_key(((each.kind, each.subject, _fixed_nodes(each)), each) for each in unknowns)
+    for group in groups.values():
+        nodes = _union(each.nodes for each in group)
+        yield replace(group[0], nodes=nodes, guests=_union(each.guests for each in group))
+
+
+def _fixed_nodes(unknown: ConnectivityDoubt | Uncertainty) -> tuple[str, ...]:
+    return unknown.nodes if unknown.kind in _ABOUT_NODE_SETS else ()
+
+
+def _union(groups: Iterable[Iterable[str]]) -> tuple[str, ...]:
+    return tuple(sorted({name for group in groups for name in group}))
 
 
 def _describe_doubt(doubt: ConnectivityDoubt) -> str:
@@ -103,11 +160,11 @@ def _describe_uncertainty(state: ClusterState, uncertainty: Uncertainty) -> str:
     )
 
 
-def _describe_unknown_starts(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
+def _describe_unknown_starts(state: ClusterState, affected: Sequence[GuestOutcome]) -> Iterator[str]:
     """Yield one sentence for each reason why a start has no verdict. Reasons beyond a limit share a sentence."""
     sids_by_reason = group_by_key(
-        ((start.check.why, start.check.row), sid)
-        for sid, guest in outcome.guests.items()
+        ((start.check.why, start.check.row), guest.sid)
+        for guest in affected
         for start in guest.starts
         if start.check.verdict == "unknown"
     )
@@ -119,8 +176,8 @@ def _describe_unknown_starts(state: ClusterState, outcome: ScenarioOutcome) -> I
         yield f"Further starts of {label_guests(state, rest, most=3)} are not certain. Their steps give the reasons."
 
 
-def _describe_unknown_ages(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
-    sids = [sid for sid, guest in outcome.guests.items() if any(has_unknown_age(each.check) for each in guest.starts)]
+def _describe_unknown_ages(state: ClusterState, affected: Sequence[GuestOutcome]) -> Iterator[str]:
+    sids = {guest.sid for guest in affected if any(has_unknown_age(each.check) for each in guest.starts)}
     if sids:
         guests = label_guests(state, sids, most=3)
         yield f"The age of the replica of {guests} is unknown.{_FILES_FOR_ROW[PlacementRow.REPLICATED]}"

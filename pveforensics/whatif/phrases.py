@@ -15,7 +15,6 @@ from pveforensics.whatif.outcome import (
     HarmKind,
     ScenarioOutcome,
     StartAttempt,
-    UncertaintyKind,
     harms_to_guest,
 )
 from pveforensics.whatif.severity import is_uncertain, lacks_quorum
@@ -62,7 +61,7 @@ _KEEPS_DOWN = frozenset({HarmKind.START_FAILS, HarmKind.NO_NODE})
 
 _GUEST_HARMS = {
     HarmKind.TWICE: ("run", " twice (split-brain)"),
-    HarmKind.WRONG_DATA: ("start", " with a wrong disk or device"),
+    HarmKind.WRONG_DATA: ("start", " with {wrong}"),
     HarmKind.START_FAILS: ("stay", " down{obstacle}"),
     HarmKind.NO_NODE: ("stay", " down (no eligible node)"),
     HarmKind.HANGS: ("hang", ""),
@@ -118,12 +117,30 @@ def _harms(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     harmed = {kind: [outcome.guests[sid] for sid in subjects[kind]] for kind in _GUEST_HARMS}
     for is_certain in (True, False):
         for kind, guests in harmed.items():
-            if selected := [guest for guest in guests if _is_certain(guest, kind) is is_certain]:
-                yield _harm_to_guests(state, kind, selected, is_certain=is_certain)
+            selected = [guest for guest in guests if _is_certain(guest, kind) is is_certain]
+            for alike in _split_by_wrong_part(kind, selected):
+                yield _harm_to_guests(state, kind, alike, is_certain=is_certain)
     if outcome.waits:
         yield f"the shutdown of {list_nodes(outcome.waits)} never finishes"
     if nodes := subjects.get(HarmKind.OVERCOMMITTED):
         yield f"{list_nodes(nodes)} {inflect(nodes, 'has', 'have')} too little memory"
+
+
+def _split_by_wrong_part(kind: HarmKind, guests: Sequence[GuestOutcome]) -> list[list[GuestOutcome]]:
+    """Return the groups of guests that share a clause. Those with a wrong device come last, in their own group."""
+    groups = group_by_key((kind is HarmKind.WRONG_DATA and has_wrong_device(guest), guest) for guest in guests)
+    return [groups[key] for key in sorted(groups)]
+
+
+def has_wrong_device(guest: GuestOutcome) -> bool:
+    """Return whether a guest starts, or may start, with a wrong PCI device rather than with a wrong disk."""
+    rows = {start.check.row for start in guest.starts if start.check.verdict == "wrong_data"}
+    return rows == {PlacementRow.OTHER_PCI_DEVICE}
+
+
+def name_wrong_part(*, is_device: bool) -> str:
+    """Return what a guest starts with if its check has the verdict `wrong_data`."""
+    return "the wrong PCI device" if is_device else "the wrong disk"
 
 
 def _is_certain(guest: GuestOutcome, kind: HarmKind) -> bool:
@@ -137,7 +154,8 @@ def _harm_to_guests(state: ClusterState, kind: HarmKind, guests: Sequence[GuestO
     verb, rest = _GUEST_HARMS[kind]
     sids = [guest.sid for guest in guests]
     predicate = inflect(sids, f"{verb}s", verb) if is_certain else f"may {verb}"
-    return f"{label_guests(state, sids)} {predicate}{rest.format(obstacle=_shared_obstacle(guests))}"
+    wrong = name_wrong_part(is_device=has_wrong_device(guests[0]))
+    return f"{label_guests(state, sids)} {predicate}{rest.format(obstacle=_shared_obstacle(guests), wrong=wrong)}"
 
 
 def _shared_obstacle(guests: Sequence[GuestOutcome]) -> str:
@@ -159,9 +177,6 @@ def _lesser_effects(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[s
     for fate, verb in ((Fate.RESTARTS, "restarts"), (Fate.MIGRATES, "migrates")):
         if sids := by_fate.get(fate):
             yield f"HA {verb} {label_guests(state, sids)}"
-    for each in outcome.unknowns:
-        if each.kind is UncertaintyKind.MEMORY:
-            yield f"the memory size of {list_nodes(each.nodes)} is unknown"
     by_cause = group_by_key((guest.cause, sid) for sid, guest in outcome.guests.items())
     for cause, reason in _DOWN_REASONS.items():
         if sids := by_cause.get(cause):
@@ -203,7 +218,7 @@ def name_target(guest: GuestOutcome) -> str:
 
 def _failed_start_cell(guest: GuestOutcome) -> str:
     start = final_start(guest) or next(iter(guest.starts), None)
-    return f"DOWN {name_target(guest)}: {_name_obstacle(start.check) if start else 'start fails'}"
+    return f"DOWN: {_name_obstacle(start.check) if start else 'start fails'} on {name_target(guest)}"
 
 
 def _restart_cell(guest: GuestOutcome) -> str:
@@ -215,7 +230,8 @@ def _restart_cell(guest: GuestOutcome) -> str:
     verdicts = {check.verdict for check in checks}
     ages = [check.age_s for check in checks if check.verdict == "stale" and check.age_s is not None]
     if "wrong_data" in verdicts:
-        parts.append("WRONG DATA" if start else "WRONG DATA possible")
+        wrong = "WRONG DEVICE" if has_wrong_device(guest) else "WRONG DATA"
+        parts.append(wrong if start else f"{wrong} possible")
     elif ages:
         parts.append(f"data {'' if start else 'up to '}{_rough_duration(max(ages))} old")
     elif "stale" in verdicts:
@@ -230,7 +246,7 @@ def _rough_duration(seconds: float) -> str:
     return " ".join(duration_words(seconds).split()[:2])
 
 
-def count_bad_failures(bad: int, uncertain: int, total: int) -> str:
+def count_bad_failures(bad: int, uncertain: int, total: int, *, is_memory_checked: bool = True) -> str:
     """Return a sentence such as `3 of 11 single failures end badly`, which never denies what is unknown."""
     failures = count_words(total, "single failure")
     if bad:
@@ -238,4 +254,4 @@ def count_bad_failures(bad: int, uncertain: int, total: int) -> str:
         return f"{clause}, and the outcome of {uncertain} more is not certain" if uncertain else clause
     if uncertain:
         return f"The outcome of {uncertain} of {failures} is not certain, and none is known to end badly"
-    return f"None of {failures} ends badly"
+    return f"None of {failures} {'ends' if is_memory_checked else 'is known to end'} badly"

@@ -8,6 +8,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.whatif.fixes import FoundFix, find_fixes
 from pveforensics.whatif.outcome import ScenarioOutcome
 from pveforensics.whatif.schema import RankedFix, Scenario, ScenarioFix
+from pveforensics.whatif.severity import SEVERITIES, lacks_quorum, rate_outcome
 from pveforensics.wording import sort_names
 
 
@@ -16,16 +17,26 @@ def add_fixes(
 ) -> tuple[list[Scenario], list[RankedFix]]:
     """Return the scenarios with their fixes, and the distinct fixes. Both inputs are in the same order, worst first.
 
-    Proven fixes come first, and among them those for the worst scenario.
+    Among equally severe scenarios, those with a proven fix move up. The fixes for the first scenario come first, so
+    that a summary and its first fix agree. The other proven fixes follow, and then the rest.
     """
-    positions = {outcome.failures: position for position, outcome in enumerate(outcomes)}
+    found = find_fixes(state, outcomes)
+    curable = {failures for fix in found if fix.proven for failures in fix.defuses}
 
-    def rank(fix: FoundFix) -> tuple[bool, int, str]:
-        return not fix.proven, min(positions[failures] for failures in fix.defuses), fix.wording.text
+    def urgency(outcome: ScenarioOutcome) -> tuple[int, bool, bool]:
+        return -SEVERITIES.index(rate_outcome(outcome)), not lacks_quorum(outcome), outcome.failures not in curable
+
+    by_failures = {outcome.failures: scenario for outcome, scenario in zip(outcomes, scenarios, strict=True)}
+    positions = {outcome.failures: position for position, outcome in enumerate(sorted(outcomes, key=urgency))}
+    scenarios = [by_failures[failures] for failures in positions]
+
+    def rank(fix: FoundFix) -> tuple[bool, bool, int, str]:
+        first = min(positions[failures] for failures in fix.defuses)
+        return first > 0, not fix.proven, first, fix.wording.text
 
     ranked = []
     entries: list[list[ScenarioFix]] = [[] for _ in scenarios]
-    for number, fix in enumerate(sorted(find_fixes(state, outcomes), key=rank), 1):
+    for number, fix in enumerate(sorted(found, key=rank), 1):
         common = {**asdict(fix.wording), "proven": fix.proven, "number": number}
         for failures, guests in fix.defuses.items():
             entries[positions[failures]].append(ScenarioFix(**common, defuses=list(guests)))

@@ -10,7 +10,7 @@ from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
 from pveforensics.whatif.guest_steps import GuestStepWriter
 from pveforensics.whatif.not_known import list_not_known
 from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, StartAttempt
-from pveforensics.whatif.phrases import describe_cell, describe_scenario, name_of_guest
+from pveforensics.whatif.phrases import describe_cell, describe_scenario, has_wrong_device, name_of_guest
 from pveforensics.whatif.schema import PredictedGuest, PredictedStart, Scenario, ScenarioStep
 from pveforensics.whatif.severity import SEVERITIES, is_uncertain, rate_guest, rate_outcome
 from pveforensics.wording import guest_label, sort_names
@@ -64,6 +64,7 @@ class ScenarioWriter:
             starts=[self._start(start) for start in guest.starts],
             criticality=rate_guest(guest),
             cell=describe_cell(guest),
+            has_wrong_device=has_wrong_device(guest),
             steps=self._steps_of_one.write(guest),
         )
 

@@ -49,7 +49,7 @@ class PredictedStart(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 class PredictedGuest(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """What happens to one guest. If its final `node` cannot be determined, `candidates` lists the possible nodes.
 
-    `cell` is a short text for the matrix, such as "DOWN pve1: no disk". Neither it nor `steps` names the guest, so
+    `cell` is a short text for the matrix, such as "DOWN: no disk on pve1". Neither it nor `steps` names the guest, so
     guests with the same result have equal texts. The steps follow those of the scenario.
     """
 
@@ -64,6 +64,7 @@ class PredictedGuest(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     starts: list[PredictedStart] = []
     criticality: str = "info"
     cell: str = ""
+    has_wrong_device: bool = False  # The verdict `wrong_data` concerns a PCI device, and not a disk.
     steps: list[ScenarioStep] = []
 
 
@@ -154,6 +155,7 @@ class WhatIfDocument(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     guests: list[ListedGuest] = []
     scenarios: list[Scenario] = []
     fixes: list[RankedFix] = []
+    not_known: list[str] = []  # That of all scenarios, merged by kind. Unchecked memory is in `notes` instead.
     not_read: list[NotRead] = []
     notes: list[str] = []
     redaction: Redaction | None = None

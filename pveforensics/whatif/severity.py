@@ -19,9 +19,9 @@ SEVERITIES = ("info", "low", "medium", "high", "catastrophic")
 _LESSER_HARMS = frozenset({HarmKind.OLD_REPLICA, HarmKind.WAITS, HarmKind.OVERCOMMITTED, HarmKind.NO_QUORUM})
 """These harms are `high`, because they keep no guest from running. All others are `catastrophic`."""
 
-_MAY_HIDE_HARM = frozenset(
-    {UncertaintyKind.HA_CONFIGURATION, UncertaintyKind.START, UncertaintyKind.MEMORY, UncertaintyKind.STORAGE}
-)
+_MAY_HIDE_HARM = frozenset({UncertaintyKind.HA_CONFIGURATION, UncertaintyKind.START, UncertaintyKind.STORAGE})
+"""An unknown memory size is not among them. It would affect nearly every scenario, so the summary states it once."""
+
 _SEVERITY_OF_FATE = {Fate.STAYS: "info", Fate.OFF: "info", Fate.MIGRATES: "low"}
 
 
@@ -77,6 +77,8 @@ def rank_outcome(outcome: ScenarioOutcome) -> tuple[int, ...]:
     return (
         -SEVERITIES.index(rate_outcome(outcome)),
         -lacks_quorum(outcome),
+        # A shared storage is a known single point of failure, which no change of the configuration removes.
+        outcome.is_bad and outcome.failures[0].kind is FailureKind.STORAGE,
         -severities.count("catastrophic"),
         -len(outcome.harms),
         -is_uncertain(outcome),

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from pveforensics.case.schema import Evidence
+from pveforensics.grouping import group_by_key
 from pveforensics.model import WallClock, join_names
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import capitalize, time_us
@@ -14,7 +15,8 @@ from pveforensics.timebase import duration_words
 from pveforensics.whatif.schema import PredictedGuest, RankedFix, Scenario, ScenarioStep, WhatIfDocument
 from pveforensics.wording import count_words, guest_label, list_guests, list_nodes
 
-_MOST_FAILURES_PER_FIX = 3
+_MOST_FAILURES_PER_FIX = 4
+_MOST_STEPS_IN_TIME_ORDER = 12  # Longer lists are cut off, so they keep the worst guests first.
 
 _NODE_FAILURES = {"node": "fails", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
 
@@ -25,6 +27,14 @@ class GuestsWithResult(Struct, frozen=True):
     result: str
     tone: Tone
     labels: list[str]
+
+
+class FailureOfFix(Struct, frozen=True):
+    """One scenario in the sentence of a fix: the words that join it to the previous one, and its clause."""
+
+    scenario: Scenario
+    joint: str
+    clause: str
 
 
 class WhatIfContent:
@@ -40,7 +50,7 @@ class WhatIfContent:
         self.tolerated = [scenario for scenario in scenarios if not scenario.ends_badly and not scenario.is_uncertain]
         self.ordered = self.alarming + self.tolerated
         self.chosen = scenarios[0] if document.mode == "chosen" and scenarios else None
-        self.unknowns = list(dict.fromkeys(text for each in self.ordered for text in each.not_known))
+        self.unknowns = document.not_known
 
     @property
     def as_of(self) -> str:
@@ -69,14 +79,19 @@ class WhatIfContent:
         keys = dict.fromkeys(key for step in steps for key in step.evidence)
         return [self.document.evidence[key] for key in keys if key in self.document.evidence]
 
-    def first_scenarios_of(self, fix: RankedFix) -> list[Scenario]:
-        """Return the worst scenarios that a fix is for."""
+    def first_failures_of(self, fix: RankedFix) -> list[FailureOfFix]:
+        """Return the worst failures that a fix is for. Those of one node share its name: `pve1 fails or is cut off`."""
         scenarios = [scenario for scenario in self.document.scenarios if scenario.id in fix.scenarios]
-        return scenarios[:_MOST_FAILURES_PER_FIX]
+        by_node = group_by_key((_failed_node(scenario) or scenario.id, scenario) for scenario in scenarios)
+        failures: list[FailureOfFix] = []
+        for node, (first, *further) in by_node.items():
+            failures.append(FailureOfFix(first, ", or if " if failures else "", failure_clause(first)))
+            failures += [FailureOfFix(each, " or ", failure_clause(each).removeprefix(f"{node} ")) for each in further]
+        return failures[:_MOST_FAILURES_PER_FIX]
 
     def describe_fix(self, fix: RankedFix) -> str:
         """Return the sentences on which failures a fix helps against, and whether that was proven."""
-        failures = " or ".join(map(failure_clause, self.first_scenarios_of(fix)))
+        failures = "".join(each.joint + each.clause for each in self.first_failures_of(fix))
         return f"{introduce_failures(fix)} {failures}{conclude_failures(fix)}"
 
     def describe_votes(self, scenario: Scenario) -> str:
@@ -91,6 +106,14 @@ class WhatIfContent:
         if None in (votes.remaining, votes.total, votes.needed):
             return f"{state}."
         return f"{state} ({votes.remaining} of {count_words(votes.total or 0, 'vote')}, {votes.needed} needed)."
+
+
+def _failed_node(scenario: Scenario) -> str:
+    """Return the node of a scenario that consists of one failure of a node, and otherwise an empty string."""
+    if len(scenario.fail) != 1:
+        return ""
+    kind, _, subject = scenario.fail[0].partition(":")
+    return subject if kind in _NODE_FAILURES else ""
 
 
 def failure_clause(scenario: Scenario) -> str:
@@ -122,14 +145,17 @@ def severity_label(scenario: Scenario) -> str:
 
 
 def steps_of(scenario: Scenario) -> list[ScenarioStep]:
-    """Return what happens to the cluster, and then to its guests."""
-    return scenario.steps + scenario.guest_steps
+    """Return what happens to the cluster, and then to its guests. A short list is in the order of time."""
+    steps = scenario.steps + scenario.guest_steps
+    if len(steps) > _MOST_STEPS_IN_TIME_ORDER:
+        return steps
+    return sorted(steps, key=lambda step: (step.after_s is None, step.after_s or 0))
 
 
 def step_time(step: ScenarioStep) -> str:
-    """Return the time since the failure, such as `+2 min 5 s`, or an empty string if it is not known."""
+    """Return the time since the failure, such as `+2 min 5 s`, or `later` if it is not known."""
     if step.after_s is None:
-        return ""
+        return "later"
     return f"+{duration_words(step.after_s)}" if step.after_s else "0 s"
 
 

@@ -52,7 +52,7 @@ class _WhatIfWriter:
         content = self.content
         yield MARKDOWN.bold(self._prose(as_sentence(self.document.headline)))
         if content.bad and not content.chosen:
-            yield self._prose(f"Worst case: {as_sentence(content.bad[0].title)}")
+            yield self._prose(f"Most urgent: {as_sentence(content.bad[0].title)}")
         yield self._prose(f"Cluster {self.document.cluster.name or 'without a name'}, {content.size}, {content.as_of}.")
         yield from (self._prose(f"Note: {warning}") for warning in content.warnings)
 

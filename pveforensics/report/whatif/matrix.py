@@ -22,6 +22,7 @@ _MOST_RESETS_NAMED = 2
 _COUNTED_RESULTS = {
     "twice": "running TWICE",
     "wrong_data": "with WRONG DATA",
+    "wrong_device": "with a WRONG DEVICE",
     "hangs": "HANGING",
     "down": "DOWN",
     "old_data": "with OLD DATA",
@@ -174,7 +175,7 @@ def _kind_of_result(result: PredictedGuest) -> str:
     if result.fate == "restarts" and is_bad:
         verdicts = {start.verdict for start in result.starts}
         if "wrong_data" in verdicts:
-            return "wrong_data"
+            return "wrong_device" if result.has_wrong_device else "wrong_data"
         if "stale" in verdicts:
             return "old_data"
     return result.fate if result.fate in _COUNTED_RESULTS else "unknown"

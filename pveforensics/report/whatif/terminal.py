@@ -77,7 +77,7 @@ class _WhatIfScreen:
         if scenario:
             yield from self._wrap(f"Severity: {severity_label(scenario)} ({self.content.as_of})")
         elif self.content.bad:
-            yield from self._wrap(as_sentence(self.content.bad[0].title), "Worst case: ")
+            yield from self._wrap(as_sentence(self.content.bad[0].title), "Most urgent: ")
         for warning in self.content.warnings:
             yield from self._wrap(warning, "Note: ")
 
@@ -109,7 +109,7 @@ class _WhatIfScreen:
         yield f"GUESTS ({count_results(scenario.guests)})"
         shown = groups[: self._limit(_MOST_RESULTS)]
         for group in shown:
-            lines = self._wrap(f"{join_names(group.labels, self._limit(_MOST_NAMES))}: {group.result}", "-  ")
+            lines = self._wrap(f"{join_names(group.labels, self._limit(_MOST_NAMES))} - {group.result}", "-  ")
             yield from (self._paint(line, RED) if group.tone == "bad" else line for line in lines)
         yield from self._more(sum(len(group.labels) for group in groups[len(shown) :]), "guest")
 

@@ -1,15 +1,19 @@
 """The document of `whatif` and the post-mortem's line: titles, severities, steps, order and what is unknown."""
 
 import json
+from types import SimpleNamespace
 
 import pytest
 from msgspec.structs import replace
 from whatif_clusters import SampleCluster, SampleGuest
 
 import pveforensics as pf
+from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.tracker_runs import STRICT
 from pveforensics.report.terminal import terminal_summary
-from pveforensics.whatif.phrases import count_bad_failures
+from pveforensics.report.whatif.terminal import whatif_terminal
+from pveforensics.whatif.outcome import Fate, GuestOutcome, StartAttempt
+from pveforensics.whatif.phrases import count_bad_failures, describe_cell
 from pveforensics.whatif.play import ScenarioPlayer
 
 DAY = 86_400
@@ -39,7 +43,7 @@ def scenario_of(document, failure):
 
 def test_the_worst_scenario_comes_first_and_the_headline_counts_the_bad_ones(document):
     bad = [each.id for each in document.scenarios if each.ends_badly]
-    assert bad == ["link:0", "storage:nas", "node:pve2", "cut:pve2"]
+    assert bad == ["link:0", "node:pve2", "cut:pve2", "storage:nas"]
     assert [each.id for each in document.scenarios[:4]] == bad
     assert document.headline == "4 of 11 single failures end badly"
     assert (document.criticality, document.as_of) == ("catastrophic", "2026-03-02T14:07:00.000Z")
@@ -49,7 +53,7 @@ def test_a_failing_start_has_a_title_a_cell_and_the_lines_that_prove_it(document
     scenario = scenario_of(document, "node:pve2")
     [guest] = scenario.guests
     assert scenario.title == "If pve2 fails, VM 100 (db) stays down (no disk on pve1)"
-    assert (guest.fate, guest.cause, guest.cell) == ("down", "start_fails", "DOWN pve1: no disk")
+    assert (guest.fate, guest.cause, guest.cell) == ("down", "start_fails", "DOWN: no disk on pve1")
     assert (scenario.votes.quorum, scenario.votes.remaining, scenario.votes.total) == ("kept", 2, 3)
     lines = [document.evidence[key].text for step in guest.steps for key in step.evidence]
     assert any("local-zfs:vm-100-disk-0" in line for line in lines)
@@ -128,3 +132,48 @@ def test_a_failure_of_the_engine_only_adds_a_note(bundle, monkeypatch):
     document = pf.analyze(bundle).document
     assert document.next_failure is None
     assert any("the next failure was not predicted" in note for note in document.notes)
+
+
+def test_unchecked_memory_is_stated_once_and_makes_no_scenario_uncertain(tmp_path):
+    missing = dict.fromkeys(f"pve{number}/proc/meminfo" for number in (1, 2, 3))
+    guests = (REPLICATED, SampleGuest("vm:101", "pve1", storage="local-zfs", replicas={"pve2": 540, "pve3": 540}))
+    SampleCluster(guests=guests, links=2, storages=WITHOUT_NAS, files=missing).write(tmp_path)
+    document = pf.whatif(tmp_path).document
+    [note] = [note for note in document.notes if "meminfo" in note]
+    assert not any(each.is_uncertain for each in document.scenarios)
+    assert any("meminfo" in text for text in scenario_of(document, "node:pve2").not_known)
+    assert whatif_terminal(document).count("meminfo") == 1
+    assert document.headline == "None of 11 single failures is known to end badly"
+    assert pf.analyze(tmp_path).document.next_failure.text == f"{document.headline}. {note}"
+
+
+def test_unknowns_of_one_kind_share_a_sentence_in_the_summary(tmp_path):
+    guests = (SampleGuest("vm:100", "pve2"), SampleGuest("vm:101", "pve3"))
+    document = pf.whatif(SampleCluster(guests=guests, datacenter="crs: ha=static\n").write(tmp_path)).document
+    [sentence] = [text for text in document.not_known if "scheduler" in text]
+    assert "VM 100 and VM 101" in sentence
+
+
+def test_the_first_fix_is_for_the_first_scenario_and_a_node_is_named_once(document):
+    assert document.scenarios[0].id in document.fixes[0].scenarios
+    assert "if pve2 fails or is cut off." in " ".join(whatif_terminal(document).split())
+
+
+def test_a_step_gives_a_reason_once(document):
+    [step] = scenario_of(document, "node:pve2").guest_steps
+    assert step.text.count("is replicated to pve3") == 1
+    assert "fails for the same reason" in step.text
+
+
+@pytest.mark.parametrize(("failure", "after_s"), [("node:pve3", 0), ("cut:pve3", 60), ("storage:nas", 0)])
+def test_a_guest_that_ha_does_not_move_has_a_time(document, failure, after_s):
+    [step] = [step for step in scenario_of(document, failure).guest_steps if "CT 200" in step.text]
+    assert step.after_s == after_s
+
+
+@pytest.mark.parametrize(
+    ("row", "cell"), [(PlacementRow.OTHER_PCI_DEVICE, "WRONG DEVICE"), (PlacementRow.FOREIGN_VOLUME, "WRONG DATA")]
+)
+def test_a_wrong_device_is_told_from_a_wrong_disk(row, cell):
+    start = StartAttempt("pve1", SimpleNamespace(row=row, verdict="wrong_data"))
+    assert describe_cell(GuestOutcome("vm:100", "pve2", Fate.RESTARTS, "pve1", starts=(start,))) == f"pve1, {cell}"
