@@ -29,7 +29,7 @@ _MOVES = {
     MoveReason.FAILED_START: "HA tries to relocate {guest} to {target}",
 }
 _CHOICES = {
-    ChoiceReason.ONLY_NODE: "no other node is available",
+    ChoiceReason.ONLY_NODE: "no other node can take guests",
     ChoiceReason.RULE: "{rule} selects that node",
     ChoiceReason.APART: "it must be kept apart from {related}",
     ChoiceReason.TOGETHER: "it must be kept together with {related}",

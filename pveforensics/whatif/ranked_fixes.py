@@ -21,13 +21,8 @@ def add_fixes(
     that a summary and its first fix agree. The other proven fixes follow, and then the rest.
     """
     found = find_fixes(state, outcomes)
-    curable = {failures for fix in found if fix.proven for failures in fix.defuses}
-
-    def urgency(outcome: ScenarioOutcome) -> tuple[int, bool, bool]:
-        return -SEVERITIES.index(rate_outcome(outcome)), not lacks_quorum(outcome), outcome.failures not in curable
-
     by_failures = {outcome.failures: scenario for outcome, scenario in zip(outcomes, scenarios, strict=True)}
-    positions = {outcome.failures: position for position, outcome in enumerate(sorted(outcomes, key=urgency))}
+    positions = {outcome.failures: position for position, outcome in enumerate(_by_urgency(outcomes, found))}
     scenarios = [by_failures[failures] for failures in positions]
 
     def rank(fix: FoundFix) -> tuple[bool, bool, int, str]:
@@ -45,3 +40,13 @@ def add_fixes(
         ids = [scenario.id for scenario in helped]
         ranked.append(RankedFix(**common, criticality=helped[0].criticality, scenarios=ids, defuses=saved))
     return [replace(scenario, fixes=fixes) for scenario, fixes in zip(scenarios, entries, strict=True)], ranked
+
+
+def _by_urgency(outcomes: Sequence[ScenarioOutcome], fixes: Sequence[FoundFix]) -> list[ScenarioOutcome]:
+    """Return the outcomes by severity. Among equal ones, lost quorum is first, and then those with a proven fix."""
+    curable = {failures for fix in fixes if fix.proven for failures in fix.defuses}
+
+    def urgency(outcome: ScenarioOutcome) -> tuple[int, bool, bool]:
+        return -SEVERITIES.index(rate_outcome(outcome)), not lacks_quorum(outcome), outcome.failures not in curable
+
+    return sorted(outcomes, key=urgency)
