@@ -1,6 +1,6 @@
 """Plays one scenario through the state of a cluster."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -26,11 +26,12 @@ class ScenarioPlayer:
         self._index = ClusterIndex(state)
         self._first = first_assumptions(self._index)
         self._stuck = stuck_resources(self._index)
+        self._results_by_loss: dict[Hashable, tuple[_Results, list[Uncertainty]]] = {}
 
     def play(self, failures: Sequence[Failure]) -> ScenarioOutcome:
         """Return what happens if the planned failures happen first, and then all others at once."""
         run = self._run(failures, self._first)
-        guests, open_choices = self._compare_alternatives(failures, run)
+        guests, open_choices = self._merged_results(failures, run)
         overcommitted = tuple(overcommitted_nodes(self._index, guests))
         touched = list(guests.values())
         unknowns = (
@@ -55,6 +56,19 @@ class ScenarioPlayer:
         run = ScenarioRun(self._index, assumptions, self._stuck)
         run.play(failures)
         return run
+
+    def _merged_results(self, failures: Sequence[Failure], run: ScenarioRun) -> tuple[_Results, list[Uncertainty]]:
+        """Compare the alternatives once per set of lost nodes. For guests, a fenced node is like a dead one."""
+        connectivity = run.connectivity
+        is_planned = any(failure.is_planned for failure in failures)
+        survivor_loses_storage = not run.fenced.issuperset(connectivity.lost_storages)
+        if is_planned or survivor_loses_storage or run.may_be_fenced or run.twice:
+            return self._compare_alternatives(failures, run)
+        doubts = frozenset((doubt.kind, doubt.storage) for doubt in connectivity.doubts)
+        loss = (frozenset(run.stopped | run.fenced), connectivity.quorate, connectivity.undecided, doubts)
+        if loss not in self._results_by_loss:
+            self._results_by_loss[loss] = self._compare_alternatives(failures, run)
+        return self._results_by_loss[loss]
 
     def _compare_alternatives(
         self, failures: Sequence[Failure], run: ScenarioRun

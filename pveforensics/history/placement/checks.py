@@ -1,7 +1,7 @@
 """The decision table for a guest's disks, devices, bridges, scripts and locks on a node that HA may choose."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from enum import IntEnum
 from typing import Any, NamedTuple
 
@@ -99,6 +99,28 @@ class _OptionVerdict(NamedTuple):
 def check_guest(estate: Estate, guest: Guest, node: str, now: Instant | None) -> tuple[PlacementCheck, ...]:
     """Check everything that may prevent the guest from starting on the node. Replica ages are measured at `now`."""
     return (*_check_disks(estate, guest, node, now), *_check_options(estate, guest, node))
+
+
+def node_traits(estate: Estate, node: str) -> Hashable:
+    """Return all that the checks of a portable guest read about a node. See `is_portable`."""
+    storages = []
+    for storage in (estate.storages or {}).values():
+        status, total, _ = estate.status_of(node, storage.id)
+        is_size_compared = storage.shared and storage.type == "dir"
+        storages.append((storage.is_usable_on(node), storage.shared and status, is_size_compared and total))
+    return tuple(storages), estate.bridges.get(node)
+
+
+def is_portable(estate: Estate, guest: Guest) -> bool:
+    """Return whether a guest has no local disk and no PCI, USB or mapped device.
+
+    If such a guest passes all checks on one node, it has the same checks on every node with the same `node_traits`.
+    """
+    for disk in guest.disks:
+        storage = estate.storage(disk.storage)
+        if storage is not None and not storage.shared and disk.kind not in ("cdrom", "cloudinit"):
+            return False
+    return not any(key.startswith(tuple(_RESOURCE_MAPPING_OPTIONS)) for key in guest.options)
 
 
 def decisive_check(verdicts: Iterable[PlacementCheck]) -> PlacementCheck | None:

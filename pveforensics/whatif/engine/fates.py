@@ -81,8 +81,7 @@ def _fate(run: ScenarioRun, service: ManagedService, home: str) -> Fate:
     if not service.was_running:
         return Fate.OFF
     connectivity = run.connectivity
-    depends_on_quorum = service.is_active and service.node not in connectivity.quorate
-    if depends_on_quorum and connectivity.undecided:
+    if connectivity.undecided and service.is_active and service.node not in connectivity.quorate:
         return Fate.UNKNOWN
     if not service.is_running:
         return Fate.DOWN

@@ -1,14 +1,16 @@
 """What all scenarios need to know about one cluster state, computed once."""
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from functools import cached_property
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.estate import AffinityRule
-from pveforensics.history.placement.checks import PlacementCheck, check_guest
+from pveforensics.history.placement.checks import PlacementCheck, check_guest, is_portable, node_traits
+from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
+from pveforensics.whatif.outcome import StartAttempt
 
 _DISKS_IN_USE = frozenset({"disk", "efi", "tpm", "rootfs", "mount"})
 
@@ -30,6 +32,10 @@ class ClusterIndex:
         }
         self._node_rules = {sid: rule for rule in estate.rules or () for sid in rule.resources}
         self._checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
+        self._passed_checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
+        # The runs of all scenarios fill these, because most of them ask the same questions again.
+        self.start_attempts: dict[Hashable, StartAttempt] = {}
+        self.choices_by_online_nodes: dict[tuple[str, ...], dict[Hashable, NodeChoice]] = {}
 
     def guests_on(self, nodes: Iterable[str]) -> list[str]:
         """Return the guests that are on the nodes before any failure."""
@@ -51,9 +57,25 @@ class ClusterIndex:
     def checks(self, sid: str, node: str) -> tuple[PlacementCheck, ...]:
         """Return the checks of whether a guest can start on another node after its own node has failed."""
         if (sid, node) not in self._checks:
-            estate = self.state.estate
-            self._checks[sid, node] = check_guest(estate, estate.guests[sid], node, self.state.as_of)
+            self._checks[sid, node] = self._check(sid, node)
         return self._checks[sid, node]
+
+    def _check(self, sid: str, node: str) -> tuple[PlacementCheck, ...]:
+        """Check a guest on a node, unless it has already passed on a node that cannot differ."""
+        key = (sid, self._first_node_alike.get(node, node))
+        if key in self._passed_checks:
+            return self._passed_checks[key]
+        estate = self.state.estate
+        guest = estate.guests[sid]
+        checks = check_guest(estate, guest, node, self.state.as_of)
+        if all(check.verdict == "ok" for check in checks) and is_portable(estate, guest):
+            self._passed_checks[key] = checks
+        return checks
+
+    @cached_property
+    def _first_node_alike(self) -> Mapping[str, str]:
+        groups = group_by_key((node_traits(self.state.estate, node), node) for node in self.state.nodes)
+        return {node: nodes[0] for nodes in groups.values() for node in nodes}
 
     def storages_of(self, sid: str) -> set[str]:
         """Return the storages without which a running guest hangs. A CD image is not needed for that long."""

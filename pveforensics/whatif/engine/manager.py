@@ -63,8 +63,15 @@ class HaStack:
             busy = [service for service in services if self._has_work(service)]
             if not busy:
                 return
+            services = [service for service in services if not self._is_at_rest(service)]
             for service in busy:
                 self._work(service)
+
+    def _is_at_rest(self, service: ManagedService) -> bool:
+        """Return whether a resource needs no further round, whatever the other resources do."""
+        if self._has_work(service) or self.index.related_to(service.sid):
+            return False
+        return service.state is not ServiceState.STARTED or self.scheduler.choose_if_misplaced(service) is None
 
     # --- the master ----------------------------------------------------------------------------------
 

@@ -1,7 +1,7 @@
 """Chooses nodes for HA resources while their number on each node changes."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Hashable, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -43,8 +43,9 @@ class NodeScheduler:
         self._estate = index.state.estate
         self._services = services
         self._ranking = assumptions.ranking
-        self._choices_by_rule: dict[int, NodeChoice] = {}
+        self._choices_by_online_nodes = index.choices_by_online_nodes
         self.online = index.online
+        self._choices = self._choices_by_online_nodes.setdefault(self.online, {})
         self.has_compared_load = False
         self.counts = Counter(index.ha_counts)
         if assumptions.counts_guests_without_ha:
@@ -55,7 +56,7 @@ class NodeScheduler:
     def withdraw(self, nodes: Collection[str]) -> None:
         """Stop choosing the nodes, because they are lost or in maintenance."""
         self.online = tuple(node for node in self.online if node not in nodes)
-        self._choices_by_rule.clear()
+        self._choices = self._choices_by_online_nodes.setdefault(self.online, {})
 
     def choose(self, service: ManagedService, *, avoids_failed_nodes: bool = False) -> NodeChoice:
         """Return the best node for a resource, regardless of where it is."""
@@ -71,13 +72,13 @@ class NodeScheduler:
         return None if service.node in choice.candidates else self._compare_load(choice)
 
     def _apply_rules(self, service: ManagedService, related: RelatedGuests, tried: Collection[str] = ()) -> NodeChoice:
-        if tried or related is not _NO_RELATED_GUESTS:
-            return choose_by_rules(service.rule, self.online, related, tried)
         # A group and a rule can have the same name, and rules are not hashable.
-        key = id(service.rule)
-        if key not in self._choices_by_rule:
-            self._choices_by_rule[key] = choose_by_rules(service.rule, self.online, related)
-        return self._choices_by_rule[key]
+        key: Hashable = id(service.rule)
+        if tried or related is not _NO_RELATED_GUESTS:
+            key = (key, tuple(tried), _hashable(related.apart), _hashable(related.together))
+        if key not in self._choices:
+            self._choices[key] = choose_by_rules(service.rule, self.online, related, tried)
+        return self._choices[key]
 
     def _is_allowed_to_stay(self, service: ManagedService, related: RelatedGuests) -> bool:
         if service.node not in self.online or not node_priorities(service.rule, [service.node]):
@@ -108,3 +109,7 @@ class NodeScheduler:
     def _occupied_nodes(self, sid: str) -> tuple[str, ...]:
         # A rule can name a guest that HA does not manage.
         return self._services[sid].occupied_nodes if sid in self._services else ()
+
+
+def _hashable(guests_by_node: Mapping[str, Sequence[str]]) -> Hashable:
+    return tuple((node, *sids) for node, sids in guests_by_node.items())

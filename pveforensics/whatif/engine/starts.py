@@ -29,6 +29,15 @@ class StartChecker:
 
     def attempt(self, service: ManagedService) -> StartAttempt:
         """Return the result of starting a guest on its current node."""
+        if service.carried or self.lost_storages.get(service.node):
+            return self._attempt(service)
+        known = self._index.start_attempts
+        key = (service.sid, service.node, service.carried)
+        if key not in known:
+            known[key] = self._attempt(service)
+        return known[key]
+
+    def _attempt(self, service: ManagedService) -> StartAttempt:
         checks = self._checks(service.sid, service.node, service.carried)
         return StartAttempt(service.node, overall_check(checks), checks)
 
