@@ -347,6 +347,15 @@ def read_year_sources(stored: Sequence[str], basis: str) -> tuple[YearSource, ..
     return (next(source for text, source in _YEAR_BASES_OF_OLDER_REPORTS.items() if text in basis),)
 
 
+class ComponentVersion(Struct, frozen=True):
+    """The version of a component, such as the kernel. `device` is the NIC or disk that a firmware belongs to."""
+
+    component: str
+    device: str = ""
+    version: str = ""
+    evidence: tuple[Evidence, ...] = ()
+
+
 class NodeInfo(Struct, frozen=True):
     """One node of the cluster, whether or not the bundle has its logs.
 
@@ -373,6 +382,10 @@ class NodeInfo(Struct, frozen=True):
     year_sources: tuple[str, ...] = ()
     logs: tuple["Coverage", ...] = ()
     """The spans of its log files. A case that was restored from a report has none."""
+    machine_id: str = ""
+    addresses: tuple[str, ...] = ()
+    """Its corosync ring addresses."""
+    versions: tuple[ComponentVersion, ...] = ()
 
 
 class Group(Struct, frozen=True):
@@ -462,6 +475,10 @@ class Change(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     topic: str = ""
     guest: str = ""
+    component: str = ""
+    """The component, as in `ComponentVersion`, whose version changed from `old` to `new`."""
+    old: str = ""
+    new: str = ""
 
 
 class GoodBackup(Struct, frozen=True):
@@ -593,6 +610,13 @@ class Course(enum.StrEnum):
     FAULT = "fault"  # It lasts until it is repaired, so silence proves nothing. A failing disk is one.
 
 
+class FindingKind(enum.StrEnum):
+    """Whether a finding happened, or holds in the configuration or at collection time and can be repaired."""
+
+    EVENT = "event"
+    STATE = "state"
+
+
 class Ending(enum.StrEnum):
     """What the end time of a finding stands for."""
 
@@ -685,6 +709,7 @@ class Finding(Struct, frozen=True, dict=True):
     member_subjects: tuple[str, ...] = ()
     """The subjects of the findings that were merged into this one, or of the guests that a risk lists."""
     accepted: Acceptance | None = None
+    kind: FindingKind = FindingKind.EVENT
 
     @functools.cached_property
     def id(self) -> str:
@@ -747,6 +772,8 @@ class Incident(Struct, frozen=True):
     backups: tuple[LastBackup, ...] = ()
     trigger: str = ""
     recurrence: str = ""
+    head: str = ""
+    """The id of the finding by which the incident is counted."""
 
     @property
     def id(self) -> str:

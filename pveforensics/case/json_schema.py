@@ -17,6 +17,7 @@ _ENUMERATIONS: Mapping[str, Iterable[str]] = {
     "Document.schema": [schema.SCHEMA],
     "Finding.class": sorted(vocabulary().classes),
     "Finding.criticality": model.Criticality,
+    "Finding.kind": model.FindingKind,
     "Summary.severity": model.Criticality,
     "Summary.status": model.Status,
     "IncidentSummary.severity": model.Criticality,

@@ -98,6 +98,13 @@ class ClockOffset(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     pairs: list[AnchorPair] = []
 
 
+class ComponentVersion(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    component: str
+    device: str = ""
+    version: str = ""
+    evidence: list[str] = []
+
+
 class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     name: str
     name_basis: str = ""
@@ -112,6 +119,9 @@ class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     clock_offsets: list[ClockOffset] = []
     boots: list[Boot] = []
     coverage: list[Span] = []
+    machine_id: str = ""
+    addresses: list[str] = []
+    versions: list[ComponentVersion] = []
 
 
 class Source(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -184,6 +194,9 @@ class Change(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
     topic: str = ""
     guest: str = ""
+    component: str = ""
+    old: str = ""
+    new: str = ""
 
 
 class Reason(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -269,6 +282,7 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     proof: list[str] = []
     subject: str = ""
     accepted: Acceptance | None = None
+    kind: str = "event"
 
     @property
     def claim(self) -> str:
@@ -318,6 +332,7 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact: Impact = Impact()
     trigger: str = ""
     recurrence: str = ""
+    head: str = ""
 
 
 class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
