@@ -1,0 +1,58 @@
+"""The small values that travel between a run and its workers. All of them can be pickled."""
+
+from typing import Literal
+
+from msgspec import Struct
+
+from pveforensics.fleet.storage import StoredFile
+from pveforensics.model import Options
+
+CaseStatus = Literal["analyzed", "partial", "duplicate", "not_analyzed"]
+
+CaseProblem = Literal["no_bundle", "damaged", "unreadable", "timeout", "killed", "error"]
+"""Why a case is partial or was not analyzed. All but `no_bundle` result in exit code 4."""
+
+
+class BundleSource(Struct, frozen=True):
+    """One case to analyze: an archive, or a directory whose `files` belong together."""
+
+    location: str
+    files: tuple[StoredFile, ...]
+    customer: str | None = None
+    ticket: str | None = None
+
+    @property
+    def size(self) -> int:
+        """The size of all files in bytes."""
+        return sum(file.size for file in self.files)
+
+    @property
+    def modified_us(self) -> int:
+        """The modification time of the newest file."""
+        return max((file.modified_us for file in self.files), default=0)
+
+
+class RunOptions(Struct, frozen=True):
+    """What every worker of a run needs to know.
+
+    `output` is the location of the output directory, and `rules_sha256` identifies the rule pack that the run expects.
+    """
+
+    output: str
+    analysis: Options
+    rules_sha256: str
+    timeout_s: float = 900.0
+
+
+class Examination(Struct, frozen=True):
+    """The result of `examine`. `case_id` depends on the content of the files, so duplicates have the same one.
+
+    `document` is the location of the JSON report relative to the output directory, if the case was analyzed.
+    """
+
+    case_id: str
+    status: CaseStatus
+    problem: CaseProblem | None = None
+    reason: str | None = None
+    document: str | None = None
+    seconds: float = 0.0
