@@ -1,0 +1,177 @@
+"""The schema pveforensics.compare/1 of a comparison. Keys are only ever added.
+
+The document contains every sentence and number of the page, so the output formats only arrange them. Times are RFC 3339
+strings in UTC, or None.
+"""
+
+# This module avoids `from __future__ import annotations`, which would make msgspec parse every type again.
+from typing import Literal
+
+import msgspec
+
+from pveforensics.case.schema import AtEnd, Evidence, Generator, Remedy, Span, Time
+from pveforensics.compare.identity import ClusterMatch
+from pveforensics.model import Acceptance, BundleInfo, Phrase, WallClock
+
+SCHEMA = "pveforensics.compare/1"
+
+RowStatus = Literal["new", "worse", "still_there", "cannot_tell", "quiet", "repaired"]
+STATUSES: tuple[RowStatus, ...] = ("new", "worse", "still_there", "cannot_tell", "quiet", "repaired")
+"""The statuses in the order of the rows."""
+
+
+class Period(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One of the two inputs and the time that its logs cover.
+
+    `label` names it in tables, such as `June`, `18 June` or `Old`. `coverage` has the spans in which any node has logs,
+    and `log_s` is their total length. `nodes` are all known nodes, and `nodes_in_bundle` those that sent files.
+    """
+
+    name: str = ""
+    label: str = ""
+    bundles: list[BundleInfo] = []
+    cluster: str = ""
+    nodes: list[str] = []
+    nodes_in_bundle: list[str] = []
+    start: Time = None
+    end: Time = None
+    coverage: list[Span] = []
+    log_s: float = 0.0
+    complete: bool = True
+    redacted: bool = False
+    version: str = ""
+    rules_sha256: str = ""
+
+
+class Observation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """What one input shows of a row. `outcome` is `found`, `clear` or `unknown`, and `text` is its table cell.
+
+    `findings` are ids in the JSON report of that input. `occurrences` has their times for the diagram.
+    """
+
+    outcome: Literal["found", "clear", "unknown"] = "unknown"
+    text: str = ""
+    count: int = 0
+    criticality: str = ""
+    confidence: float = 0.0
+    title: str = ""
+    summary: str = ""
+    nodes: list[str] = []
+    findings: list[str] = []
+    occurrences: list[Span] = []
+
+
+class Row(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """What became of one finding.
+
+    `result` is the status in words, such as `Not seen in 3 days of logs`, and `why` explains it. `title`, `criticality`
+    and `confidence` are those of the newer finding, if there is one. `kind` is `event` or `state`. `head` is False for a
+    finding that only accompanies another one in its incident. `collect` says what would settle an unknown status.
+    """
+
+    id: str = ""
+    status: RowStatus
+    rule: str
+    subject: str = ""
+    nodes: list[str] = []
+    guests: list[str] = []
+    kind: str = "event"
+    head: bool = True
+    title: str = ""
+    criticality: str = "info"
+    confidence: float = 0.0
+    result: str = ""
+    why: str = ""
+    collect: str = ""
+    old: Observation = Observation()
+    new: Observation = Observation()
+    evidence_old: list[Evidence] = []
+    evidence_new: list[Evidence] = []
+    accepted: Acceptance | None = None
+
+
+class Difference(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """Something that changed between the inputs. `kind` is `version`, `setting`, `node` or `logged`.
+
+    `node` is empty for the whole cluster, and `at` is None unless a log dates the change. A `logged` change is a
+    sentence in `what`, without `old` and `new`.
+    """
+
+    what: str
+    node: str = ""
+    old: str = ""
+    new: str = ""
+    at: Time = None
+    kind: str = ""
+    evidence: list[Evidence] = []
+
+
+class LostSight(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """Something that the old input shows and the new one does not, with the reason."""
+
+    what: str
+    why: str = ""
+
+
+class Action(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """A recommended step from the new report, with the ids of the rows that it addresses."""
+
+    rows: list[str] = []
+    remedy: Remedy
+    immediate: bool = False
+
+
+class Fact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One answer on the first screen, with the ids of the rows that it is about.
+
+    `topic` is `resolved`, `new_or_worse`, `changes`, `confidence` or `missing_evidence`.
+    """
+
+    topic: str
+    answer: str = ""
+    detail: str = ""
+    rows: list[str] = []
+
+
+class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The first screen. `severity` is the highest of the new and worse rows, and `counts` has the rows by status."""
+
+    headline: str = ""
+    headline_parts: list[Phrase] = []
+    severity: str = "info"
+    counts: dict[str, int] = {}
+    facts: list[Fact] = []
+    clock: WallClock = WallClock()
+
+
+class Checks(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The names of the checks that passed in both inputs, and of those that could run on only one."""
+
+    passed_in_both: list[str] = []
+    only_old: list[str] = []
+    only_new: list[str] = []
+
+
+class Comparison(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The whole document.
+
+    `swapped` is True if the inputs were given in the wrong order. `gap_s` is the time between their logs, and is
+    negative if they overlap. `at_end` is that of the new report. `unchanged` names what is the same in both.
+    """
+
+    schema: str = SCHEMA
+    generator: Generator = Generator()
+    summary: Summary = Summary()
+    old: Period = Period()
+    new: Period = Period()
+    swapped: bool = False
+    gap_s: float | None = None
+    same_cluster: ClusterMatch = ClusterMatch()
+    at_end: AtEnd = AtEnd()
+    actions: list[Action] = []
+    rows: list[Row] = []
+    changes: list[Difference] = []
+    unchanged: list[str] = []
+    lost_sight: list[LostSight] = []
+    checks: Checks = Checks()
+    notes: list[str] = []
