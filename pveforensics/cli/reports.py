@@ -1,6 +1,7 @@
 """Names, writes and shows the reports of `analyze` and `render`."""
 
 import shlex
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
@@ -53,7 +54,8 @@ def print_summary(content: "ReportContent", report: str, redaction: Redaction) -
 
     from pveforensics.report.terminal import terminal_summary
 
-    summary = terminal_summary(content, shutil.get_terminal_size().columns, colour=outputs.wants_colour())
+    width = shutil.get_terminal_size().columns
+    summary = terminal_summary(content, width, colour=outputs.wants_colour(), wraps_logs=sys.stdout.isatty())
     outputs.print_text(redaction.checked(summary))
     print_file_names(report, redaction)
 

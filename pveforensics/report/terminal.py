@@ -14,14 +14,19 @@ from pveforensics.wording import count_words
 WIDTH = 80
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _LONGEST_LINE = 220
-VERBATIM = " " * 5  # The indentation of commands and log lines, which are never wrapped so that they can be copied.
+VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
-def terminal_summary(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
-    """Return the summary. Its first paragraph is the headline alone, because scripts read it."""
+def terminal_summary(
+    document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False, wraps_logs: bool = False
+) -> str:
+    """Return the summary. Its first paragraph is the headline alone, because scripts read it.
+
+    `wraps_logs` is for a terminal, which would break a long log line within a word. In a file, the lines stay whole.
+    """
     report = read_report(document)
-    screen = _Screen(report, max(40, min(width, 100)))
+    screen = _Screen(report, max(40, min(width, 100)), log_width=max(40, width) if wraps_logs else None)
     headline, status = screen.wrap(report.summary.headline), "\n".join(screen.status())
     if colour:
         headline = f"{BOLD}{headline}{PLAIN}"
@@ -42,9 +47,17 @@ def terminal_summary(document: AnyDocument | ReportContent, width: int = WIDTH, 
 class _Screen:
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
-    def __init__(self, report: ReportContent, width: int) -> None:
+    def __init__(self, report: ReportContent, width: int, log_width: int | None) -> None:
         self.report = report
         self.width = width
+        self.log_width = log_width
+
+    def quote(self, text: str) -> str:
+        """Return a log line, indented. Its continuation is indented further."""
+        line = verbatim_line(text)
+        if self.log_width is None:
+            return line
+        return "\n".join(wrap_lines(line.lstrip(), self.log_width, VERBATIM, f"{VERBATIM}  "))
 
     def wrap(self, text: str, label: str = "", near: int | None = None) -> str:
         """Return a sentence in lines, indented behind its label."""
@@ -99,13 +112,13 @@ class _Screen:
     def evidence(self) -> Iterator[str]:
         for line in self.report.key_evidence()[:_MOST_LINES]:
             yield from wrap_lines(f"{location_of(line)}:", self.width)
-            yield verbatim_line(line.text)
+            yield self.quote(line.text)
 
     def unrecognized_errors(self) -> Iterator[str]:
         errors = self.report.doc.unexplained
         for error in errors[:_MOST_ERRORS]:
             yield self.wrap(describe_occurrences(error))
-            yield verbatim_line(error.text)
+            yield self.quote(error.text)
         if more := len(errors[_MOST_ERRORS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more kind')}.")
 

@@ -72,6 +72,13 @@ def test_the_terminal_view_keeps_to_its_width_but_for_commands(name, width):
     assert max(len(line) for line in lines if not line.startswith("     ")) <= width
 
 
+def test_log_lines_are_wrapped_only_for_a_terminal():
+    case = document.case_document(cases.fenced())
+    whole, wrapped = (terminal_summary(case, 50, wraps_logs=each).partition("EVIDENCE")[2] for each in (False, True))
+    assert max(map(len, wrapped.splitlines())) <= 50 < max(map(len, whole.splitlines()))
+    assert "".join(wrapped.split()) == "".join(whole.split())
+
+
 @pytest.mark.parametrize("payload", cases.PAYLOADS)
 def test_no_escape_sequence_reaches_the_terminal(payload):
     text = terminal_summary(document.case_document(cases.hostile(payload)))
