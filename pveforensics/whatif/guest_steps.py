@@ -9,6 +9,7 @@ from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
 from pveforensics.whatif.cluster_steps import WATCHDOG_S
 from pveforensics.whatif.engine.timing import DELAY_S
+from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (
     DownCause,
     Fate,
@@ -60,7 +61,7 @@ _ENDINGS_BY_CAUSE = {
     DownCause.NOT_HA: "{Guest} goes down with {target} and is not recovered, because HA does not manage it.",
     DownCause.NO_QUORUM: "{Guest} goes down with {target} and stays down until the cluster has quorum again.",
     DownCause.NO_NODE: "{Guest} stays down until an eligible node is available.",
-    DownCause.FROZEN: "HA does not recover {guest}, which stays down until {target} is back.",
+    DownCause.FROZEN: "{Guest} stays down until {target} is back, because HA has frozen it.",
     DownCause.START_FAILS: "{Guest} stays down on {target}, and HA sets it to the error state.",
 }
 _ENDINGS_BY_FATE = {
@@ -84,6 +85,7 @@ class GuestStepWriter:
         self._state = state
         self._recovery_s = DELAY_S[outcome.delay] if outcome.delay else None
         self._fenced = outcome.fenced
+        self._rebooted = {failure.node for failure in outcome.failures if failure.kind is FailureKind.REBOOT}
         self._cited = cited
         self._subject = subject
 
@@ -176,6 +178,10 @@ class GuestStepWriter:
         sentence = _ENDINGS_BY_CAUSE[guest.cause] if guest.cause else _ENDINGS_BY_FATE.get(guest.fate, "")
         if guest.cause is DownCause.NOT_HA and self._is_in_error_state(guest.sid):
             sentence = "{Guest} goes down with {target} and is not recovered, because it is in the HA error state."
+        elif guest.cause is DownCause.NOT_HA and guest.node in self._rebooted:
+            sentence = "{Guest} is down during the reboot of {target}."
+            if self._lacks_onboot(guest.sid):
+                sentence += " It must then be started manually, because `onboot` is not set."
         elif guest.fate is Fate.UNKNOWN and guest.possible_causes:
             sentence = "{Guest} may stay down."
         return sentence.format(
@@ -185,6 +191,11 @@ class GuestStepWriter:
             target=name_target(guest),
             storages=join_names(guest.storages),
         )
+
+    def _lacks_onboot(self, sid: str) -> bool:
+        """Return whether the configuration of a guest is known and does not start it with its node."""
+        guest = self._state.estate.guests.get(sid)
+        return guest is not None and guest.options.get("onboot", "0") == "0"
 
     def _is_in_error_state(self, sid: str) -> bool:
         status = (self._state.ha.services or {}).get(sid)

@@ -6,9 +6,8 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.whatif.fixes import FoundFix, find_fixes
-from pveforensics.whatif.outcome import ScenarioOutcome
+from pveforensics.whatif.outcome import Fate, ScenarioOutcome
 from pveforensics.whatif.schema import RankedFix, Scenario, ScenarioFix
-from pveforensics.whatif.severity import SEVERITIES, lacks_quorum, rate_outcome
 from pveforensics.wording import sort_names
 
 
@@ -17,17 +16,15 @@ def add_fixes(
 ) -> tuple[list[Scenario], list[RankedFix]]:
     """Return the scenarios with their fixes, and the distinct fixes. Both inputs are in the same order, worst first.
 
-    Among equally severe scenarios, those with a proven fix move up. The fixes for the first scenario come first, so
-    that a summary and its first fix agree. The other proven fixes follow, and then the rest.
+    The fixes for the first scenario come first, so that a summary and its first fix agree. The other proven fixes
+    follow, and then the rest. Within a scenario, those that keep the most guests from staying down lead.
     """
     found = find_fixes(state, outcomes)
-    by_failures = {outcome.failures: scenario for outcome, scenario in zip(outcomes, scenarios, strict=True)}
-    positions = {outcome.failures: position for position, outcome in enumerate(_by_urgency(outcomes, found))}
-    scenarios = [by_failures[failures] for failures in positions]
+    positions = {outcome.failures: position for position, outcome in enumerate(outcomes)}
 
-    def rank(fix: FoundFix) -> tuple[bool, bool, int, str]:
+    def rank(fix: FoundFix) -> tuple[bool, bool, int, int, str]:
         first = min(positions[failures] for failures in fix.defuses)
-        return first > 0, not fix.proven, first, fix.wording.text
+        return first > 0, not fix.proven, first, -_count_kept_running(fix, outcomes[first]), fix.wording.text
 
     ranked = []
     entries: list[list[ScenarioFix]] = [[] for _ in scenarios]
@@ -42,11 +39,7 @@ def add_fixes(
     return [replace(scenario, fixes=fixes) for scenario, fixes in zip(scenarios, entries, strict=True)], ranked
 
 
-def _by_urgency(outcomes: Sequence[ScenarioOutcome], fixes: Sequence[FoundFix]) -> list[ScenarioOutcome]:
-    """Return the outcomes by severity. Among equal ones, lost quorum is first, and then those with a proven fix."""
-    curable = {failures for fix in fixes if fix.proven for failures in fix.defuses}
-
-    def urgency(outcome: ScenarioOutcome) -> tuple[int, bool, bool]:
-        return -SEVERITIES.index(rate_outcome(outcome)), not lacks_quorum(outcome), outcome.failures not in curable
-
-    return sorted(outcomes, key=urgency)
+def _count_kept_running(fix: FoundFix, outcome: ScenarioOutcome) -> int:
+    """Return how many of the guests that a fix is for would or might stay down in a scenario without it."""
+    guests = (outcome.guests[sid] for sid in fix.defuses.get(outcome.failures, ()) if sid in outcome.guests)
+    return sum(guest.fate is Fate.DOWN or bool(guest.possible_causes) for guest in guests)

@@ -16,7 +16,6 @@ from pveforensics.whatif.schema import PredictedGuest, RankedFix, Scenario, Scen
 from pveforensics.wording import count_words, guest_label, list_guests, list_nodes
 
 _MOST_FAILURES_PER_FIX = 4
-_MOST_STEPS_IN_TIME_ORDER = 12  # Longer lists are cut off, so they keep the worst guests first.
 
 _NODE_FAILURES = {"node": "fails", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
 
@@ -144,12 +143,10 @@ def severity_label(scenario: Scenario) -> str:
     return "unknown" if scenario.is_uncertain and not scenario.ends_badly else scenario.criticality
 
 
-def steps_of(scenario: Scenario) -> list[ScenarioStep]:
-    """Return what happens to the cluster, and then to its guests. A short list is in the order of time."""
+def steps_of(scenario: Scenario, most: int | None = None) -> list[ScenarioStep]:
+    """Return the steps in chronological order. A shortened list keeps those of the cluster and of the worst guests."""
     steps = scenario.steps + scenario.guest_steps
-    if len(steps) > _MOST_STEPS_IN_TIME_ORDER:
-        return steps
-    return sorted(steps, key=lambda step: (step.after_s is None, step.after_s or 0))
+    return sorted(steps[:most], key=lambda step: (step.after_s is None, step.after_s or 0))
 
 
 def step_time(step: ScenarioStep) -> str:

@@ -86,7 +86,7 @@ def _short_headline(content: wording.WhatIfContent) -> str:
 
 def _count_open_steps(content: wording.WhatIfContent) -> int:
     """Return how many steps of a chosen scenario fit on the page without a fold."""
-    steps = wording.steps_of(content.chosen) if content.chosen else []
+    steps = wording.steps_of(content.chosen, PageLimits().chosen_items) if content.chosen else []
     sizes = (
         len(step.text) + sum(len(line.text) + len(line.path) for line in content.evidence_of([step])) for step in steps
     )

@@ -86,8 +86,9 @@ class _WhatIfWriter:
         yield MARKDOWN.heading(self._prose(f"Scenario: {failure_label(scenario)}"))
         yield self._prose(f"Severity: {severity_label(scenario)}. {self.content.describe_votes(scenario)}")
         steps = steps_of(scenario)
+        shown = steps_of(scenario, _MOST_ITEMS)
         if steps:
-            rows = [(step_time(step), self._cell(step.text)) for step in steps[:_MOST_ITEMS]]
+            rows = [(step_time(step), self._cell(step.text)) for step in shown]
             yield MARKDOWN.table(("Approximate time", "Step"), rows)
             yield from _more(steps, "step")
         if groups := group_by_result(scenario):
@@ -97,7 +98,7 @@ class _WhatIfWriter:
             ]
             yield MARKDOWN.table(("Guests", "Result"), rows)
             yield from _more(groups, "result")
-        if lines := self.content.evidence_of(steps):
+        if lines := self.content.evidence_of(shown):
             yield MARKDOWN.block([as_one_line(f"{location_of(line)}: {line.text}") for line in lines[:_MOST_ITEMS]])
             yield from _more(lines, "configuration line")
 

@@ -27,7 +27,8 @@ _COUNTED_RESULTS = {
     "down": "DOWN",
     "old_data": "with OLD DATA",
     "unknown": "unknown",
-    "expected_down": "down",
+    "not_ha": "without HA",
+    "frozen": "frozen",
     "restarts": "restarted",
     "migrates": "migrated",
     "stays": "running",
@@ -170,8 +171,8 @@ def _worst_tone(results: Sequence[PredictedGuest]) -> Tone:
 
 def _kind_of_result(result: PredictedGuest) -> str:
     is_bad = result.criticality in BAD_SEVERITIES
-    if result.fate == "down" and not is_bad:
-        return "expected_down"
+    if result.cause in ("not_ha", "frozen") and not is_bad:
+        return result.cause
     if result.fate == "restarts" and is_bad:
         verdicts = {start.verdict for start in result.starts}
         if "wrong_data" in verdicts:

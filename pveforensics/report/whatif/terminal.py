@@ -96,7 +96,7 @@ class _WhatIfScreen:
         if not steps:
             return
         yield "STEPS (times are approximate)"
-        shown = steps[: self._limit(_MOST_STEPS)]
+        shown = steps_of(scenario, self._limit(_MOST_STEPS))
         column = max(len(step_time(step)) for step in shown)
         for step in shown:
             yield from self._wrap(step.text, f"{step_time(step):>{column}}  ")
@@ -114,7 +114,7 @@ class _WhatIfScreen:
         yield from self._more(sum(len(group.labels) for group in groups[len(shown) :]), "guest")
 
     def evidence(self, scenario: Scenario) -> Iterator[str]:
-        lines = self.content.evidence_of(steps_of(scenario))
+        lines = self.content.evidence_of(steps_of(scenario, self._limit(_MOST_STEPS)))
         if not lines:
             return
         yield "EVIDENCE"

@@ -136,8 +136,21 @@ def test_the_first_sentence_of_the_page_is_short_even_for_many_combined_failures
 
 
 def test_guests_that_are_down_as_expected_are_counted_apart_from_the_others():
-    guests = [result("vm:100", "down", "DOWN: no node", "high"), result("vm:101", "down", "down, no HA")]
-    assert count_results(guests) == "1 DOWN, 1 down"
+    guests = [
+        replace(result("vm:100", "down", "DOWN: no node", "high"), cause="no_node"),
+        replace(result("vm:101", "down", "down, no HA"), cause="not_ha"),
+        replace(result("ct:200", "down", "down, frozen"), cause="frozen"),
+    ]
+    assert count_results(guests) == "1 DOWN, 1 without HA, 1 frozen"
+
+
+@OUTPUTS
+def test_a_long_list_of_steps_is_chronological_and_keeps_the_worst_guest(render):
+    worst = schema.ScenarioStep(after_s=125, text="The worst guest fails to start.")
+    early = [schema.ScenarioStep(after_s=0, text=f"Guest {number} goes down.") for number in range(400)]
+    text = render(west(scenarios=[replace(loss_of_pve2(), guest_steps=[worst, *early])], mode="chosen"))
+    assert text.index("Guest 0 goes down") < text.index(worst.text)
+    assert "Guest 399 goes down" not in text
 
 
 @OUTPUTS

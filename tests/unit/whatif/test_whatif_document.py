@@ -177,3 +177,35 @@ def test_a_guest_that_ha_does_not_move_has_a_time(document, failure, after_s):
 def test_a_wrong_device_is_told_from_a_wrong_disk(row, cell):
     start = StartAttempt("pve1", SimpleNamespace(row=row, verdict="wrong_data"))
     assert describe_cell(GuestOutcome("vm:100", "pve2", Fate.RESTARTS, "pve1", starts=(start,))) == f"pve1, {cell}"
+
+
+def test_the_fix_that_keeps_the_most_guests_from_staying_down_comes_first(tmp_path):
+    old = SampleGuest("vm:100", "pve2", storage="local-zfs", replicas={"pve1": 40 * DAY, "pve3": 40 * DAY})
+    without_disk = [SampleGuest(f"vm:{vmid}", "pve2", storage="local-zfs") for vmid in (101, 102)]
+    cluster = SampleCluster(guests=(old, *without_disk), maintenance=("pve3",))
+    fixes = pf.whatif(cluster.write(tmp_path), fail="node:pve2").document.fixes
+    assert [fix.defuses for fix in fixes] == [["vm:101", "vm:102"], ["vm:100"]]
+
+
+def test_the_line_names_the_most_urgent_scenario_even_if_only_another_has_a_proven_fix(tmp_path):
+    stuck = [SampleGuest(f"vm:{vmid}", "pve2", storage="undefined") for vmid in (101, 102)]
+    SampleCluster(guests=(SampleGuest("vm:100", "pve3", storage="local-zfs"), *stuck), links=2).write(tmp_path)
+    first = pf.whatif(tmp_path).scenarios[0]
+    assert (first.id, any(fix.proven for fix in first.fixes)) == ("node:pve2", False)
+    assert pf.analyze(tmp_path).document.next_failure.text.startswith(first.title)
+
+
+@pytest.mark.parametrize(
+    ("options", "ending"),
+    [({"onboot": 1}, ""), ({}, " It must then be started manually, because `onboot` is not set.")],
+)
+def test_a_guest_without_ha_is_down_during_a_reboot(tmp_path, options, ending):
+    cluster = SampleCluster(guests=(SampleGuest("vm:100", "pve2", "db", ha="", options=options),))
+    [step] = pf.whatif(cluster.write(tmp_path), fail="reboot:pve2").scenarios[0].guest_steps
+    assert step.text == f"VM 100 (db): The guest is down during the reboot of pve2.{ending}"
+
+
+def test_frozen_guests_share_a_sentence_that_holds_for_each(tmp_path):
+    cluster = SampleCluster(guests=(SampleGuest("vm:100", "pve2"), SampleGuest("vm:101", "pve2")))
+    [step] = pf.whatif(cluster.write(tmp_path), fail="reboot:pve2").scenarios[0].guest_steps
+    assert step.text.endswith("Each guest stays down until pve2 is back, because HA has frozen it.")
