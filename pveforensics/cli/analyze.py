@@ -101,9 +101,8 @@ def analyze(
         html = reports.write_reports(files, content, report, texts, follow=output is not None)
         if timeline:
             _write_events(files, timeline, case.events, redaction)
-    if not quiet and STDOUT not in (output, json, *texts, timeline):
-        reports.print_summary(content, report, redaction)
     if not quiet:
+        reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, json, *texts, timeline))
         notices.warn_about_missing_year(case.nodes)
         notices.warn_about_pdf_name(report)
     if show and report != STDOUT:

@@ -67,6 +67,8 @@ def inventory(
             files.write(json, document.document_json(inventory_document(found)))
     if not quiet and json != STDOUT:
         outputs.print_text(text)
+    if not quiet:
+        redaction.announce_map()
     if verbose:
         outputs.print_notices(
             f"read: {source.path}: {source.kind} from {source.node}, {source.lines} lines" for source in found.sources
@@ -201,6 +203,7 @@ def timeline(
 
             outputs.print_lines(text_lines(stream.batches, stream.nodes, colour=outputs.wants_colour()))
     if not quiet:
+        redaction.announce_map()
         notices.warn_about_missing_year(stream.clocks)
     if verbose:
         from pveforensics.report.inventory import describe_skipped

@@ -135,6 +135,11 @@ class Redaction:
         for warning in self._held_warnings:
             notices.warn(self.error_text(str(warning.message)))
 
+    def announce_map(self) -> None:
+        """Name the map on standard error, for a run that prints no summary with the names of its files."""
+        if self.map_path:
+            outputs.print_notices([f"map (do not share): {self.map_path}"])
+
     def checked(self, text: str) -> str:
         """Return a text for the terminal. Raises UsageError if it contains an original."""
         if self.redactor:

@@ -49,9 +49,8 @@ def render(
     content = ReportContent(redaction.redactor.redact_document(document) if redaction.redactor else document)
     with redaction.writing() as files:
         reports.write_reports(files, content, report, texts, follow=output is not None)
-    if not quiet and STDOUT not in (output, *texts):
-        reports.print_summary(content, report, redaction)
     if not quiet:
+        reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, *texts))
         notices.warn_about_pdf_name(report)
     if show and report != STDOUT:
         reports.open_in_browser(report)

@@ -48,8 +48,13 @@ def reject_json_name(output: str | None) -> None:
         )
 
 
-def print_summary(content: "ReportContent", report: str, redaction: Redaction) -> None:
-    """Print the terminal summary and the names of the report and the redaction map."""
+def print_summary(
+    content: "ReportContent", report: str, redaction: Redaction, *, is_stdout_taken: bool = False
+) -> None:
+    """Print the terminal summary and the file names. If an output went to standard output, only name the map."""
+    if is_stdout_taken:
+        redaction.announce_map()
+        return
     import shutil
 
     from pveforensics.report.terminal import terminal_summary

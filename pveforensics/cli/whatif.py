@@ -96,6 +96,8 @@ def whatif(
         _write_files(files, document, page=output, json=json, markdown=markdown)
     if not quiet and STDOUT not in (output, json, markdown):
         _print_summary(document, output, redaction, verbose=verbose)
+    elif not quiet:
+        redaction.announce_map()
     if verbose:
         _print_details(document)
     if any(arguments.reaches_level(scenario.criticality, fail_on) for scenario in document.scenarios):

@@ -214,3 +214,15 @@ def test_forms_of_names(line, expected):
         redactor.collector.add_node(name, nodeid)
     redactor.collector.read_text(line)
     assert redactor.rewriter.quote(line) == expected
+
+
+@pytest.mark.parametrize("command", [("timeline",), ("inventory",), ("analyze", "-o", "-")])
+def test_a_map_that_no_summary_names_is_named_on_standard_error(run, monkeypatch, capfd, tmp_path, command):
+    monkeypatch.setattr(sys, "argv", ["pveforensics", *command, "../bakery-logs", "--redact"])
+    with pytest.raises(SystemExit):
+        main()
+    printed = capfd.readouterr()
+    [written] = (tmp_path / "out").iterdir()
+    assert f"map (do not share): {written.name}" in printed.err
+    assert written.name not in printed.out
+    assert written.name not in run(*command, "../bakery-logs", "--redact", "-q")[1]
