@@ -152,7 +152,7 @@ class VersionCorrelation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The affected clusters among those that ran the version."""
     without: tuple[int, int] = (0, 0)
     """The affected clusters among those that never did."""
-    left: tuple[int, int] = (0, 0)
+    free_since: tuple[int, int] = msgspec.field(name="left", default=(0, 0))
     """The clusters that have been free of the fault since, among the affected ones that left the version."""
     same_as: list[CompanionVersion] = []
     """The versions that came with this one, so that any of them could be the cause."""
