@@ -2,18 +2,15 @@
 
     python benchmarks/fleet.py [--sizes 200 2000] [--sample 20] [--jobs 2]
 
-The script generates small bundles. Each cluster sends four of them, a month apart, and every second one has a fence.
+The script generates small bundles. Each cluster sends four of them, a month apart, and every second one has a fault.
 """
 
 import argparse
-import hashlib
-import os
 import subprocess
 import sys
 import tempfile
 import time
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import msgspec
@@ -21,13 +18,10 @@ import psutil
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/fixtures"))
 
-from cluster_story import Story, tarball
+from fleet_bundles import FAULTS, Fault, Visit, write_bundle
 
 PROGRAM = (sys.executable, "-m", "pveforensics")
-NODES = ("pve1", "pve2", "pve3")
-BEGIN = datetime(2026, 1, 1, tzinfo=UTC)
 BUNDLES_PER_CLUSTER = 4
-LOG_S = 12 * 3600
 POLL_S = 0.1
 MB = 2**20
 
@@ -40,31 +34,20 @@ class RunCost(msgspec.Struct, frozen=True):
     worker_mb: float
 
 
-def make_bundle(number: int) -> bytes:
-    """Return an archive with twelve hours of logs from three nodes. No two numbers give the same archive."""
+def describe_bundle(number: int) -> Visit:
+    """Return what a bundle contains. No two numbers give the same archive."""
     cluster, month = divmod(number, BUNDLES_PER_CLUSTER)
-    story = Story(*NODES, begin=(BEGIN + timedelta(days=30 * month, minutes=cluster)).isoformat())
-    story.start_all(ha=NODES, master="pve1")
-    cut = LOG_S - 3600
-    story.quiet(60, cut)
-    if number % 2:
-        formed = story.lose((("pve1", "pve2"), ("pve3",)), cut, quorate=("pve1", "pve2"))
-        story.expire("pve3", formed, cut - 4)
-        story.fence_seen("pve1", "pve3", formed, cut, guest="vm:100", target="pve1")
-        story.rejoin("pve3", cut + 170, dirty=True)
-    story.quiet(cut + 600, LOG_S)
-    for node in NODES:
-        story.files[f"{node}/etc/machine-id"] = hashlib.md5(f"{cluster} {node}".encode()).hexdigest() + "\n"
-    return tarball(story.tree())
+    rules = sorted(FAULTS)
+    faults = (Fault(rules[cluster % len(rules)], "gamma"),) if month % 2 else ()
+    return Visit(machines=f"cluster{cluster}", day=f"2026-{month + 1:02}-01", hours=12, faults=faults)
 
 
 def write_bundles(folder: Path, count: int) -> list[Path]:
     """Write the bundles into one directory per customer, and return their paths."""
-    paths = [folder / f"customer{number // BUNDLES_PER_CLUSTER}" / f"{number}.tgz" for number in range(count)]
-    for number, path in enumerate(paths):
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(make_bundle(number))
-    return paths
+    return [
+        write_bundle(folder / f"customer{number // BUNDLES_PER_CLUSTER}" / f"{number}.tgz", describe_bundle(number))
+        for number in range(count)
+    ]
 
 
 def time_analyze(bundles: list[Path], outputs: Path) -> float:
@@ -105,7 +88,7 @@ def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--sizes", type=int, nargs=2, default=(200, 2000), metavar=("SMALL", "LARGE"))
     parser.add_argument("--sample", type=int, default=20, help="the number of bundles that `analyze` is timed on")
-    parser.add_argument("--jobs", type=int, default=min(2, os.cpu_count() or 1))
+    parser.add_argument("--jobs", type=int, default=2)
     return parser.parse_args()
 
 
