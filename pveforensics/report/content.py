@@ -37,6 +37,24 @@ class Action(NamedTuple):
     is_immediate: bool
 
 
+def action_of(
+    remedy: schema.Remedy, near: int | None, finding: schema.Finding | None = None, *, is_immediate: bool
+) -> Action:
+    """Return a recommended step for display."""
+    has_label = not remedy.expect or remedy.expect.startswith("Expected")
+    return Action(
+        text=as_sentence(remedy.text),
+        caution=as_sentence(remedy.caution),
+        node=name_guests(remedy.node),
+        command=remedy.command,
+        expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
+        finding=finding,
+        near=near,
+        is_caution=remedy.step == "hold" and not remedy.command,
+        is_immediate=is_immediate,
+    )
+
+
 class ReportContent:
     """A JSON report with its account, and lookups into it. Raises UsageError if the report is damaged."""
 
@@ -62,20 +80,9 @@ class ReportContent:
 
     def _action(self, step: schema.AdvisedStep) -> Action:
         """Return a recommended step for display, linked to the first finding that asks for it."""
-        remedy = step.remedy
         finding = next(iter(self.look_up(step.findings)), None)
-        has_label = not remedy.expect or remedy.expect.startswith("Expected")
-        return Action(
-            text=as_sentence(remedy.text),
-            caution=as_sentence(remedy.caution),
-            node=name_guests(remedy.node),
-            command=remedy.command,
-            expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
-            finding=finding,
-            near=time_us(finding.start) if finding else None,
-            is_caution=remedy.step == "hold" and not remedy.command,
-            is_immediate=step.immediate,
-        )
+        near = time_us(finding.start) if finding else None
+        return action_of(step.remedy, near, finding, is_immediate=step.immediate)
 
     def look_up(self, ids: Sequence[str]) -> list[schema.Finding]:
         """Return the findings with these ids."""

@@ -44,14 +44,21 @@ def report_html(document: AnyDocument | ReportContent) -> str:
 
 
 def render_page(
-    template: str, clock: ReportClock, *, title: str, markdown: str, extra_style: str = "", **values: object
+    template: str,
+    clock: ReportClock,
+    *,
+    title: str,
+    markdown: str,
+    extra_style: str | tuple[str, ...] = (),
+    **values: object,
 ) -> str:
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
 
-    A new kind of page extends `base.html.j2`. `extra_style` names a style sheet that follows the shared one, and
+    A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
     `markdown` is the text that the Copy summary button copies.
     """
-    style = inline_asset("report.css") + (inline_asset(extra_style) if extra_style else "")
+    extra_styles = (extra_style,) if isinstance(extra_style, str) else extra_style
+    style = "".join(map(inline_asset, ("report.css", *extra_styles)))
     script = inline_asset("report.js")
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)

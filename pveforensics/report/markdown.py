@@ -1,11 +1,12 @@
 """Markdown that is safe wherever it is pasted, and the ticket summary in it."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.markup import TextMarkup, break_links
 from pveforensics.report.ticket import write_ticket
+from pveforensics.wording import count_words
 
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
 
@@ -61,6 +62,12 @@ def markdown_summary(document: AnyDocument | ReportContent, footer: str = "") ->
     A `footer` is always kept as the last paragraph.
     """
     return write_ticket(read_report(document), MARKDOWN, footer)
+
+
+def describe_excess(items: Sequence[object], most: int, noun: str) -> Iterator[str]:
+    """Yield a note on the items beyond a limit, if there are any."""
+    if count := len(items[most:]):
+        yield f"The JSON report (`--json`) has {count_words(count, f'more {noun}')}."
 
 
 def _fence(texts: Sequence[str], least: int) -> str:

@@ -57,7 +57,7 @@ def whatif_html(document: WhatIfDocument) -> str:
         content.clock,
         title=plain_prose(document.headline, content.clock),
         markdown=whatif_markdown(document),
-        extra_style="whatif/whatif.css",
+        extra_style=("row_folds.css", "whatif/whatif.css"),
         doc=document,
         headline=_short_headline(content),
         content=content,

@@ -1,10 +1,10 @@
 """The result of `whatif` as Markdown for a ticket or a wiki. Text from the bundle is always shown literally."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from pveforensics.model import join_names
 from pveforensics.report.content import location_of
-from pveforensics.report.markdown import MARKDOWN
+from pveforensics.report.markdown import MARKDOWN, describe_excess
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.whatif.content import (
@@ -19,7 +19,6 @@ from pveforensics.report.whatif.content import (
 )
 from pveforensics.report.whatif.matrix import MatrixBuilder, MatrixCell, MatrixRow
 from pveforensics.whatif.schema import Scenario, WhatIfDocument
-from pveforensics.wording import count_words
 
 _MOST_ROWS = 30
 _MOST_COLUMNS = 6
@@ -69,7 +68,7 @@ class _WhatIfWriter:
                 lines.append(" - " + self._prose(f"Caution: {fix.caution}"))
             lines.append(" - " + self._prose(self.content.describe_fix(fix)))
             yield MARKDOWN.numbered(fix.number, lines)
-        yield from _more(fixes, "change")
+        yield from describe_excess(fixes, _MOST_ITEMS, "change")
 
     def matrix(self) -> Iterator[str]:
         ordered = self.content.ordered
@@ -90,17 +89,17 @@ class _WhatIfWriter:
         if steps:
             rows = [(step_time(step), self._cell(step.text)) for step in shown]
             yield MARKDOWN.table(("Approximate time", "Step"), rows)
-            yield from _more(steps, "step")
+            yield from describe_excess(steps, _MOST_ITEMS, "step")
         if groups := group_by_result(scenario):
             rows = [
                 (self._cell(join_names(group.labels, _MOST_NAMES)), self._result(MatrixCell(group.result, group.tone)))
                 for group in groups[:_MOST_ITEMS]
             ]
             yield MARKDOWN.table(("Guests", "Result"), rows)
-            yield from _more(groups, "result")
+            yield from describe_excess(groups, _MOST_ITEMS, "result")
         if lines := self.content.evidence_of(shown):
             yield MARKDOWN.block([as_one_line(f"{location_of(line)}: {line.text}") for line in lines[:_MOST_ITEMS]])
-            yield from _more(lines, "configuration line")
+            yield from describe_excess(lines, _MOST_ITEMS, "configuration line")
 
     def unknowns(self) -> Iterator[str]:
         unknowns = self.content.unknowns
@@ -108,7 +107,7 @@ class _WhatIfWriter:
             return
         yield MARKDOWN.heading("Unknown")
         yield "\n".join(f"- {self._prose(as_sentence(text))}" for text in unknowns[:_MOST_ITEMS])
-        yield from _more(unknowns, "item")
+        yield from describe_excess(unknowns, _MOST_ITEMS, "item")
 
     def _matrix_row(self, row: MatrixRow) -> list[str]:
         problems = describe_node_problems(row.scenario)
@@ -126,9 +125,3 @@ class _WhatIfWriter:
 
     def _cell(self, text: str) -> str:
         return MARKDOWN.cell(text, self.content.clock)
-
-
-def _more(items: Sequence[object], noun: str) -> Iterator[str]:
-    """Yield a note on the items beyond the limit, if there are any."""
-    if count := len(items[_MOST_ITEMS:]):
-        yield f"The JSON report (`--json`) has {count_words(count, f'more {noun}')}."

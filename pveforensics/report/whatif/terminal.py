@@ -1,15 +1,14 @@
 """The result of `whatif` as plain text of the terminal's width, in color only on request."""
 
 import itertools
-import sys
 from collections.abc import Iterator, Sequence
 
 from pveforensics.model import join_names
 from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, wrap_lines
-from pveforensics.report.terminal import BOLD, PLAIN, RED, VERBATIM, WIDTH, verbatim_line
+from pveforensics.report.terminal import BOLD, RED, WIDTH, verbatim_line
+from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
 from pveforensics.report.whatif.content import (
     WhatIfContent,
     describe_node_problems,
@@ -21,9 +20,7 @@ from pveforensics.report.whatif.content import (
 )
 from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, MatrixCell, count_results
 from pveforensics.whatif.schema import Scenario, WhatIfDocument
-from pveforensics.wording import count_words
 
-_NARROWEST, _WIDEST_PROSE = 40, 100
 _MOST_COLUMNS = 8
 _FEWEST_COLUMNS = 2
 _NARROWEST_MATRIX = 70  # A narrower terminal gets a list.
@@ -48,25 +45,23 @@ def whatif_terminal(
 ) -> str:
     """Return the text without a final newline. `verbose` shows every failure, and every item of each list."""
     content = WhatIfContent(document)
-    screen = _WhatIfScreen(content, max(_NARROWEST, width), verbose=verbose, colour=colour)
+    screen = _WhatIfScreen(content, width, verbose=verbose, colour=colour)
     blocks = [screen.headline()]
     if content.chosen:
         blocks += [screen.steps(content.chosen), screen.guests(content.chosen), screen.evidence(content.chosen)]
     else:
         blocks.append(screen.failures())
     blocks += [screen.fixes(), screen.unknowns()]
-    return "\n\n".join(filter(None, map("\n".join, blocks)))
+    return join_blocks(blocks)
 
 
-class _WhatIfScreen:
+class _WhatIfScreen(TextScreen):
     """Writes the sections of the text, each as lines."""
 
     def __init__(self, content: WhatIfContent, width: int, *, verbose: bool, colour: bool) -> None:
+        super().__init__(content.clock, width, verbose=verbose, colour=colour)
         self.content = content
         self.document = content.document
-        self.width = width
-        self.verbose = verbose
-        self.colour = colour
 
     def headline(self) -> Iterator[str]:
         name = self.document.cluster.name
@@ -136,7 +131,7 @@ class _WhatIfScreen:
             yield from self._wrap(as_sentence(fix.text), label)
             commands = fix.command.splitlines()
             most_commands = self._limit(_MOST_COMMANDS)
-            yield from _command_lines(fix.node, commands[:most_commands])
+            yield from command_lines(fix.node, commands[:most_commands])
             yield from self._more(len(commands[most_commands:]), "command", indent)
             if fix.caution:
                 yield from self._wrap(f"Caution: {fix.caution}", indent)
@@ -200,28 +195,6 @@ class _WhatIfScreen:
             yield from self._wrap(as_sentence(scenario.title), "   ")
             if scenario.guests:
                 yield from self._wrap(f"Guests: {count_results(scenario.guests)}.", "   ")
-
-    def _limit(self, most: int) -> int:
-        return sys.maxsize if self.verbose else most
-
-    def _more(self, count: int, noun: str, indent: str = "") -> list[str]:
-        return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.", indent) if count else []
-
-    def _wrap(self, text: str, label: str = "") -> list[str]:
-        plain = plain_prose(text, self.content.clock)
-        return wrap_lines(plain, min(self.width, _WIDEST_PROSE), label, " " * len(label))
-
-    def _paint(self, text: str, style: str) -> str:
-        return f"{style}{text}{PLAIN}" if self.colour and text else text
-
-
-def _command_lines(node: str, lines: Sequence[str]) -> list[str]:
-    """Return the commands of a fix without wrapping them. Several form a block that can be copied as a whole."""
-    commands = [as_one_line(line) for line in lines]
-    where = [f"on {as_one_line(node)}:"] if node and commands else []
-    if len(commands) == 1:
-        return [VERBATIM + "  ".join(where + commands)]
-    return [VERBATIM + line for line in where + commands]
 
 
 def _grid_of(matrix: FailureMatrix, *, has_severity: bool) -> list[list[MatrixCell]]:

@@ -1,0 +1,1 @@
+"""Formats the document of `compare` for the terminal, as Markdown and as a page."""

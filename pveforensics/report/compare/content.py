@@ -1,0 +1,220 @@
+"""What the terminal, the page and Markdown say about a comparison in the same words."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.compare.schema import STATUSES, Comparison, Difference, Observation, Period, Row
+from pveforensics.grouping import group_by_key
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import Action, action_of
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.timebase import duration_words
+from pveforensics.wording import count_words, list_nodes
+
+_STATUS_WORDS = {
+    "new": "new",
+    "worse": "worse",
+    "still_there": "unchanged",
+    "cannot_tell": "unknown",
+    "quiet": "not seen again",
+    "repaired": "resolved",
+}
+_TOPICS = TOPICS | {"new_or_worse": "New or worse", "changes": "Changes between the bundles"}
+
+
+class RowAction(Struct, frozen=True):
+    """A recommended step, and the first row that it addresses."""
+
+    step: Action
+    row: Row | None
+
+
+class ChangeLine(Struct, frozen=True):
+    """A change that is the same on some nodes. `nodes` and `when` are empty if they do not apply or are unknown."""
+
+    what: str
+    nodes: str
+    old: str
+    new: str
+    when: str
+
+    @property
+    def item(self) -> str:
+        """What changed and where, such as `Kernel (all 3 nodes)`."""
+        return f"{self.what.rstrip('.')} ({self.nodes})" if self.nodes else self.what
+
+    @property
+    def has_values(self) -> bool:
+        """Whether the change is from one value to another. Otherwise, `what` describes it."""
+        return bool(self.old or self.new)
+
+
+class ComparisonContent:
+    """A comparison with the parts that every output derives from it."""
+
+    def __init__(self, document: Comparison) -> None:
+        self.document = document
+        old, new = document.old, document.new
+        edges = known_times(old.start, old.end, new.start, new.end)
+        span = (min(edges), max(edges)) if edges else None
+        # A comparison has no day of its own, so every time in a sentence gets its date.
+        self.clock = ReportClock(document.summary.clock, None, span)
+        self.calendar = ReportClock(document.summary.clock, time_us(new.end), span)
+        self.old_label = old.label or "Old"
+        self.new_label = new.label or "New"
+        self.rows_by_id = {row.id: row for row in document.rows}
+
+    @property
+    def verdict(self) -> str:
+        """Whether the cluster is better than last time. Informational and accepted findings do not decide this."""
+        document = self.document
+        if not document.same_cluster.same:
+            return "Not the same cluster"
+        rows = [row for row in document.rows if row.criticality != "info" and not row.accepted]
+        statuses = {row.status for row in rows}
+        has_improved = bool(statuses & {"repaired", "quiet"})
+        if statuses & {"new", "worse"}:
+            return "Mixed" if has_improved else "Worse"
+        has_gaps = "cannot_tell" in statuses or not (document.old.complete and document.new.complete)
+        may_be_worse = any(row.status == "cannot_tell" and row.new.outcome == "found" for row in rows)
+        if may_be_worse or not has_improved:
+            return "Unknown" if has_gaps else "Unchanged"
+        # An event that was not seen again may have happened outside the logs.
+        return "Better" if "repaired" in statuses and not has_gaps else "Possibly better"
+
+    @property
+    def tally(self) -> str:
+        """The counts of the rows as a sentence, such as `6 findings (1 new, 5 unchanged)`."""
+        rows = self.document.rows
+        return f"{describe_rows(rows, 'finding')}." if rows else "No findings to compare."
+
+    @property
+    def dates(self) -> str:
+        """The last days of both logs, such as `18 Jun and 8 Sep 2026`."""
+        old, new = time_us(self.document.old.end), time_us(self.document.new.end)
+        if old is None or new is None:
+            return " and ".join("date unknown" if end is None else self.clock.date(end) for end in (old, new))
+        return f"{self.calendar.date(old)} and {self.clock.date(new)}"
+
+    @property
+    def subject(self) -> str:
+        """The line that says what was compared."""
+        cluster = f"cluster {self.document.new.cluster}" if self.document.new.cluster else "two bundles"
+        return f"Comparison of {cluster}, {self.dates}. {self.calendar.zone_line}."
+
+    @property
+    def gap(self) -> str:
+        """What lies between the two logs, such as `79 days without logs`, or an empty string if that is unknown."""
+        seconds = self.document.gap_s
+        if not seconds:
+            return ""
+        if seconds < 0:
+            return f"{duration_words(-seconds)} overlap"
+        days = round(seconds / 86_400)
+        return f"{count_words(days, 'day') if days > 1 else duration_words(seconds)} without logs"
+
+    @property
+    def end_of_logs(self) -> int | None:
+        """The time to which the status of the new bundle applies."""
+        return time_us(self.document.at_end.at or self.document.new.end)
+
+    @property
+    def actions(self) -> list[RowAction]:
+        """The recommended steps, the immediate ones first."""
+        actions = []
+        for action in sorted(self.document.actions, key=lambda action: not action.immediate):
+            row = next(iter(self.look_up(action.rows)), None)
+            step = action_of(action.remedy, near_row(row) if row else None, is_immediate=action.immediate)
+            actions.append(RowAction(step, row))
+        return actions
+
+    @property
+    def without_actions(self) -> str:
+        """What to say if there is no recommended step."""
+        rows = self.document.rows
+        if any(row.status == "cannot_tell" for row in rows) or not self.document.new.complete:
+            return "No action can be recommended until the missing evidence is available."
+        if any(row.new.outcome == "found" for row in rows):
+            return "No immediate action required."
+        return "No action required."
+
+    @property
+    def changes(self) -> list[ChangeLine]:
+        """The changes, with one line for those that differ only in their node and time."""
+        groups = group_by_key(((each.what, each.old, each.new), each) for each in self.document.changes)
+        return [self._change_line(group) for group in groups.values()]
+
+    def look_up(self, ids: Sequence[str]) -> list[Row]:
+        """Return the rows with these ids."""
+        return [self.rows_by_id[each] for each in ids if each in self.rows_by_id]
+
+    def days_of(self, period: Period) -> str:
+        """Return the days that the logs cover, such as `15 Jun to 18 Jun`."""
+        days = dict.fromkeys(map(self.calendar.date, known_times(period.start, period.end)))
+        return " to ".join(days) or "no logs"
+
+    def times_of(self, period: Period) -> str:
+        """Return the period that the logs cover, to the minute."""
+        return " to ".join(map(self.calendar.with_utc, known_times(period.start, period.end))) or "No logs"
+
+    def _change_line(self, changes: Sequence[Difference]) -> ChangeLine:
+        first = changes[0]
+        nodes = [change.node for change in changes if change.node]
+        # After a node was added or removed, "all 3 nodes" could mean either set.
+        has_same_nodes = self.document.old.nodes == self.document.new.nodes
+        where = list_nodes(nodes, len(self.document.new.nodes) if has_same_nodes else 0) if nodes else ""
+        return ChangeLine(first.what, where, first.old, first.new, self._time_of_changes(changes))
+
+    def _time_of_changes(self, changes: Sequence[Difference]) -> str:
+        times = sorted(known_times(*(change.at for change in changes)))
+        if not times:
+            return ""
+        when = " to ".join(dict.fromkeys(map(self.calendar.with_utc, (times[0], times[-1]))))
+        return when if len(times) == len(changes) else f"{when}, unknown on some nodes"
+
+
+def topic_label(topic: str) -> str:
+    """Return the heading of an answer on the first screen."""
+    return label_of(_TOPICS, topic)
+
+
+def is_alarming(row: Row) -> bool:
+    """Return whether a row is new or worse, and the user has not accepted it."""
+    return row.status in ("new", "worse") and not row.accepted
+
+
+def near_observation(observation: Observation) -> int | None:
+    """Return the time from which the timestamps in the sentences of an observation are dated."""
+    return next(iter(known_times(*(span.start for span in observation.occurrences))), None)
+
+
+def near_row(row: Row) -> int | None:
+    """Return the time from which the timestamps in the title of a row are dated."""
+    return near_observation(row.new if row.new.outcome == "found" else row.old)
+
+
+def title_of(row: Row) -> str:
+    """Return the title of a row as a label."""
+    return row.title.rstrip(". ") or "Untitled finding"
+
+
+def result_of(row: Row) -> str:
+    """Return the status of a row in words."""
+    result = row.result or _STATUS_WORDS[row.status].capitalize()
+    return f"{result}, accepted" if row.accepted else result
+
+
+def explain_row(row: Row) -> str:
+    """Return why a row has its status, what would settle it, and why the user accepts it."""
+    acceptance = f"Accepted: {row.accepted.reason}" if row.accepted else ""
+    return " ".join(as_sentence(text) for text in (row.why, row.collect, acceptance) if text)
+
+
+def describe_rows(rows: Sequence[Row], noun: str) -> str:
+    """Return a text such as `7 more findings (2 unchanged, 5 resolved)`."""
+    counts = Counter(row.status for row in rows)
+    parts = [f"{counts[status]:,} {_STATUS_WORDS[status]}" for status in STATUSES if counts[status]]
+    return f"{count_words(len(rows), noun)} ({', '.join(parts)})"
