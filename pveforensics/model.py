@@ -510,6 +510,9 @@ class History(Struct, frozen=True):
     """The guest numbers that the bundle shows to be containers."""
     guest_nodes: Mapping[str, str] = NO_FIELDS
     """The node that has the configuration of each guest."""
+    machine_ids: Mapping[str, str] = NO_FIELDS
+    versions: Mapping[str, tuple[ComponentVersion, ...]] = field(default_factory=dict)
+    """The versions of each node at the end of the logs."""
 
 
 class Facts(Struct, frozen=True):

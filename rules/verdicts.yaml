@@ -663,6 +663,7 @@
   look: [cpu]
 - kinds:
     - kernel_firmware
+    - nic_firmware_version
     - hardware.sata_controller
     - hardware.scsi_host
     - hardware.sata_port

@@ -53,6 +53,9 @@ files:  # Display names of files, keyed by the type of command output or configu
   cluster_lock: listing of /etc/pve/priv/lock
   lock_file: list of lock files from `pveforensics collect`
   watchdog_identity: /sys/class/watchdog/watchdog0/identity
+  machine_id: /etc/machine-id
+  bios_version: /sys/class/dmi/id/bios_version
+  nic_driver: 'output of `ethtool -i` for each NIC'
 
 # States are time spans that are reconstructed from multiple log lines by the trackers in pveforensics/history.
 # A rule refers to a state as `state: node.inquorate` and can test or display its `fields`.

@@ -7,6 +7,7 @@ from pathlib import Path
 from msgspec.structs import asdict
 
 from pveforensics.errors import UsageError
+from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.manual import manual_section
 from pveforensics.model import Course, GuestEffect
 from pveforensics.rulepack import RulePack, clauses, load_pack
@@ -123,6 +124,7 @@ def _reporting(rule: Rule) -> Iterator[str]:
     """Yield the keys from which the report builds status, severity, impact and the list of checks."""
     if rule.course:
         yield f"- Course: `{rule.course}`. {_COURSES[rule.course]}"
+    yield f"- Kind: `{kind_of_rule(rule)}`."
     if rule.intermittent is not None:
         yield f"- Intermittent: {f'for a match{_describe_field_tests(rule.intermittent)}' if rule.intermittent else 'always'}"
     if rule.severity_reason:

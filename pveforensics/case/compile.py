@@ -160,6 +160,9 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         coverage=merge_spans((span.start, span.end) for span in spans),
         last_line=_latest_line(spans),
         logs=tuple(spans),
+        machine_id=history.machine_ids.get(name, ""),
+        addresses=next((member.addresses for member in history.cluster.members if member.name == name), ()),
+        versions=history.versions.get(name, ()),
     )
 
 

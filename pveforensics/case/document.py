@@ -16,6 +16,7 @@ from msgspec.structs import asdict, replace
 from pveforensics import model
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
+from pveforensics.case.older_keys import add_missing_keys
 from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.errors import InputError, UsageError
@@ -241,9 +242,7 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "T
         # Times are the only strings that the schema checks with a pattern.
         problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))
         raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
-    # The findings of an earlier release have no subject.
-    findings = [each if each.subject else replace(each, subject=subject_from_lists(each)) for each in parsed.findings]
-    return replace(parsed, findings=findings)
+    return add_missing_keys(parsed, has_kinds=all("kind" in finding for finding in document.get("findings", ())))
 
 
 def _no_constant(word: str) -> None:

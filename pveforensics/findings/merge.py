@@ -8,6 +8,7 @@ from msgspec import Struct
 from msgspec.structs import asdict, replace
 
 from pveforensics.findings.apply_rule import FindingDraft
+from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactMatch
@@ -263,6 +264,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
         docs=f"docs/rules/{rule.id}.md",
         manual=manual_section(rule),
         references=rule.references,
+        kind=kind_of_rule(rule),
     )
     written = tell_stated_error(written, error)
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.cluster_state.build import build_cluster_state
-from pveforensics.history.estate import unknown_keys
+from pveforensics.history.estate import machines, unknown_keys, versions
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
@@ -68,6 +68,11 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     disputed: tuple[Interval, ...] = attempt(notes, (), partitions.find_contradictions, view, intervals, parts)
     intervals = tuple(sorted((*intervals, *disputed), key=_order))
     beliefs: tuple[Belief, ...] = attempt(notes, (), partitions.find_beliefs, view, intervals)
+    history = replace(
+        history,
+        machine_ids=attempt(notes, {}, machines.find_machine_ids, view, loss="machine IDs are missing"),
+        versions=attempt(notes, {}, versions.find_versions, view, loss="versions are missing"),
+    )
     history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
     return Reconstruction(history, view)
 

@@ -119,6 +119,8 @@ class Collector:
         names unless the key is known to hold such a list. Every value is also searched as text, for addresses and the
         like.
         """
+        if key == "firmware":
+            return  # A version such as 218.0.153.0 would be taken for an address.
         value = mask_secrets(value)
         # Numbered keys such as `net0` and `net1` hold the same kind of value.
         kind = KIND_OF_FIELD.get(key.rstrip("0123456789"))

@@ -44,6 +44,7 @@ def collect_from_report(document: schema.Document, collector: Collector) -> None
             collector.numbered_nodes.add(node.name)
         elif node.name not in collector.numbered_nodes:
             collector.add_node(node.name, node.nodeid)
+        _collect_aliases(((address, node.name) for address in node.addresses), collector)
     for member in document.cluster.members:
         if member.name not in collector.numbered_nodes:
             collector.add_node(member.name, member.nodeid)

@@ -21,11 +21,11 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"fate", "quorum", "as_of"}
+    | {"fate", "quorum", "as_of", "component"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
-_NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name"}).union(
+_NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
     ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted")
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
@@ -130,6 +130,9 @@ class Rewriter:
             return f"{identifier[1]}-{self._map.digest(text)[:12]}"
         if key == "sha256":
             return text and self._map.digest(text)
+        # Numbered pseudonyms would give the nodes of any two redacted clusters the same machine IDs.
+        if key == "machine_id":
+            return text and self._map.digest(text)[:32]
         # The state of the subject `ha:master` is the name of the node that is the master.
         if key == "state" and getattr(owner, "subject", "") == "ha:master":
             return self._replacer.replace(text, Context.NAME)

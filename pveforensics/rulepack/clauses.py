@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct, field
 
-from pveforensics.model import NO_FIELDS, Course, Criticality, GuestEffect, Headline, Remedy
+from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy
 
 WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere"})
 """Every sentence can use these placeholders. For a single guest, `vmid` is its number and `tool` is `qm` or `pct`."""
@@ -365,6 +365,7 @@ class Rule(Struct, frozen=True):
     remedies: tuple[RemedyTemplate, ...] = ()
     headline: Headline = Headline()
     course: Course | None = None
+    kind: FindingKind | None = None
     intermittent: Where | None = None
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()

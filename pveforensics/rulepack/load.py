@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from msgspec.structs import replace
 
 from pveforensics.errors import RulePackError
-from pveforensics.model import Course, Criticality, GuestEffect, Headline
+from pveforensics.model import Course, Criticality, FindingKind, GuestEffect, Headline
 from pveforensics.rulepack import fields, yamlfile
 from pveforensics.rulepack.clause_reader import (
     parse_clause,
@@ -405,6 +405,7 @@ _RULE: Table = {
     "headline": _headline,
     "error": _error_source,
     "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
+    "kind": lambda value, origin: FindingKind(fields.parse_one_of(tuple(FindingKind))(value, origin)),
     "intermittent": _intermittent,
     "severity_reason": fields.parse_sentence,
     "impact": lambda value, origin: GuestEffect(**fields.parse_mapping(_IMPACT, value, origin)),

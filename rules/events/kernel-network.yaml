@@ -607,6 +607,36 @@
         what: 'Unable to change power state from D3cold to D0'
   not:
     - 'Mar  4 02:14:31 alpha kernel: vfio-pci 0000:01:00.0: Unable to change power state from D3cold to D0, device inaccessible'
+- id: nic-firmware-version-intel
+  kind: nic_firmware_version
+  says: The driver of an Intel NIC reported the firmware version.
+  program: [kernel]
+  match: 'i40e (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+): fw \S+ api \S+ nvm (?P<firmware>[0-9a-f]+\.[0-9a-f]+)'
+  versions: all PVE kernels
+  source: 'torvalds/linux:drivers/net/ethernet/intel/i40e/i40e_main.c (i40e_probe)'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: i40e 0000:3b:00.1: fw 7.1.61618 api 1.9 nvm 7.10 0x800075df 19.5.12 [8086:1572] [8086:0006]'
+      fields:
+        pci: '0000:3b:00.1'
+        firmware: '7.10'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: i40e 0000:3b:00.1: MAC address: 02:00:00:00:00:01'
+- id: nic-firmware-version-mellanox
+  kind: nic_firmware_version
+  says: The driver of a Mellanox NIC reported the firmware version.
+  program: [kernel]
+  match: 'mlx5_core (?P<pci>[0-9a-f]{4}:[0-9a-f:.]+): firmware version: (?P<firmware>\d[\d.]*)'
+  versions: all PVE kernels
+  source: 'torvalds/linux:drivers/net/ethernet/mellanox/mlx5/core/main.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: mlx5_core 0000:a1:00.0: firmware version: 16.35.2000'
+      fields:
+        pci: '0000:a1:00.0'
+        firmware: '16.35.2000'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: mlx5_core 0000:a1:00.0: Port module event: module 0, Cable plugged'
 - id: nic-firmware
   kind: nic_firmware_failed
   says: The firmware of a NIC crashed or stopped responding.

@@ -54,6 +54,8 @@ REFERENCE_FILES = {
 """Files that no rule needs to read."""
 READ_FILES = {
     "sys/class/watchdog/watchdog0/identity": "IPMI\n",
+    "etc/machine-id": "5f2b8c1d9e3a47f6b0c4d8e2a6f1b3c7\n",
+    "sys/class/dmi/id/bios_version": "2.11.0\n",
     "etc/default/pve-ha-manager": "WATCHDOG_MODULE=ipmi_watchdog\n",
     "etc/modprobe.d/ipmi.conf": "options ipmi_watchdog action=none\n",
     "etc/modprobe.d/pve-blacklist.conf": "# This file lists unsupported modules.\nblacklist nvidiafb\n",
@@ -105,6 +107,7 @@ STUBS = {
         "   7001    6990 D      14400 rpc_wait_bit_killable            df"
     ),
     "ethtool": '[ "$1" != -S ] || { printf "NIC statistics:\\n     rx_packets: 10\\n"; exit; }\n'
+    '[ "$1" != -i ] || { printf "driver: igb\\nfirmware-version: 1.63, 0x800009fa\\nbus-info: 0000:01:00.0\\n"; exit; }\n'
     + prints("Settings for eno1:\n\tSupported link modes: 1000baseT/Full\n\tSpeed: 100Mb/s\n\tDuplex: Half"),
     "openssl": prints("subject=OU=PVE Cluster Node, CN=alpha.example.com\nnotAfter=Feb  1 10:00:00 2026 GMT"),
     "chronyc": """case $* in
@@ -196,6 +199,14 @@ def test_the_archive_has_what_the_readers_need(collected):
     assert b"pve-config-200.lock" in contents["commands/guest-locks.txt"]
     assert b"lock-100.conf" in contents["commands/guest-locks.txt"]
     assert "var/log/ceph/ceph.audit.log" not in contents
+
+
+def test_the_archive_identifies_the_machine_and_its_firmware(collected):
+    *_, case = collected
+    node = next(each for each in case.nodes if each.name == "alpha")
+    assert node.machine_id == "5f2b8c1d9e3a47f6b0c4d8e2a6f1b3c7"
+    versions = {(each.component, each.device, each.version) for each in node.versions}
+    assert versions >= {("bios", "", "2.11.0"), ("nic-firmware", "0000:01:00.0", "1.63")}
 
 
 def test_every_collected_file_is_read_or_deliberately_listed(collected):

@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.findings.counting import choose_head
 from pveforensics.findings.incidents.links import reach, start_us, time_of_findings, time_order
 from pveforensics.model import Criticality, Finding, Incident, Link
 from pveforensics.timebase import SECOND, Instant, ordinal_word
@@ -51,6 +52,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         start=start,
         end=end,
         trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
+        head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
     )
 
 

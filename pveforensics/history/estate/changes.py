@@ -6,7 +6,10 @@ The text of a change is a past-tense clause that can stand as a sentence. Its `t
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.history.copies_of_etc_pve import written_files
+from pveforensics.history.estate import versions
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
@@ -73,7 +76,16 @@ def _packages(view: TimelineIndex) -> Iterator[Change]:
                 for row, what, topic in _describe_run(rows, has_ends=dump.kind == "apt_history"):
                     at = row_time(view, node, row["start"])
                     kind = "kernel" if topic == "kernel" else "package"
-                    yield Change(at, node, what, kind, lines_of_rows(dump, row), topic)
+                    change = Change(at, node, what, kind, lines_of_rows(dump, row), topic)
+                    yield _with_versions(change, dump, row)
+
+
+def _with_versions(change: Change, log: Snapshot, row: PackageRow) -> Change:
+    """Return a package change with its component and versions, if it gave a component another version."""
+    component = versions.COMPONENT_OF_PACKAGE.get(row["package"])
+    if component is None or row["old"] == row["new"] or not versions.was_installed(log, row):
+        return change
+    return replace(change, component=component, old=row["old"], new=row["new"])
 
 
 def _split_into_runs(dump: Snapshot, seen: set[tuple[str, str, str]]) -> list[list[PackageRow]]:
@@ -174,7 +186,8 @@ def _kernels(intervals: Sequence[Interval]) -> Iterator[Change]:
         kernel, previous = boot.fields["kernel"], last_kernel_of_node.get(boot.node)
         if previous is not None and previous != kernel:
             what = f"the running kernel changed from {previous} to {kernel}"
-            yield Change(start, boot.node, what, "kernel", boot.evidence[:1], topic="kernel")
+            change = Change(start, boot.node, what, "kernel", boot.evidence[:1], topic="kernel")
+            yield replace(change, component=versions.KERNEL, old=previous, new=kernel)
         last_kernel_of_node[boot.node] = kernel
 
 
@@ -256,7 +269,7 @@ def _firmware(view: TimelineIndex, node: str) -> Iterator[Change]:
         version = event.fields.get("version", "")
         if before and version and before != version:
             what = f"the BIOS version changed from {before} to {version}"
-            yield Change(at, node, what, "kernel", event.evidence[:1])
+            yield Change(at, node, what, "kernel", event.evidence[:1], component=versions.BIOS, old=before, new=version)
         before = version or before
 
 

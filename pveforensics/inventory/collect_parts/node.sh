@@ -350,7 +350,8 @@ files() {
         etc/systemd/journald.conf etc/systemd/journald.conf.d/*.conf etc/systemd/timesyncd.conf etc/chrony/chrony.conf \
         etc/cron.d/pve-zsync etc/vzdump.conf etc/multipath.conf var/lib/pve-zsync/sync_state \
         var/lib/pve-manager/pve-replication-state.json proc/cmdline proc/loadavg proc/mdstat proc/meminfo proc/pressure/* \
-        proc/self/mounts proc/net/bonding/* sys/class/watchdog/watchdog*/identity sys/class/watchdog/watchdog*/timeout
+        proc/self/mounts proc/net/bonding/* sys/class/watchdog/watchdog*/identity sys/class/watchdog/watchdog*/timeout \
+        etc/machine-id sys/class/dmi/id/bios_version
     note 'left out' 'etc/pve/priv, etc/corosync/authkey, *.key, user.cfg' 'these files contain secrets'
     note 'left out' 'var/lib/pve-cluster/config.db' 'the database contains the secrets of /etc/pve'
 }
@@ -429,6 +430,7 @@ commands() {
         card=${card%/device}
         run "ethtool-${card##*/}" 10 ethtool "${card##*/}"
         run "ethtool-${card##*/}-counters" 10 ethtool -S "${card##*/}"
+        run "ethtool-${card##*/}-driver" 10 ethtool -i "${card##*/}"
     done
     disk_commands
 }

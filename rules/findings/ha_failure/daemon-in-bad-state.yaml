@@ -13,6 +13,7 @@ phrases:
 component: ha
 check: "States of the HA services in status output"
 course: fault
+kind: state
 criticality: medium
 severity_reason: "HA may be unable to manage guests while this state lasts"
 confidence: 0.8

@@ -12,6 +12,7 @@ headline:
 component: ha
 check: "States of HA guests in status output"
 course: fault
+kind: state
 impact: {effect: unknown, text: "Waiting in HA"}
 criticality: medium
 severity_reason: "HA does not start a guest while it is in this state"

@@ -13,6 +13,7 @@ headline:
 check: "Dead HA agents (LRM)"
 component: ha
 course: fault
+kind: state
 criticality: high
 severity_reason: "HA does not start, stop or monitor guests on the node"
 confidence: 0.85

@@ -14,6 +14,7 @@ phrases:
 component: ha
 check: "Outdated status of the HA manager"
 course: fault
+kind: state
 criticality: high
 severity_reason: "without a master, HA does not start, migrate or recover guests"
 confidence: 0.7

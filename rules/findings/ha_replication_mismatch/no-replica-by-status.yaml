@@ -16,6 +16,7 @@ headline:
 check: "Replicas of HA guests in status output"
 component: ha
 course: fault
+kind: state
 impact: {effect: unknown, text: "Failover would likely fail"}
 criticality: high
 severity_reason: "HA may choose a node on which the guest cannot start"

@@ -11,6 +11,7 @@ headline:
 check: "Guests started from leftover disks"
 component: ha
 course: fault
+kind: state
 impact: {effect: data_lost, text: "Started from an old leftover disk"}
 criticality: catastrophic
 severity_reason: "the guest was started from an outdated disk and writes new data to it"

@@ -18,6 +18,7 @@ phrases:
     hot: "a high temperature"
     silent: "no readable health data"
 course: fault
+kind: state
 criticality: high
 severity_reason: "SMART reports a sign of disk failure"
 criticality_when:

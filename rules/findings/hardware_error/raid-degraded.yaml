@@ -13,6 +13,7 @@ phrases:
   store.fields.kind: {raid: RAID, btrfs: Btrfs}
   store.fields.how: {"": "a failed or missing disk (degraded)", errors: "disk errors"}
 course: fault
+kind: state
 criticality: medium
 severity_reason: "another disk failure could lose data"
 confidence: 0.95

@@ -4,6 +4,7 @@ title: "The certificate of {node} has expired"
 summary: "The certificate {cert.fields.file} of {node} expired on {cert.fields.until}, {cert.fields.days} days before the end of the collected data."
 check: "Expiry of node certificates"
 course: fault
+kind: state
 headline:
   subject: "The certificate[[ of {node}]]"
   says: "expired"

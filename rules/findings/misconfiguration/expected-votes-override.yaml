@@ -5,6 +5,7 @@ summary: "The quorum status[[ of {node}]] shows {status.fields.shown} as expecte
 check: "Manual override of expected votes"
 component: cluster
 course: fault
+kind: state
 headline:
   says: "had expected votes lowered from {status.fields.computed} to {status.fields.shown}"
   since: "has had expected votes lowered from {status.fields.computed} to {status.fields.shown}"

@@ -5,6 +5,7 @@ summary: "{lost.fields.target} has the volume {lost.fields.volume}, which is nam
 check: "Orphaned ZFS volumes of guests without HA"
 component: zfs
 course: fault
+kind: state
 impact: {effect: unknown, text: "Orphaned disk copy"}
 criticality: low
 severity_reason: "HA does not manage the guest, so it is not started from this copy automatically"

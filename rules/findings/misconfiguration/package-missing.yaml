@@ -4,6 +4,7 @@ title: "Required packages[[ on {node}]] are not correctly installed"
 summary: "`pveversion -v`[[ on {node}]] shows {lack.fields.packages} as not correctly installed."
 check: "Required packages in pveversion"
 course: fault
+kind: state
 headline:
   subject: "Required packages[[ on {node}]]"
   says: "were not correctly installed"

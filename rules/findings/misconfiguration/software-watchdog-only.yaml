@@ -7,6 +7,7 @@ phrases:
 check: "Software watchdog on nodes with active HA"
 component: ha
 course: fault
+kind: state
 criticality: info
 severity_reason: "softdog is the default and works unless the kernel itself hangs"
 confidence: 0.9

@@ -10,6 +10,7 @@ phrases:
   run.fields.tool: {"": "A checklist script"}
 check: "Unmet requirements in the upgrade checklist"
 course: event
+kind: state
 criticality: medium
 severity_reason: "a failed check can break the upgrade or the node after it"
 confidence: 0.95

@@ -15,6 +15,7 @@ criticality: medium
 severity_reason: "the cluster is quorate, but not all of its votes are present"
 confidence: 0.9
 course: outage
+kind: state
 per: node
 merge: {within: 1d, on: any}
 find:

@@ -14,6 +14,7 @@ criticality: high
 severity_reason: "the cluster cannot manage the guests of a node that it cannot reach"
 confidence: 0.9
 course: outage
+kind: state
 per: node
 merge: 1d
 find:

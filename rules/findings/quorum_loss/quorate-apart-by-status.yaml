@@ -14,6 +14,7 @@ criticality: catastrophic
 severity_reason: "both partitions can change /etc/pve and start the same guests"
 confidence: 0.9
 course: outage
+kind: state
 per: node
 find:
   - {as: apart, state: node.quorate_apart, on: same}

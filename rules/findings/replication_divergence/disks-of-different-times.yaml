@@ -11,6 +11,7 @@ headline:
 check: "Consistency of replicated disks"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Replica is inconsistent"}
 criticality: high
 severity_reason: "after a failover, the disks of the guest would not match each other"

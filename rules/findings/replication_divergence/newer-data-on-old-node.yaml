@@ -11,6 +11,7 @@ headline:
 check: "Newer data on replication targets"
 component: replication
 course: fault
+kind: state
 impact: {effect: data_lost, text: "Newest data is only on the old node"}
 criticality: catastrophic
 severity_reason: "the next replication run destroys the newer data"

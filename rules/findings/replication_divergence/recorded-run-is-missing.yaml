@@ -10,6 +10,7 @@ headline:
 check: "Replicas compared with the job status"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Replica is older than recorded"}
 criticality: high
 severity_reason: "a failover would lose more data than the job status indicates"

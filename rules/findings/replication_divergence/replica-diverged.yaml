@@ -16,6 +16,7 @@ phrases:
 check: "Snapshots of sources and replicas"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Replica cannot be updated"}
 criticality: catastrophic
 severity_reason: "the replica can no longer be updated, so a failover would use old data"

@@ -11,6 +11,7 @@ headline:
 check: "Snapshots created on replicas"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Snapshot on the replica is at risk"}
 criticality: medium
 severity_reason: "the next replication run destroys the snapshot"

@@ -11,6 +11,7 @@ headline:
 check: "Writes to replicas"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Replica was modified"}
 criticality: high
 severity_reason: "the next replication run discards the data written to the replica"

@@ -5,6 +5,7 @@ summary: "The replica is from {ahead.fields.last}, but the last sync that {ahead
 check: "Replication runs that were not recorded"
 component: replication
 course: event
+kind: state
 impact: {effect: unknown, text: "Replica is newer than recorded"}
 criticality: info
 severity_reason: "the replica is newer than expected, and no data is at risk from that"

@@ -11,6 +11,7 @@ headline:
 check: "Failures in the replication job status"
 component: replication
 course: fault
+kind: state
 impact: {effect: unknown, text: "Replication is failing"}
 error: {text: "{job.fields.error}", during: replication}
 criticality: medium

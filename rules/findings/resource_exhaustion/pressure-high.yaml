@@ -4,6 +4,7 @@ title: "The kernel[[ on {node}]] reported high {stall.fields.resource} pressure"
 summary: "Tasks[[ on {node}]] were waiting for {stall.fields.resource} for {stall.fields.percent}% of the time, averaged over the 5 minutes before /proc/pressure was read."
 check: "CPU, memory and I/O pressure in /proc/pressure"
 course: fault
+kind: state
 headline:
   says: "had high {stall.fields.resource} pressure ({stall.fields.percent}%)"
   many: "had high resource pressure"

@@ -9,6 +9,7 @@ headline:
   now: "is listed as {row.fields.status}"
 check: "Failed or stopped units in status output"
 course: fault
+kind: state
 criticality: low
 severity_reason: "the output shows only the state of the unit, not its effect"
 confidence: 0.9

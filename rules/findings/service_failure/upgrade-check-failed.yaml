@@ -10,6 +10,7 @@ phrases:
   run.fields.tool: {"": "A checklist script"}
 check: "Faults in the upgrade checklist"
 course: event
+kind: state
 criticality: medium
 severity_reason: "the checklist found a fault of the running node"
 confidence: 0.95

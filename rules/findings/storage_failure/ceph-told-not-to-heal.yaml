@@ -3,6 +3,7 @@ class: storage_failure
 title: "The noout flag kept Ceph from rebuilding the data of {health.fields.lost}"
 summary: "Ceph reported {health.fields.lost} as down while the noout flag was set. The health warnings spanned at least an hour[[ (evidence for this occurrence begins at {health.start})]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
 course: outage
+kind: state
 headline:
   subject: "Ceph"
   says: "did not rebuild the data of {health.fields.lost}"

@@ -3,6 +3,7 @@ class: storage_failure
 title: "ZFS pool {lost.fields.pool}[[ on {node}]] has permanent data errors[[ on disks of {guests}]]"
 summary: "`zpool status`[[ on {node}]] lists data in pool {lost.fields.pool} that ZFS could not repair[[, including {lost.fields.files}]].[[ The first checksum or data error in this pool was logged at {lost.start}.]]"
 course: fault
+kind: state
 headline:
   subject: "ZFS pool {lost.fields.pool}[[ on {node}]]"
   says: "reported permanent data errors"

@@ -3,6 +3,7 @@ class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
 summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (evidence for this occurrence begins at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ {store.fields.closed_by}]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
+kind: state
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
   says: "was {store.fields.how}"

@@ -3,6 +3,7 @@ class: stuck_lock
 title: "{lock.fields.guest} has a stale {lock.fields.lock} lock"
 summary: "The configuration of {lock.fields.guest}[[ on {node}]] still has a {lock.fields.lock} lock, although {lock.fields.reason}.[[ The configuration was last written at {lock.fields.written}, so the lock is at least that old.]] {lock.fields.cleared_by}."
 course: fault
+kind: state
 headline:
   subject: "{lock.fields.guest}"
   says: "was left with a stale {lock.fields.lock} lock"

@@ -22,12 +22,13 @@ _FILE_DISK = re.compile(r"(?:^|[^a-z0-9])(?P<dev>nvme\d+(?:n\d+)?|sd[a-z]{1,2})(
 
 _FIELDS = {name: re.compile(text) for name, text in read_table(__file__, "disk_health.toml").items()}
 _VERDICT = _FIELDS["health"]
+_TYPICAL_FIELDS = [pattern for name, pattern in _FIELDS.items() if name != "firmware"]  # Any device has firmware.
 
 
 def score(page: DocumentPage) -> float:
     """Recognize the output by its health verdict, by three known fields, or by the banner and one field."""
     lines = plain_lines(page)
-    fitting = sum(1 for line in lines if any(pattern.match(line) for pattern in _FIELDS.values()))
+    fitting = sum(1 for line in lines if any(pattern.match(line) for pattern in _TYPICAL_FIELDS))
     if fitting >= 3 or any(map(_VERDICT.match, lines)):
         return 0.9
     return 0.9 if fitting and any(map(_BEGIN.match, lines)) else 0.0
@@ -89,6 +90,7 @@ def read_json(page: DocumentPage) -> DocumentReading:
     log = as_texts(report.get("nvme_smart_health_information_log"))
     values = {"model": report.get("model_name"), "serial": report.get("serial_number")}
     values |= {
+        "firmware": report.get("firmware_version") or report.get("scsi_revision"),
         "warning": log.get("critical_warning"),
         "used": log.get("percentage_used"),
         "media_errors": log.get("media_errors"),
