@@ -24,12 +24,10 @@ def draw_strip(observation: Observation, period: Period, kind: str) -> list[Stri
     """Return the marks of one observation from back to front. Times without logs remain dotted."""
     if observation.outcome == "unknown":
         return [StripMark("unknown")]
-    if kind == "state" and observation.outcome == "clear":
-        return [StripMark("up")]
-    occurrences = _positions(observation.occurrences, period)
     if kind == "state":
-        # A state from the configuration or from command output has no start of its own.
-        return [StripMark("unknown"), *(StripMark("condition", *each) for each in occurrences or [(0, 100)])]
+        # A state is known only for the bundle as a whole, so it fills the strip.
+        return [StripMark("condition" if observation.outcome == "found" else "up")]
+    occurrences = _positions(observation.occurrences, period)
     if observation.outcome == "found" and not occurrences:
         return [StripMark("unknown")]
     logs = [StripMark("up", *each) for each in _positions(period.coverage, period)]

@@ -24,6 +24,7 @@ _SECTIONS = (
     ("**Status at end of logs**", "### Immediate actions"),
     ("*Status at end of logs*", "\nh3. Immediate actions"),
     ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),
+    ("\nComparison of ", "Overall result:"),
     ("### Do this first", "### In short"),
     ("## Post-mortem", "### Findings, cause first"),
     ("DO THIS FIRST", "Again tonight?"),
