@@ -1,15 +1,53 @@
 """The overview of a fleet: a single page in the look of the post-mortem, readable without JavaScript."""
 
+from msgspec import Struct
+
 from pveforensics.fleet_schema import FleetDocument
-from pveforensics.model import WallClock
-from pveforensics.report.clock import ReportClock
-from pveforensics.report.fleet.content import named_clusters
+from pveforensics.grouping import group_by_key
+from pveforensics.report.fleet import first_screen, sections
+from pveforensics.report.fleet.charts import MonthAxis, draw_recurrences
+from pveforensics.report.fleet.contacts import contact_for, describe_recurrence, first_contacts
+from pveforensics.report.fleet.content import FleetContent, clip, version_name
+from pveforensics.report.fleet.markdown import fleet_markdown
 from pveforensics.report.html import render_page
+
+
+class OverviewLimits(Struct, frozen=True):
+    """How many rows of each table are open, so that the page fits four screens of a phone, and how many are folded."""
+
+    open_rules: int = 5
+    open_versions: int = 3
+    open_risks: int = 3
+    rows: int = 100
+    files: int = 500
+    faults_per_cluster: int = 3
 
 
 def overview_html(document: FleetDocument) -> str:
     """Return the page; equal documents give equal bytes."""
-    clock = ReportClock(WallClock(), None)
+    content = FleetContent(document)
+    headline = first_screen.headline(content)
     return render_page(
-        "fleet/page.html.j2", clock, title="Fleet overview", markdown="", clusters=named_clusters(document)
+        "fleet/page.html.j2",
+        content.clock,
+        title=f"Fleet overview: {headline.answer}",
+        markdown=fleet_markdown(content),
+        extra_style="fleet/fleet.css",
+        doc=document,
+        content=content,
+        scope=first_screen.describe_scope(content),
+        headline=headline,
+        recent=first_screen.recent_activity(content),
+        facts=first_screen.key_facts(content),
+        contacts=first_contacts(content),
+        chart=draw_recurrences(content),
+        months=MonthAxis(content),
+        recurrences_by_rule=group_by_key((each.rule, each) for each in document.recurrences),
+        risk_groups=sections.group_risks(content),
+        most=OverviewLimits(),
+        sections=sections,
+        contact_for=contact_for,
+        describe_recurrence=describe_recurrence,
+        version_name=version_name,
+        clip=clip,
     )

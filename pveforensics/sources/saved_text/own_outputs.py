@@ -25,6 +25,7 @@ _SECTIONS = (
     ("*Status at end of logs*", "\nh3. Immediate actions"),
     ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),
     ("\nComparison of ", "Overall result:"),
+    ("\nFleet overview of ", "Missing evidence"),
     ("### Do this first", "### In short"),
     ("## Post-mortem", "### Findings, cause first"),
     ("DO THIS FIRST", "Again tonight?"),

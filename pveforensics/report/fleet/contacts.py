@@ -1,0 +1,98 @@
+"""Says whom to contact first, and why."""
+
+import itertools
+
+from msgspec import Struct
+
+from pveforensics.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
+from pveforensics.report.fleet.content import FleetContent, mark_possible, severity_rank, version_name
+from pveforensics.wording import count_words
+
+_MOST_CONTACTS = 4
+
+
+class Contact(Struct, frozen=True):
+    """A reason to contact the owner of a cluster or, without a cluster, everyone who runs a version."""
+
+    reason: str
+    detail: str
+    action: str = ""
+    criticality: str = "info"
+    cluster: FleetCluster | None = None
+    version: VersionCorrelation | None = None
+
+    def as_text(self, content: FleetContent) -> str:
+        """Return the whole entry as plain text, with the name of its cluster."""
+        label = f"{content.labels[self.cluster.cluster_id]}:" if self.cluster else ""
+        return " ".join(filter(None, (label, self.reason, self.detail, self.action)))
+
+
+def first_contacts(content: FleetContent) -> list[Contact]:
+    """Return the most urgent clusters in the order of the document, and then the first version that is still in use."""
+    in_use = [version for version in content.document.versions if version.still_running]
+    notices = [_version_notice(content, version) for version in in_use[:1]]
+    contacts = filter(None, (contact_for(content, cluster) for cluster in content.named.values()))
+    return [*itertools.islice(contacts, _MOST_CONTACTS - len(notices)), *notices]
+
+
+def contact_for(content: FleetContent, cluster: FleetCluster) -> Contact | None:
+    """Return the strongest reason to contact the owner of a cluster, or None if there is none.
+
+    As in the order of the clusters, a recent ongoing failure comes first, and a single past fault or a risk last.
+    """
+    ongoing = [_ongoing_failure(content, cluster, fault) for fault in cluster.ongoing[:1]]
+    is_recent = cluster.age_days is not None and cluster.age_days <= content.totals.recent_days
+    if ongoing and is_recent:
+        return ongoing[0]
+    recurrences = sorted(content.recurrences.get(cluster.cluster_id, []), key=lambda each: -each.occurrences)
+    reasons = ongoing + [_recurring_fault(content, cluster, each) for each in recurrences]
+    if not reasons:
+        reasons += [_past_fault(content, cluster, fault) for fault in reversed(cluster.faults)]
+        reasons += [_risk(content, cluster, risk) for risk in content.risks.get(cluster.cluster_id, [])]
+    return max(reasons, key=lambda reason: severity_rank(reason.criticality), default=None)
+
+
+def _ongoing_failure(content: FleetContent, cluster: FleetCluster, fault: FleetFault) -> Contact:
+    detail = f"This was ongoing when the logs ended on {content.date_and_age(cluster.as_of, cluster.age_days)}."
+    action = content.sentence(fault.action, fault.start)
+    return Contact(content.describe_fault(fault), detail, action, fault.criticality, cluster)
+
+
+def _recurring_fault(content: FleetContent, cluster: FleetCluster, recurrence: FleetRecurrence) -> Contact:
+    reason, detail = describe_recurrence(content, recurrence)
+    action = content.sentence(recurrence.action, recurrence.last)
+    return Contact(reason, detail, action, recurrence.criticality, cluster)
+
+
+def _past_fault(content: FleetContent, cluster: FleetCluster, fault: FleetFault) -> Contact:
+    detail = f"This happened on {content.date(fault.start)}."
+    action = content.sentence(fault.action, fault.start)
+    return Contact(content.describe_fault(fault), detail, action, fault.criticality, cluster)
+
+
+def _risk(content: FleetContent, cluster: FleetCluster, risk: FleetRisk) -> Contact:
+    reason = content.sentence(risk.title or content.rule_title(risk.rule))
+    detail = f"This is a configuration risk as of {content.date_and_age(risk.as_of, risk.age_days)}."
+    return Contact(reason, detail, content.sentence(risk.action), risk.criticality, cluster)
+
+
+def describe_recurrence(content: FleetContent, recurrence: FleetRecurrence) -> tuple[str, str]:
+    """Return a sentence about what happened, and one about how often."""
+    title = (recurrence.title or content.rule_title(recurrence.rule)) + mark_possible(is_possible=recurrence.possible)
+    times, bundles = count_words(recurrence.occurrences, "time"), count_words(recurrence.cases, "bundle")
+    how_often = f"This fault occurred at least {times} in {bundles}, most recently on {content.date(recurrence.last)}."
+    return content.sentence(title, recurrence.last), how_often
+
+
+def describe_correlation(content: FleetContent, version: VersionCorrelation) -> str:
+    """Return the rest of a sentence that starts with a version: the fault that it correlates with, and both counts."""
+    (hit, total), (other_hit, other_total) = version.with_, version.without
+    return (
+        f"correlates with “{content.rule_title(version.rule)}”, which affected {hit:,} of {total:,} clusters "
+        f"with this version and {other_hit:,} of {other_total:,} without it."
+    )
+
+
+def _version_notice(content: FleetContent, version: VersionCorrelation) -> Contact:
+    reason = f"Review the {count_words(len(version.still_running), 'cluster')} last seen with {version_name(version)}."
+    return Contact(reason, f"It {describe_correlation(content, version)}", version=version)

@@ -1,0 +1,146 @@
+"""The overview page and the terminal summary of a fleet."""
+
+import html
+import re
+
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.fleet_schema import FleetFile, VersionCorrelation
+from pveforensics.report.fleet.content import FleetContent, named_clusters
+from pveforensics.report.fleet.html import overview_html
+from pveforensics.report.fleet.markdown import fleet_markdown
+from pveforensics.report.fleet.terminal import fleet_terminal
+from pveforensics.sources.saved_text.own_outputs import is_own_output
+from tests.fixtures.fleet_documents import busy_fleet, cluster, fault, fleet, recurrence_in, risk_in
+
+HOSTILE = '"><script>alert(1)</script>\x1b[31m\u202e\udcff\n[x](https://example.com)' + "W" * 5000
+NAS = fault(6, "nas", "Storage nas did not respond", "medium")
+NOTHING_READ = fleet(unread=[FleetFile(path="a/upload.tgz", reason="The file is empty")])
+
+
+def page_text(document):
+    body = overview_html(document).partition("<main>")[2].partition("<textarea")[0]
+    return " ".join(html.unescape(re.sub(r"<[^>]*>", "", body)).split())
+
+
+def terminal_text(document):
+    return " ".join(fleet_terminal(document).split())
+
+
+def fenced_twice(number, age=5, **fields):
+    return cluster(number, age, cases=2, faults=[fault(age + 100), fault(age + 1)], **fields)
+
+
+def correlation(with_version, without_version):
+    return VersionCorrelation(
+        component="nic-firmware", version="9.20", rule="nic-trouble", with_=with_version, without=without_version
+    )
+
+
+both_outputs = pytest.mark.parametrize("text_of", [page_text, terminal_text])
+
+
+@both_outputs
+def test_an_ongoing_failure_is_stated_with_the_date_of_the_logs(text_of):
+    text = text_of(fleet([cluster(1, ongoing=[NAS]), cluster(2)]))
+    assert "1 of 2 clusters had an ongoing failure at the end of its newest logs." in text
+    assert "customer-1 / prod: Storage nas did not respond. This was ongoing when the logs ended on 26 Nov (5" in text
+
+
+def test_a_failure_in_old_logs_is_not_counted_as_ongoing():
+    text = page_text(fleet([cluster(1, age=400, ongoing=[NAS])]))
+    assert "had an ongoing failure" not in text
+    assert "There are no logs from the last 90 days, so the current state is unknown." in text
+    assert "The logs end on 27 Oct 2025 (400 days ago)." in text
+
+
+@both_outputs
+def test_a_recurrence_outranks_a_milder_failure_only_if_that_is_not_recent(text_of):
+    recent, older = fenced_twice(1, ongoing=[NAS]), fenced_twice(2, age=60, ongoing=[NAS])
+    text = text_of(fleet([recent, older], [recurrence_in(recent), recurrence_in(older)]))
+    assert "customer-1 / prod: Storage nas did not respond." in text
+    assert (
+        "customer-2 / prod: pve2 was reset by its watchdog. This fault occurred at least 2 times in 2 bundles" in text
+    )
+
+
+def test_an_uncertain_fault_is_called_possible():
+    document = fleet([cluster(1, ongoing=[replace(NAS, confidence=0.5)])])
+    assert "Storage nas did not respond (possible)." in page_text(document)
+
+
+@both_outputs
+@pytest.mark.parametrize(("with_version", "warns"), [((5, 6), True), ((71, 80), False)])
+def test_a_correlation_has_both_counts_and_warns_of_small_numbers(text_of, with_version, warns):
+    text = text_of(fleet([cluster(1)], versions=[correlation(with_version, (6, 155))]))
+    assert "NIC firmware 9.20 correlates with “NIC link losses that affected corosync”" in text
+    assert "{} of {}".format(*with_version) in text
+    assert "6 of 155" in text
+    assert ("The numbers are small" in text) is warns
+
+
+@pytest.mark.parametrize(("size", "statement"), [(8, "too few clusters to tell"), (40, "No version was found")])
+def test_the_page_says_why_no_version_is_listed(size, statement):
+    assert statement in page_text(fleet([cluster(number) for number in range(size)]))
+
+
+def test_a_risk_has_its_age_and_is_unknown_when_it_is_old():
+    clusters = [cluster(1), cluster(2, age=120)]
+    text = page_text(fleet(clusters, risks=[risk_in(each) for each in clusters]))
+    assert "1 of 2 clusters had a configuration risk." in text
+    assert "customer-1 / prod Corosync has only one link. As of 26 Nov (5 days ago). customer-2" in text
+    assert "As of 3 Aug (120 days ago). The state today is unknown." in text
+
+
+def test_a_cluster_without_logs_is_not_listed_as_free_of_findings():
+    text = page_text(fleet([cluster(1), cluster(2, periods=[])]))
+    assert "Clusters without findings 1 cluster." in text
+    assert "customer-1 / prod The logs cover 3 d" in text
+
+
+@both_outputs
+def test_one_bundle_cannot_show_a_recurrence(text_of):
+    text = text_of(fleet([cluster(1)]))
+    assert "The cluster had no findings in the logs provided." in text
+    assert "It takes two bundles of one cluster to show a recurrence." in text
+
+
+@both_outputs
+def test_a_run_without_an_analyzed_bundle_gives_the_reasons_and_no_good_news(text_of):
+    text = text_of(NOTHING_READ)
+    assert "No bundle was analyzed." in text
+    assert "a/upload.tgz" in text
+    assert "The file is empty" in text
+    assert "None found" not in text
+
+
+def test_clusters_with_the_same_name_get_different_labels():
+    twins = [cluster(2, customer="iris"), cluster(1, customer="iris")]
+    assert FleetContent(fleet(twins)).labels == {"c1": "iris / prod (1)", "c2": "iris / prod (2)"}
+
+
+def test_a_large_fleet_links_exactly_the_named_clusters_and_counts_the_others():
+    document = busy_fleet(620)
+    page = overview_html(document)
+    assert set(re.findall(r'href="(reports/[^"]*)"', page)) == {each.report for each in named_clusters(document)}
+    assert len(named_clusters(document)) == 500
+    assert "This list omits 120 clusters." in page
+    assert "This list omits 120 files." in page
+    assert set(re.findall(r'href="#([^"]*)"', page)) <= set(re.findall(r' id="([^"]*)"', page))
+
+
+def test_hostile_text_is_harmless_in_every_output():
+    document = busy_fleet(12, HOSTILE)
+    page, terminal, markdown = overview_html(document), fleet_terminal(document), fleet_markdown(FleetContent(document))
+    assert page.count("<script>") == 1
+    assert not re.search(r"(?<!\\)<script", markdown)
+    assert max(map(len, terminal.splitlines())) <= 80
+    for output in (page, terminal, markdown):
+        assert not re.search("[\x1b\u202e\udcff]", output)
+
+
+@pytest.mark.parametrize("document", [busy_fleet(12), NOTHING_READ, fleet()])
+def test_no_output_is_read_back_as_evidence(document):
+    outputs = overview_html(document), fleet_terminal(document), fleet_markdown(FleetContent(document))
+    assert [is_own_output(output.encode()) for output in outputs] == [True] * 3
