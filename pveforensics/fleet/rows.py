@@ -1,10 +1,22 @@
-"""What a fleet run keeps of each file and of each case document."""
+"""What a fleet run keeps of each file and of each case document. Times are microseconds since 1970 in UTC."""
 
-from collections.abc import Callable
+import json
+import re
+from collections.abc import Callable, Iterator
+from typing import TypeVar
 
 import msgspec
 
 from pveforensics.case import schema
+from pveforensics.compare.identity import ClusterIdentity
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Criticality, FindingKind, Outcome
+from pveforensics.timebase import HOUR, Instant, merge_spans, parse_moment
+
+LEAST_CONFIDENCE = 0.4
+
+_SURROGATE = re.compile(r"[\ud800-\udfff]")
+_Row = TypeVar("_Row", bound=msgspec.Struct)
 
 
 class FileRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -28,10 +40,117 @@ class FileRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     document: str = ""
 
 
-class CaseRows(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """Everything that the tables need of one case. It can be pickled, and msgspec can encode and decode it."""
+class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One finding. It is a `head` if its incident is counted by it, or if it belongs to no incident."""
 
-    complete: bool = True
+    finding_id: str
+    rule: str
+    rule_title: str = ""
+    incident_id: str = ""
+    head: bool = True
+    ongoing: bool = False
+    class_: str = ""
+    kind: str = FindingKind.EVENT.value
+    criticality: str = Criticality.INFO.value
+    confidence: float = 0.0
+    subject: str = ""
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    start_us: int | None = None
+    end_us: int | None = None
+    cause: str = ""
+    title: str = ""
+    action: str = ""
+
+    @property
+    def level(self) -> int:
+        """The criticality from 0 for info to 4 for catastrophic."""
+        return Criticality(self.criticality).rank
+
+    @property
+    def is_significant(self) -> bool:
+        """Whether the finding is severe and certain enough to be counted."""
+        return self.level > 0 and self.confidence >= LEAST_CONFIDENCE
+
+    @property
+    def is_fault(self) -> bool:
+        """Whether the finding is an event that counts toward recurrences and correlations."""
+        return self.kind == FindingKind.EVENT and self.head and self.is_significant
+
+
+class NodeRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One node of a case."""
+
+    node: str
+    nodeid: int | None = None
+    machine_id: str = ""
+    in_bundle: bool = False
+    log_hours: float = 0.0
+    boots: int = 0
+    unclean_boots: int = 0
+
+
+class VersionRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The version of a component at the end of a node's logs."""
+
+    node: str
+    component: str
+    version: str
+    device: str = ""
+
+
+class ChangeRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One change. Only a change of a version has a `component`."""
+
+    node: str = ""
+    at_us: int | None = None
+    kind: str = ""
+    component: str = ""
+    old: str = ""
+    new: str = ""
+    text: str = ""
+
+
+class CheckGroup(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The rules with one outcome. Their ids are joined by spaces, since hundreds of strings need far more memory."""
+
+    outcome: str
+    rules: str
+    node: str = ""
+
+
+class CaseRows(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """Everything that the tables need of one case. It can be pickled, and msgspec can encode and decode it.
+
+    `as_of_us` is the end of the logs or, in a bundle without logs, the time that its command output shows.
+    """
+
+    identity: ClusterIdentity = ClusterIdentity()
+    periods: tuple[tuple[int, int], ...] = ()
+    as_of_us: int | None = None
+    status: str = "unknown"
+    severity: str = Criticality.INFO.value
+    headline: str = ""
+    findings: tuple[FindingRow, ...] = ()
+    nodes: tuple[NodeRow, ...] = ()
+    versions: tuple[VersionRow, ...] = ()
+    changes: tuple[ChangeRow, ...] = ()
+    checks: tuple[CheckGroup, ...] = ()
+
+    def checked_rules(self) -> set[str]:
+        """Return the rules that could have found their fault on at least one node with logs."""
+        checked: set[str] = set()
+        unchecked_on: dict[str, set[str]] = {}
+        for group in self.checks:
+            if group.outcome == Outcome.COULD_NOT_CHECK:
+                unchecked_on[group.node] = set(group.rules.split())
+            else:
+                checked.update(group.rules.split())
+        unchecked_anywhere = set().union(*unchecked_on.values())
+        for node in self.nodes:
+            if node.log_hours:
+                checked |= unchecked_anywhere - unchecked_on.get("", set()) - unchecked_on.get(node.node, set())
+        return checked
 
 
 RowReader = Callable[[FileRow], CaseRows]
@@ -40,4 +159,104 @@ RowReader = Callable[[FileRow], CaseRows]
 
 def rows_of_document(document: schema.Document) -> CaseRows:
     """Return the rows of a case."""
-    return CaseRows(complete=document.complete)
+    spans = merge_spans(span for node in document.nodes for span in _coverage(node))
+    outcomes = group_by_key(((check.outcome, check.node), check.rule) for check in document.checks)
+    rows = CaseRows(
+        identity=ClusterIdentity.from_document(document),
+        periods=tuple((start.us, end.us) for start, end in spans),
+        as_of_us=spans[-1][1].us if spans else _microseconds(document.at_end.at),
+        status=document.summary.status,
+        severity=document.summary.severity,
+        headline=document.summary.headline,
+        findings=tuple(_finding_rows(document)),
+        nodes=tuple(_node_row(node) for node in document.nodes),
+        versions=tuple(
+            VersionRow(node=node.name, component=each.component, device=each.device, version=each.version)
+            for node in document.nodes
+            for each in node.versions
+        ),
+        changes=tuple(_change_row(change) for change in document.changes),
+        checks=tuple(
+            CheckGroup(outcome=outcome, node=node, rules=" ".join(rules))
+            for (outcome, node), rules in sorted(outcomes.items())
+        ),
+    )
+    return with_valid_text(rows)
+
+
+def with_valid_text(row: _Row) -> _Row:
+    """Return a value with its lone surrogates escaped. They stand for undecodable bytes, which UTF-8 cannot hold."""
+    text = json.dumps(msgspec.to_builtins(row), ensure_ascii=False)
+    escaped = _SURROGATE.sub(lambda found: rf"\\u{ord(found[0]):04x}", text)
+    return msgspec.json.decode(escaped, type=type(row))
+
+
+def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
+    incidents = {finding_id: incident for incident in document.incidents for finding_id in incident.findings}
+    rule_titles = {check.rule: check.name for check in document.checks}
+    actions = _first_actions(document)
+    ongoing = set(document.at_end.ongoing)
+    for finding in document.findings:
+        incident = incidents.get(finding.id)
+        yield FindingRow(
+            finding_id=finding.id,
+            rule=finding.rule,
+            rule_title=rule_titles.get(finding.rule, ""),
+            incident_id=incident.id if incident else "",
+            head=incident is None or finding.id == (incident.head or incident.root),
+            ongoing=finding.id in ongoing,
+            class_=finding.class_,
+            kind=finding.kind,
+            criticality=finding.criticality,
+            confidence=finding.confidence,
+            subject=finding.subject,
+            nodes=tuple(finding.nodes),
+            guests=tuple(finding.guests),
+            start_us=_microseconds(finding.start),
+            end_us=_microseconds(finding.end),
+            cause=finding.best_cause.cause if finding.best_cause else "",
+            title=finding.title,
+            action=actions.get(finding.id, ""),
+        )
+
+
+def _first_actions(document: schema.Document) -> dict[str, str]:
+    """Map finding ids to the first step that the report recommends. Steps with a caution need the report around them."""
+    advised = [(finding_id, step.remedy) for step in document.steps for finding_id in step.findings]
+    own = [(finding.id, remedy) for finding in document.findings for remedy in finding.remedies]
+    actions: dict[str, str] = {}
+    for finding_id, remedy in (*advised, *own):
+        actions.setdefault(finding_id, "" if remedy.caution else remedy.text)
+    return actions
+
+
+def _node_row(node: schema.Node) -> NodeRow:
+    return NodeRow(
+        node=node.name,
+        nodeid=node.nodeid,
+        machine_id=node.machine_id,
+        in_bundle=node.in_bundle,
+        log_hours=sum(end.us - start.us for start, end in merge_spans(_coverage(node))) / HOUR,
+        boots=len(node.boots),
+        unclean_boots=sum(boot.manner == "unclean" for boot in node.boots),
+    )
+
+
+def _change_row(change: schema.Change) -> ChangeRow:
+    return ChangeRow(
+        node=change.node,
+        at_us=_microseconds(change.at),
+        kind=change.kind,
+        component=change.component,
+        old=change.old,
+        new=change.new,
+        text=change.what,
+    )
+
+
+def _coverage(node: schema.Node) -> list[tuple[Instant, Instant]]:
+    return [(parse_moment(span.start), parse_moment(span.end)) for span in node.coverage if span.start and span.end]
+
+
+def _microseconds(time: str | None) -> int | None:
+    return parse_moment(time).us if time else None

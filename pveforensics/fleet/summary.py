@@ -1,0 +1,206 @@
+"""Builds the fleet document, one cluster at a time."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.case.schema import Span
+from pveforensics.compare.identity import SURE_BY_MACHINE_IDS
+from pveforensics.fleet.correlations import VersionExposure, find_correlations
+from pveforensics.fleet.occurrences import ClusterRecord, format_time
+from pveforensics.fleet.recurrences import find_recurrences, sort_recurrences, sum_by_rule
+from pveforensics.fleet.risks import STALE_DAYS, age_in_days, find_risks, is_stale, sort_risks
+from pveforensics.fleet.rows import FileRow, FindingRow
+from pveforensics.fleet_schema import (
+    FleetCluster,
+    FleetDocument,
+    FleetFault,
+    FleetFile,
+    FleetGenerator,
+    FleetRecurrence,
+    FleetRisk,
+    FleetRule,
+    FleetTotals,
+)
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Criticality
+from pveforensics.timebase import DAY, Instant, merge_spans
+from pveforensics.wording import sort_names
+
+RECENT_DAYS = 30
+MOST_REPORTS = 500
+
+
+class FleetSummary:
+    """Collects what the fleet document says about each cluster. `now_us` is the time that ages refer to."""
+
+    def __init__(self, now_us: int) -> None:
+        self._now_us = now_us
+        self._clusters: list[FleetCluster] = []
+        self._recurrences: list[FleetRecurrence] = []
+        self._risks: list[FleetRisk] = []
+        self._rules: dict[str, FleetRule] = {}
+        self._exposure = VersionExposure()
+
+    def add(self, cluster: ClusterRecord) -> None:
+        """Add a cluster. Its cases are not kept."""
+        self._clusters.append(_describe_cluster(cluster, self._now_us))
+        self._recurrences.extend(find_recurrences(cluster))
+        self._risks.extend(find_risks(cluster, self._now_us))
+        self._exposure.add(cluster)
+        for finding in (occurrence.finding for occurrence in cluster.occurrences):
+            title = finding.rule_title or finding.rule
+            self._rules.setdefault(finding.rule, FleetRule(title=title, class_=finding.class_, kind=finding.kind))
+
+    def finish(self, files: Sequence[FileRow], generator: FleetGenerator) -> FleetDocument:
+        """Return the document. `files` are all files that were given, sorted by path."""
+        clusters = _in_order_of_urgency(self._clusters, self._recurrences, self._risks)
+        for index, cluster in enumerate(clusters[:MOST_REPORTS]):
+            clusters[index] = replace(cluster, report=f"reports/{cluster.cluster_id}.html")
+        ranks = {cluster.cluster_id: rank for rank, cluster in enumerate(clusters)}
+        versions = [
+            replace(each, still_running=sorted(each.still_running, key=ranks.__getitem__))
+            for each in find_correlations(self._exposure)
+        ]
+        by_status = group_by_key(_describe_files(files))
+        return FleetDocument(
+            generator=generator,
+            totals=self._totals(files),
+            rules=dict(sorted(self._rules.items())),
+            clusters=clusters,
+            recurrences=sort_recurrences(self._recurrences),
+            recurring_rules=sum_by_rule(self._recurrences),
+            versions=versions,
+            risks=sort_risks(self._risks),
+            unread=by_status["not_analyzed"],
+            partial=by_status["partial"],
+            duplicates=by_status["duplicate"],
+        )
+
+    def _totals(self, files: Sequence[FileRow]) -> FleetTotals:
+        statuses = Counter(file.status for file in files)
+        return replace(
+            _count_clusters(self._clusters),
+            files=len(files),
+            analyzed=statuses["analyzed"],
+            partial=statuses["partial"],
+            duplicate=statuses["duplicate"],
+            not_analyzed=statuses["not_analyzed"],
+            clusters_with_recurrences=len({each.cluster_id for each in self._recurrences}),
+            clusters_with_risks=len({risk.cluster_id for risk in self._risks if not is_stale(risk.age_days)}),
+        )
+
+
+def _describe_cluster(cluster: ClusterRecord, now_us: int) -> FleetCluster:
+    newest = cluster.cases[-1]
+    age_days = age_in_days(newest.rows.as_of_us, now_us)
+    ongoing = [finding for finding in newest.rows.findings if finding.ongoing and finding.is_significant]
+    ongoing.sort(key=lambda finding: (-finding.level, not finding.head))
+    periods = merge_spans((Instant(start), Instant(end)) for case in cluster.cases for start, end in case.rows.periods)
+    # A truncated bundle or one without corosync.conf may lack the names.
+    named = next((case for case in reversed(cluster.cases) if case.rows.identity.name), newest)
+    return FleetCluster(
+        cluster_id=cluster.cluster_id,
+        customer=newest.file.customer,
+        name=named.rows.identity.name,
+        sure=min(case.sure for case in cluster.cases),
+        nodes=sort_names(node.node for node in named.rows.nodes),
+        cases=len(cluster.cases),
+        case_id=newest.file.case_id,
+        path=newest.file.path,
+        ticket=newest.file.ticket,
+        document=newest.file.document,
+        as_of=format_time(newest.rows.as_of_us),
+        age_days=age_days,
+        stale=is_stale(age_days),
+        status=newest.rows.status,
+        severity=newest.rows.severity,
+        headline=newest.rows.headline,
+        ongoing=[_describe_fault(finding) for finding in ongoing],
+        periods=[Span(start=start.iso(), end=end.iso()) for start, end in periods],
+        faults=[_describe_fault(occurrence.finding) for occurrence in cluster.faults],
+        new_faults=[_describe_fault(finding) for finding in _new_faults(cluster, now_us)],
+    )
+
+
+def _new_faults(cluster: ClusterRecord, now_us: int) -> Iterator[FindingRow]:
+    """Yield the recent faults that are the first of their rule, if an earlier case could have shown that rule."""
+    for same_rule in group_by_key((each.finding.rule, each) for each in cluster.occurrences).values():
+        first = same_rule[0]
+        start_us = first.start_us
+        if start_us is None or not first.counts or now_us - start_us > RECENT_DAYS * DAY:
+            continue
+        earlier = (case.rows for case in cluster.cases if case.rows.periods and (case.rows.as_of_us or 0) < start_us)
+        if any(first.finding.rule in rows.checked_rules() for rows in earlier):
+            yield first.finding
+
+
+def _describe_fault(finding: FindingRow) -> FleetFault:
+    return FleetFault(
+        rule=finding.rule,
+        subject=finding.subject,
+        title=finding.title,
+        criticality=finding.criticality,
+        confidence=finding.confidence,
+        nodes=list(finding.nodes),
+        start=format_time(finding.start_us),
+        action=finding.action,
+    )
+
+
+def _describe_files(files: Sequence[FileRow]) -> Iterator[tuple[str, FleetFile]]:
+    """Yield the status and the description of each file."""
+    paths = {file.case_id: file.path for file in files if not file.duplicate_of}
+    for file in files:
+        original = paths.get(file.duplicate_of, "")
+        yield file.status, FleetFile(path=file.path, reason=file.reason, customer=file.customer, duplicate_of=original)
+
+
+def _in_order_of_urgency(
+    clusters: Sequence[FleetCluster], recurrences: Sequence[FleetRecurrence], risks: Sequence[FleetRisk]
+) -> list[FleetCluster]:
+    """Sort the clusters: recent ongoing failures first, then by the worst lasting or recurring fault, stale ones last."""
+    recurring = group_by_key((each.cluster_id, each) for each in recurrences)
+    at_risk = group_by_key((each.cluster_id, each) for each in risks)
+
+    def urgency(cluster: FleetCluster) -> tuple[int, ...]:
+        repeated = recurring[cluster.cluster_id]
+        worst = _worst_level([*cluster.ongoing, *repeated])
+        return (
+            not cluster.stale,
+            _worst_level(cluster.ongoing) if _is_recent(cluster) else 0,
+            worst,
+            sum(each.occurrences for each in repeated if _worst_level([each]) == worst),
+            Criticality(cluster.severity).rank,
+            _worst_level(at_risk[cluster.cluster_id]),
+            -(cluster.age_days or 0),
+        )
+
+    return sorted(clusters, key=urgency, reverse=True)
+
+
+def _worst_level(entries: Sequence[FleetFault | FleetRecurrence | FleetRisk]) -> int:
+    return max((Criticality(each.criticality).rank for each in entries), default=0)
+
+
+def _is_recent(cluster: FleetCluster) -> bool:
+    return cluster.age_days is not None and cluster.age_days <= RECENT_DAYS
+
+
+def _count_clusters(clusters: Sequence[FleetCluster]) -> FleetTotals:
+    times = [time for cluster in clusters for span in cluster.periods for time in (span.start, span.end) if time]
+    namesakes = Counter((cluster.name, *cluster.nodes) for cluster in clusters)
+    return FleetTotals(
+        clusters=len(clusters),
+        customers=len({cluster.customer for cluster in clusters} - {""}),
+        start=min(times, default=None),
+        end=max(times, default=None),
+        recent_days=RECENT_DAYS,
+        stale_days=STALE_DAYS,
+        recent_clusters=sum(map(_is_recent, clusters)),
+        stale_clusters=sum(cluster.stale for cluster in clusters),
+        clusters_with_ongoing=sum(bool(cluster.ongoing) and not cluster.stale for cluster in clusters),
+        clusters_sharing_names=sum(count for count in namesakes.values() if count > 1),
+        clusters_matched_by_name=sum(cluster.sure < SURE_BY_MACHINE_IDS for cluster in clusters),
+    )
