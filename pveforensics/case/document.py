@@ -71,7 +71,7 @@ def case_document(case: model.Case) -> dict[str, Any]:
 def make_document(case: model.Case) -> schema.Document:
     """Return the JSON report as typed structs. It contains none of the secrets that were found."""
     with collect_secrets() as found:
-        document = _masked_parts(case)
+        document = add_missing_keys(_masked_parts(case), has_kinds=True)
     found |= secrets_near(case.events)
     return remove_secrets(document, found)
 

@@ -1,4 +1,4 @@
-"""Adds the keys that the report of an earlier release lacks, as far as its content allows."""
+"""Derives the keys that a report lacks, because an earlier release wrote it or because its case was made by hand."""
 
 import functools
 from collections.abc import Mapping

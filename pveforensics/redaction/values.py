@@ -34,6 +34,8 @@ _SENTENCE_FIELDS = frozenset({"why"})
 """Fields of an interval that hold a sentence of the program. The others hold parts of lines."""
 _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
 """Corosync links, each as two nodes and a number: `mail-backup/0`."""
+_HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
+"""Fields that get a keyed hash. Numbered pseudonyms would give any two redacted clusters the same machine IDs."""
 _ID = re.compile(r"(e|ev|f|i)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
@@ -128,11 +130,8 @@ class Rewriter:
         # Ids and checksums are hashes of the original text. Hashing them with a key keeps them from confirming a guess.
         if identifier := _ID.fullmatch(text):
             return f"{identifier[1]}-{self._map.digest(text)[:12]}"
-        if key == "sha256":
-            return text and self._map.digest(text)
-        # Numbered pseudonyms would give the nodes of any two redacted clusters the same machine IDs.
-        if key == "machine_id":
-            return text and self._map.digest(text)[:32]
+        if key in _HASH_LENGTHS:
+            return text and self._map.digest(text)[: _HASH_LENGTHS[key]]
         # The state of the subject `ha:master` is the name of the node that is the master.
         if key == "state" and getattr(owner, "subject", "") == "ha:master":
             return self._replacer.replace(text, Context.NAME)
