@@ -18,6 +18,7 @@ from pveforensics.cli import notices, outputs
 from pveforensics.cli.analyze import analyze, demo
 from pveforensics.cli.bundle import collect, inventory, timeline
 from pveforensics.cli.explain import explain
+from pveforensics.cli.fleet import fleet
 from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, show_help
 from pveforensics.cli.redaction import redacting_errors
 from pveforensics.cli.render import render
@@ -85,6 +86,7 @@ add_commands(
         "analyze": analyze,
         "demo": demo,
         "whatif": whatif,
+        "fleet": fleet,
         "explain": explain,
         "collect": collect,
         "inventory": inventory,

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, NamedTuple
 if TYPE_CHECKING:
     from pveforensics.bundle.progress import ShowBytes
 
-_ERASE_LINE = "\r\x1b[K"
-_REDRAW_S = 0.1
-_BAR_COLUMNS = 20
+ERASE_LINE = "\r\x1b[K"
+REDRAW_S = 0.1
+BAR_COLUMNS = 20
 
 
 class ProgressCallbacks(NamedTuple):
@@ -32,7 +32,7 @@ def show_progress(*, quiet: bool, shows_paths: bool) -> Iterator[ProgressCallbac
     try:
         yield ProgressCallbacks(line.show_path, line.show_bytes)
     finally:
-        _write(_ERASE_LINE)  # This also clears the line before an error message.
+        write_status(ERASE_LINE)  # This also clears the line before an error message.
 
 
 class _ProgressLine:
@@ -69,7 +69,7 @@ class _ProgressLine:
         from rich.text import Text
 
         now = time.monotonic()
-        if not at_once and now - self._drawn_at < _REDRAW_S:
+        if not at_once and now - self._drawn_at < REDRAW_S:
             return
         self._drawn_at = now
         label = "".join(char if char.isprintable() else "?" for char in self._label)
@@ -77,7 +77,7 @@ class _ProgressLine:
         line.truncate(self._console.width - 1)  # A line that wraps could not be erased.
         with self._console.capture() as captured:
             self._console.print(line, end="", soft_wrap=True)
-        _write(_ERASE_LINE + captured.get())
+        write_status(ERASE_LINE + captured.get())
 
     def _bar(self) -> list[tuple[str, str]]:
         """Return the pieces of the bar with their styles. Without color, only the completed part is visible."""
@@ -85,10 +85,10 @@ class _ProgressLine:
 
         if not self._total:
             return []
-        bar = ProgressBar(self._total, self._done, width=_BAR_COLUMNS)
+        bar = ProgressBar(self._total, self._done, width=BAR_COLUMNS)
         pieces = [(segment.text, str(segment.style or "")) for segment in self._console.render(bar)]
         columns = sum(len(text) for text, _ in pieces)
-        return [*pieces, (" " * (_BAR_COLUMNS + 1 - columns), "")]
+        return [*pieces, (" " * (BAR_COLUMNS + 1 - columns), "")]
 
     def _amount(self) -> str:
         """Return the bytes read, such as ` 25%  4 MiB of 16 MiB`."""
@@ -100,7 +100,7 @@ class _ProgressLine:
         return f"{100 * done // self._total:3}%  {size_words(done)} of {size_words(self._total)}"
 
 
-def _write(text: str) -> None:
+def write_status(text: str) -> None:
     """Write to the terminal. If it is gone, the run continues, and no input is reported as unreadable."""
     with contextlib.suppress(OSError):
         sys.stderr.write(text)

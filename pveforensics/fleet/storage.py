@@ -97,6 +97,8 @@ class LocalStorage:
         with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
             with open(temporary, "xb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file:
                 file.write(data)
+                file.flush()
+                os.fsync(file.fileno())  # After a power loss, a later run would trust an empty file.
             temporary.replace(target)
 
     def delete(self, location: str) -> None:

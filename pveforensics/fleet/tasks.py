@@ -45,8 +45,9 @@ class RunOptions(Struct, frozen=True):
 
 
 class Examination(Struct, frozen=True):
-    """The result of `examine`. `case_id` depends on the content of the files, so duplicates have the same one.
+    """The result of `examine`.
 
+    `case_id` depends on the content of the files, so duplicates have the same one. It is empty if they were not read.
     `document` is the location of the JSON report relative to the output directory, if the case was analyzed.
     """
 
@@ -56,3 +57,5 @@ class Examination(Struct, frozen=True):
     reason: str | None = None
     document: str | None = None
     seconds: float = 0.0
+    severity: str | None = None
+    """The highest severity of the findings that count for `--fail-on`, if there are any."""

@@ -39,6 +39,14 @@ def parse_window(
     return since, until
 
 
+def check_window(options: Options) -> None:
+    """Raise UsageError if `--since` or `--until` is invalid for every bundle, whenever its logs end."""
+    try:
+        parse_window(options, Instant.of_datetime(dt.datetime(1990, 1, 2, tzinfo=dt.UTC)))
+    except UsageError:
+        parse_window(options, Instant.of_datetime(dt.datetime(2196, 12, 30, tzinfo=dt.UTC)))
+
+
 def zone_of_cluster(clocks: Mapping[str, NodeClock]) -> dt.tzinfo:
     """Return the time zone that most nodes use, or UTC if none is known."""
     names = Counter(clock.timezone for clock in clocks.values() if clock.timezone)

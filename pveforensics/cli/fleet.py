@@ -1,0 +1,206 @@
+"""The `fleet` command."""
+
+import os
+import sys
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from pveforensics.cli import arguments, notices, outputs
+from pveforensics.cli.analyze import EXIT_FOUND
+from pveforensics.errors import InputError, UsageError
+from pveforensics.interrupts import cleaning_up
+
+if TYPE_CHECKING:
+    from pveforensics.fleet.run import RunRequest, RunResult
+    from pveforensics.fleet.sources import SearchRoot
+    from pveforensics.fleet.tasks import RunOptions
+    from pveforensics.model import Options
+
+
+def fleet(
+    locations: Annotated[
+        list[str] | None,
+        typer.Argument(
+            metavar="SOURCE...",
+            help="A directory to search for bundles, or a single bundle. The first directory below it names the customer.",
+            show_default=False,
+        ),
+    ] = None,
+    output: Annotated[
+        str, typer.Option("-o", "--output", metavar="DIR", help="Write the overview, tables and reports to DIR.")
+    ] = "fleet",
+    unit: Annotated[
+        str,
+        typer.Option(
+            "--case",
+            metavar="file|folder",
+            help="Treat each file as one case, or all files of a directory, as when each node sent its own archive.",
+        ),
+    ] = "file",
+    listing: Annotated[
+        str | None,
+        typer.Option(
+            "--from",
+            metavar="FILE",
+            help="Read the bundles from a CSV list with the columns path, customer and ticket ('-' is standard input).",
+        ),
+    ] = None,
+    timeout: Annotated[
+        str, typer.Option(metavar="DURATION", help="Time limit for one bundle, for example 90s, 15m or 1h.")
+    ] = "15m",
+    retry: Annotated[
+        bool, typer.Option("--retry", help="Analyze the bundles again that timed out or killed their worker process.")
+    ] = False,
+    forget: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="GLOB",
+            help="Remove the cases whose customer, ticket, case id or path matches GLOB from all outputs. "
+            "This option can be repeated.",
+        ),
+    ] = None,
+    jobs: Annotated[
+        int | None,
+        typer.Option(
+            metavar="N", min=1, max=256, help="Number of bundles to analyze at once (default: the number of CPU cores)."
+        ),
+    ] = None,
+    since: arguments.Since = None,
+    until: arguments.Until = None,
+    timezone: arguments.Timezone = None,
+    rules: arguments.RuleFolders = None,
+    fail_on: arguments.FailOn = None,
+    now: arguments.Now = None,
+    quiet: arguments.Quiet = False,
+    verbose: Annotated[
+        bool, typer.Option("-v", "--verbose", help="List the files that were not analyzed in full on standard error.")
+    ] = False,
+) -> None:
+    """Analyze many bundles and write an overview of all clusters.
+
+    The output directory receives a page, Parquet tables and the report of each cluster. Another run with the same
+    directory reads only the bundles that are new, and continues a run that was stopped.
+    """
+    from pveforensics.table_libraries import require_libraries
+
+    request = _make_request(locations or (), listing, unit, forget or (), retry=retry)
+    require_libraries("The fleet command", "pyarrow")
+    from pveforensics.cli.fleet_progress import show_run_progress
+    from pveforensics.fleet.local_engine import LocalEngine
+    from pveforensics.fleet.run import run_fleet
+    from pveforensics.model import Options
+    from pveforensics.sources.workers import cores
+
+    folders = tuple(os.path.abspath(folder) for folder in rules or ())  # noqa: PTH100 - The report shows the typed name.
+    options = _make_options(output, Options(since, until, timezone, rules=folders, now=now), timeout)
+    engine = LocalEngine(jobs or cores())
+    with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show:
+        result = run_fleet(request, options, engine, show)
+    if not quiet:
+        _print_summary(result, output)
+        outputs.print_notices(f"pveforensics: {line}" for line in _list_notices(result, request))
+    if verbose:
+        document = result.document
+        files = (*document.unread, *document.partial, *document.duplicates)
+        outputs.print_notices(f"{file.path}: {file.reason}" for file in files)
+    raise typer.Exit(_exit_code(result, request, fail_on))
+
+
+def _make_request(
+    locations: Sequence[str], listing: str | None, unit: str, forget: Sequence[str], *, retry: bool
+) -> "RunRequest":
+    from pveforensics.fleet.locations import normalize_location
+    from pveforensics.fleet.run import RunRequest
+    from pveforensics.fleet.sources import SearchRoot
+
+    if not (locations or listing or forget):
+        raise UsageError("Specify a directory of bundles, or a list with --from. See `pveforensics fleet --help`.")
+    if "" in (*locations, *forget):
+        raise UsageError("A directory or a pattern of --forget is empty. Check the variables in the command.")
+    if unit not in ("file", "folder"):
+        raise UsageError(f"--case {unit}: The value is not valid. Use file or folder.")
+    listed = _read_list(listing) if listing else []
+    roots = (*listed, *(SearchRoot(normalize_location(location)) for location in locations))
+    return RunRequest(roots, "folder" if unit == "folder" else "file", retry, tuple(forget))
+
+
+def _read_list(name: str) -> list["SearchRoot"]:
+    from pveforensics.fleet.sources import parse_list
+
+    try:
+        data = sys.stdin.buffer.read() if name == "-" else Path(name).expanduser().read_bytes()
+    except OSError as error:
+        raise UsageError(f"--from {name}: {error.strerror or error}") from error
+    return parse_list(data, name)
+
+
+def _make_options(output: str, analysis: "Options", timeout: str) -> "RunOptions":
+    """Return the options of the run. A mistake in them is reported once, and not as the failure of every bundle."""
+    from pveforensics.clocks.dating.window import check_window
+    from pveforensics.fleet.locations import normalize_location
+    from pveforensics.fleet.tasks import RunOptions
+    from pveforensics.rulepack import load_pack
+
+    if output in ("", "-"):
+        raise UsageError("-o: The fleet command writes several files. Specify a directory.")
+    check_window(analysis)
+    timeout_s = _parse_timeout(timeout)
+    pack = load_pack(analysis.rules, examples=False)
+    notices.warn_about_unknown_names(pack)
+    return RunOptions(normalize_location(outputs.home_of(output) or output), analysis, pack.sha256, timeout_s)
+
+
+def _parse_timeout(text: str) -> float:
+    from pveforensics.clocks.manual import parse_clock_offset
+
+    try:
+        seconds = parse_clock_offset(f"{text}s" if text.isdigit() else text)
+    except UsageError:
+        seconds = 0
+    if seconds <= 0:
+        raise UsageError(f"--timeout {text}: The duration is not valid. Use a value such as 90s, 15m or 1h.")
+    return seconds
+
+
+def _print_summary(result: "RunResult", output: str) -> None:
+    import shutil
+
+    from pveforensics.fleet.store import OVERVIEW
+    from pveforensics.report.fleet.terminal import fleet_terminal
+    from pveforensics.report.safe_text import show_whole_name
+
+    width = shutil.get_terminal_size().columns
+    outputs.print_text(fleet_terminal(result.document, width, colour=outputs.wants_colour()))
+    outputs.print_text(f"\nOverview: {show_whole_name(output.rstrip('/'))}/{OVERVIEW}")
+
+
+def _list_notices(result: "RunResult", request: "RunRequest") -> Iterator[str]:
+    """Yield what this run did that the summary of the fleet does not show."""
+    from pveforensics.wording import count_words
+
+    if request.roots:
+        yield f"This run examined {result.examined:,} of {count_words(result.document.totals.files, 'case')}."
+    for glob, count in result.forgotten.items():
+        removed = f"removed {count_words(count, 'case')}. Delete the bundles too, or a later run adds them again."
+        yield f"--forget {glob} {removed if count else 'matched no case.'}"
+    if result.vanished:
+        cases = count_words(result.vanished, "case")
+        yield f"The results include {cases} whose files are no longer available. Use --forget to remove cases."
+    if result.retryable:
+        cases = count_words(result.retryable, "case")
+        yield f"The analysis of {cases} did not finish. Use -v for the reasons, and --retry to try again."
+    for report, reason in result.missing_reports.items():
+        yield f"{report} could not be written: {reason}"
+
+
+def _exit_code(result: "RunResult", request: "RunRequest", fail_on: str | None) -> int:
+    """Return the exit code. Raises InputError if no file was a bundle."""
+    totals = result.document.totals
+    if any(arguments.reaches_level(severity, fail_on) for severity in result.severities):
+        return EXIT_FOUND
+    if not result.retryable and not request.forget and not totals.analyzed + totals.partial:
+        raise InputError("None of the files could be analyzed. Use -v to list the reasons.")
+    return 0 if result.is_complete else outputs.EXIT_PARTIAL

@@ -1,0 +1,176 @@
+"""The work of a worker process: identifying a bundle, analyzing it, and rendering its report."""
+
+import errno
+import functools
+import hashlib
+import json
+import posixpath
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import msgspec
+from msgspec.structs import replace
+
+from pveforensics.bundle.limits import Limits
+from pveforensics.case.schema import Document
+from pveforensics.errors import PveForensicsError, UsageError
+from pveforensics.fleet.locations import storage_for
+from pveforensics.fleet.rows import rows_of_document
+from pveforensics.fleet.store import OutputStore, name_document
+from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
+from pveforensics.masking import mask_secrets
+from pveforensics.model import Case
+from pveforensics.pipeline import analyze, finish_case
+from pveforensics.report.html import report_html
+from pveforensics.report.safe_text import shorten, show_whole_name
+from pveforensics.rulepack import RulePack, load_pack
+from pveforensics.sources.read import NothingRecognizedError
+from pveforensics.version import __version__
+from pveforensics.wording import count_words
+
+CASE_ID_LENGTH = 20
+_LONGEST_REASON = 400
+
+
+class ReportOrder(msgspec.Struct, frozen=True):
+    """The names of a JSON report and of the page to render from it."""
+
+    document: str
+    report: str
+
+
+def settings_key(options: RunOptions) -> str:
+    """Return a hash of everything except the bundle that changes a result: the program, the rules and the options."""
+    analysis = replace(options.analysis, rules=(), now=None, jobs=1)
+    return _hash_values(__version__, options.rules_sha256, msgspec.to_builtins(analysis))
+
+
+def identify(source: BundleSource, _: RunOptions) -> str:
+    """Return the case id, which depends on the content alone, or an empty string if a file cannot be read."""
+    try:
+        with _local_paths(source) as paths:
+            return _hash_content(paths)
+    except OSError:
+        return ""
+
+
+def examine(source: BundleSource, options: RunOptions) -> Examination:
+    """Analyze a bundle as `analyze` does, and save its JSON report and rows, unless they exist already.
+
+    No bundle makes it raise an exception. It raises PveForensicsError only if the whole run cannot continue, because
+    the rules have changed or the output cannot be written.
+    """
+    pack = _load_rules(options.analysis.rules, options.rules_sha256)
+    store = OutputStore(options.output)
+    started = time.monotonic()
+    case_id = ""
+    try:
+        with _local_paths(source) as paths:
+            case_id = _hash_content(paths)
+            # File names are part of the key, because the report shows them and may derive node names from them.
+            names = [posixpath.basename(file.location) for file in source.files]
+            name = name_document(_hash_values(case_id, settings_key(options), names))
+            if earlier := store.find_result(name):
+                return earlier
+            case, document = finish_case(analyze(paths, pack, replace(options.analysis, jobs=1)), None)
+        rows = rows_of_document(document)
+    except Exception as error:  # noqa: BLE001 - Whatever goes wrong with one bundle, the others are still analyzed.
+        problem, reason = _explain_failure(error)
+        return Examination(case_id, "not_analyzed", problem, _as_reason(reason), seconds=time.monotonic() - started)
+    result = Examination(
+        case_id, "analyzed", document=name, seconds=time.monotonic() - started, severity=_highest_severity(case)
+    )
+    if not document.complete:
+        result = replace(result, status="partial", problem="damaged", reason=_describe_damage(document))
+    store.save_case(result, document, rows)
+    return result
+
+
+def render_report(order: ReportOrder, options: RunOptions) -> str | None:
+    """Write the HTML report of a case. Return the reason if it cannot be rendered."""
+    store = OutputStore(options.output)
+    try:
+        page = report_html(store.read_document(order.document))
+    except Exception as error:  # noqa: BLE001 - The overview is still useful without this report.
+        return _as_reason(_explain_failure(error)[1])
+    store.write(order.report, page.encode("utf-8", "backslashreplace"))
+    return None
+
+
+@functools.lru_cache(maxsize=1)
+def _load_rules(folders: tuple[str, ...], sha256: str) -> RulePack:
+    """Return the rule pack, which each process loads once. Raises UsageError if it is not that of the run."""
+    pack = load_pack(folders, examples=False)
+    if pack.sha256 != sha256:
+        raise UsageError("A worker process found different rules than the run started with. Run the command again.")
+    return pack
+
+
+@contextmanager
+def _local_paths(source: BundleSource) -> Iterator[list[str]]:
+    """Provide a local path for each file of a case. Raises OSError."""
+    with ExitStack() as copies:
+        paths = []
+        for file in source.files:
+            if file.error:
+                raise OSError(file.error)
+            paths.append(copies.enter_context(storage_for(file.location).local_copy(file.location, Limits().total)))
+        yield paths
+
+
+def _hash_content(paths: Sequence[str]) -> str:
+    """Return the start of the SHA-256 of a single file, or of the sorted hashes of several."""
+    digests = []
+    for path in paths:
+        with Path(path).open("rb") as file:
+            digests.append(hashlib.file_digest(file, "sha256").hexdigest())
+    digest = digests[0] if len(digests) == 1 else _hash_values(*sorted(digests))
+    return digest[:CASE_ID_LENGTH]
+
+
+def _hash_values(*values: object) -> str:
+    return hashlib.sha256(json.dumps(values, sort_keys=True).encode()).hexdigest()
+
+
+def _highest_severity(case: Case) -> str | None:
+    severities = {finding.criticality for finding in case.counted_findings}
+    return max(severities, key=lambda severity: severity.rank).value if severities else None
+
+
+def _explain_failure(error: Exception) -> tuple[CaseProblem, str]:
+    """Return the kind of a failure and its description. It omits the name of the bundle, which stands next to it."""
+    match error:
+        case NothingRecognizedError():
+            return _explain_unrecognized(error)
+        case PveForensicsError():
+            return "error", str(error)
+        case OSError():
+            problem: CaseProblem = "damaged" if error.errno == errno.EFBIG else "unreadable"
+            return problem, f"cannot be read: {error.strerror or error}"
+        case MemoryError():
+            return "killed", "worker process ran out of memory"
+        case _:
+            return "error", f"internal error ({type(error).__name__}: {error}), please report this bug"
+
+
+def _explain_unrecognized(error: NothingRecognizedError) -> tuple[CaseProblem, str]:
+    damage = next((entry.reason for entry in error.not_read if entry.damage), None)
+    if damage:
+        return "damaged", f"no file could be read ({damage})"
+    if len(error.not_read) == 1:
+        return "no_bundle", f"no log or configuration file was found ({error.not_read[0].reason})"
+    return "no_bundle", f"no log or configuration file was found among {count_words(len(error.not_read), 'file')}"
+
+
+def _describe_damage(document: Document) -> str:
+    first, *others = (entry for entry in document.not_read if entry.damage)
+    more = f" (and {count_words(len(others), 'more problem')})" if others else ""
+    return _as_reason(f"{first.path}: {first.reason}{more}")
+
+
+def _as_reason(text: str) -> str:
+    """Return foreign text as one short line without secrets and control characters."""
+    line = show_whole_name(mask_secrets(" ".join(text.split())))
+    return shorten(line.encode("utf-8", "backslashreplace").decode(), _LONGEST_REASON)

@@ -1,0 +1,73 @@
+"""Runs the steps of `pveforensics fleet` in order."""
+
+from collections.abc import Mapping
+
+from msgspec import Struct
+
+from pveforensics.errors import InputError
+from pveforensics.fleet.engine import Engine
+from pveforensics.fleet.file_rows import make_file_rows
+from pveforensics.fleet.ledger import Ledger
+from pveforensics.fleet.progress import ShowProgress
+from pveforensics.fleet.publish import publish
+from pveforensics.fleet.sources import CaseUnit, SearchRoot, find_sources
+from pveforensics.fleet.store import STATE, OutputStore, open_store
+from pveforensics.fleet.tasks import RunOptions
+from pveforensics.fleet.update import RETRIED_PROBLEMS, CaseUpdate, Workplace
+from pveforensics.fleet_schema import FleetDocument
+
+
+class RunRequest(Struct, frozen=True):
+    """What the user asked for, apart from the options that workers need."""
+
+    roots: tuple[SearchRoot, ...]
+    unit: CaseUnit = "file"
+    retry: bool = False
+    forget: tuple[str, ...] = ()
+
+
+class RunResult(Struct, frozen=True, kw_only=True):
+    """What a run did. The numbers count cases."""
+
+    document: FleetDocument
+    examined: int
+    vanished: int
+    retryable: int
+    is_complete: bool
+    """False if a bundle was damaged or could not be analyzed. Files that are no bundles do not count."""
+    severities: frozenset[str]
+    """The highest severity of each case that has findings."""
+    forgotten: Mapping[str, int]
+    """The number of cases that each pattern of `--forget` matched."""
+    missing_reports: Mapping[str, str]
+    """The reason for each report that could not be rendered."""
+
+
+def run_fleet(
+    request: RunRequest, options: RunOptions, engine: Engine, show_progress: ShowProgress = lambda _: None
+) -> RunResult:
+    """Analyze the new bundles, and write the tables and pages for all cases of the output directory.
+
+    Raises InputError if there are neither files nor earlier cases, and UsageError if the output cannot be written.
+    """
+    sources = find_sources(request.roots, request.unit, options.output)
+    if not sources and not OutputStore(options.output).list_names(STATE):
+        raise InputError(f"No file was found to analyze, and {options.output} has no cases from an earlier run.")
+    with open_store(options.output) as store:
+        workplace = Workplace(store, engine, options, show_progress)
+        ledger = Ledger(store)
+        update = CaseUpdate(workplace, ledger, sources)
+        forgotten = {glob: update.forget(glob) for glob in dict.fromkeys(request.forget)}
+        update.analyze(request.roots, retry=request.retry)
+        document, missing_reports = publish(workplace, make_file_rows(ledger.entries.values()))
+    results = [entry.result for entry in ledger.entries.values()]
+    return RunResult(
+        document=document,
+        examined=update.examined,
+        vanished=len(update.vanished),
+        retryable=sum(result.problem in RETRIED_PROBLEMS for result in results),
+        is_complete=not missing_reports and all(result.problem in (None, "no_bundle") for result in results),
+        severities=frozenset(result.severity for result in results if result.severity),
+        forgotten=forgotten,
+        missing_reports=missing_reports,
+    )

@@ -1,0 +1,154 @@
+"""Brings the ledger and the JSON reports up to date with the bundles that a run was given."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.fleet import plan
+from pveforensics.fleet.engine import Engine, LostTask
+from pveforensics.fleet.examine import examine, identify, settings_key
+from pveforensics.fleet.ledger import Ledger, LedgerEntry
+from pveforensics.fleet.progress import ProgressMeter, ShowProgress
+from pveforensics.fleet.sources import SearchRoot
+from pveforensics.fleet.store import CASES, OutputStore
+from pveforensics.fleet.tasks import BundleSource, Examination, RunOptions
+from pveforensics.timebase import duration_words
+
+RETRIED_PROBLEMS = ("timeout", "killed", "error")
+"""These may not happen again, but they take long or recur, so they are tried again only on request."""
+
+
+class Workplace(Struct, frozen=True):
+    """What the steps of a run share."""
+
+    store: OutputStore
+    engine: Engine
+    options: RunOptions
+    show_progress: ShowProgress
+
+
+class CaseUpdate:
+    """One pass over the given cases. Call `forget` first, and then `analyze`."""
+
+    def __init__(self, workplace: Workplace, ledger: Ledger, sources: Sequence[BundleSource]) -> None:
+        self.examined = 0
+        self.vanished: set[str] = set()
+        """The cases that stay although their files no longer exist."""
+        self._workplace = workplace
+        self._ledger = ledger
+        self._entries = ledger.entries
+        self._given = {source.location: source for source in sources}
+        self._settings = settings_key(workplace.options)
+        self._stored = workplace.store.list_names(CASES)
+        self._case_ids: dict[str, str] = {}
+
+    def forget(self, glob: str) -> int:
+        """Remove the matching cases from the ledger and from this run, and return their number."""
+        candidates = [*(entry.source for entry in self._entries.values()), *self._given.values()]
+        matching = {each.location for each in candidates if plan.matches_glob(each, self._entry_of(each), glob)}
+        for location in matching:
+            self._entries.pop(location, None)
+            self._given.pop(location, None)
+        if matching:
+            self._ledger.rewrite()
+        return len(matching)
+
+    def analyze(self, roots: Sequence[SearchRoot], *, retry: bool) -> None:
+        """Analyze what is new or outdated, and delete the JSON reports that no case needs any longer."""
+        self._find_vanished(roots)
+        self._identify()
+        self._drop_vanished()
+        earlier = {location: entry.source for location, entry in self._entries.items()}
+        sources = (earlier | self._given).values()
+        duplicates = plan.find_duplicates(sources, self._case_ids)
+        pending = []
+        for source in sources:
+            if source.location in duplicates:
+                self._record(source, Examination(self._case_ids[source.location], "duplicate"))
+            elif self._needs_analysis(source, retry=retry):
+                pending.append(source)
+            else:
+                self._refresh(source)
+        # Starting with the largest keeps one long analysis from running alone at the end.
+        self._examine(sorted(pending, key=lambda source: (-source.size.bit_length(), source.location)))
+        self._ledger.rewrite()
+        self._workplace.store.remove_cases_except({each.result.document or "" for each in self._entries.values()})
+
+    def _entry_of(self, source: BundleSource) -> LedgerEntry | None:
+        return self._entries.get(source.location)
+
+    def _find_vanished(self, roots: Sequence[SearchRoot]) -> None:
+        """Note the cases whose files are gone. A listed file that is missing counts as gone if it has a report."""
+        for location, entry in self._entries.items():
+            source = self._given.get(location)
+            if source and source.files[0].error and entry.result.document in self._stored:
+                del self._given[location]
+        for location in plan.find_regrouped(self._entries, self._given):
+            del self._entries[location]
+        self.vanished = plan.find_vanished(self._entries, self._given, roots)
+
+    def _identify(self) -> None:
+        """Take the case ids of unchanged files from the ledger, and hash the new files that could be duplicates."""
+        for location, entry in self._entries.items():
+            if entry.result.case_id and plan.is_unchanged(self._given.get(location, entry.source), entry):
+                self._case_ids[location] = entry.result.case_id
+        sources = plan.find_possible_duplicates(self._given, self._entries, self._case_ids)
+        meter = ProgressMeter("Checking for duplicates", [each.size for each in sources], self._workplace.show_progress)
+        for source, case_id in self._workplace.engine.run(identify, sources, self._workplace.options):
+            if isinstance(case_id, str) and case_id:
+                self._case_ids[source.location] = case_id
+            meter.advance(source.size)
+
+    def _drop_vanished(self) -> None:
+        """Keep a case without files only if it has a report and has not been moved elsewhere."""
+        present = {case_id for location, case_id in self._case_ids.items() if location not in self.vanished}
+        for location in sorted(self.vanished):
+            result = self._entries[location].result
+            if result.document not in self._stored or result.case_id in present:
+                del self._entries[location]
+                self.vanished.remove(location)
+
+    def _needs_analysis(self, source: BundleSource, *, retry: bool) -> bool:
+        entry = self._entry_of(source)
+        if entry is None or entry.result.status == "duplicate":
+            return True
+        if entry.result.document and entry.result.document not in self._stored:
+            return True
+        if source.location not in self._given:
+            return False
+        is_current = plan.is_unchanged(source, entry) and entry.settings == self._settings
+        return not is_current or (retry and entry.result.problem in RETRIED_PROBLEMS)
+
+    def _refresh(self, source: BundleSource) -> None:
+        """Keep a result, but take over the customer and ticket of this run, and a case id that is known only now."""
+        entry = self._entries[source.location]
+        result = replace(entry.result, case_id=self._case_ids.get(source.location, entry.result.case_id))
+        self._entries[source.location] = replace(entry, source=source, result=result)
+
+    def _examine(self, sources: Sequence[BundleSource]) -> None:
+        workplace = self._workplace
+        meter = ProgressMeter("Analyzing", [source.size for source in sources], workplace.show_progress)
+        for source, result in workplace.engine.run(examine, self._while_space_remains(sources), workplace.options):
+            self._record(source, self._describe_loss(source, result) if isinstance(result, LostTask) else result)
+            self.examined += 1
+            meter.advance(source.size)
+
+    def _while_space_remains(self, sources: Sequence[BundleSource]) -> Iterator[BundleSource]:
+        for source in sources:
+            self._workplace.store.require_free_space()
+            yield source
+
+    def _describe_loss(self, source: BundleSource, loss: LostTask) -> Examination:
+        reason = describe_lost_task(loss, self._workplace.options)
+        return Examination(self._case_ids.get(source.location, ""), "not_analyzed", loss.problem, reason)
+
+    def _record(self, source: BundleSource, result: Examination) -> None:
+        self._ledger.add(LedgerEntry(source, result, self._settings, self._workplace.options.rules_sha256))
+
+
+def describe_lost_task(loss: LostTask, options: RunOptions) -> str:
+    """Return the reason for a task without a result."""
+    if loss.problem == "timeout":
+        return f"timed out after {duration_words(options.timeout_s)}"
+    return "worker process was killed (out of memory?)"
