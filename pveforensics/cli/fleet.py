@@ -198,9 +198,8 @@ def _list_notices(result: "RunResult", request: "RunRequest") -> Iterator[str]:
 
 def _exit_code(result: "RunResult", request: "RunRequest", fail_on: str | None) -> int:
     """Return the exit code. Raises InputError if no file was a bundle."""
-    totals = result.document.totals
     if any(arguments.reaches_level(severity, fail_on) for severity in result.severities):
         return EXIT_FOUND
-    if not result.retryable and not request.forget and not totals.analyzed + totals.partial:
+    if not (result.with_report or result.retryable or request.forget):
         raise InputError("None of the files could be analyzed. Use -v to list the reasons.")
     return 0 if result.is_complete else outputs.EXIT_PARTIAL

@@ -30,6 +30,7 @@ class RunResult(Struct, frozen=True, kw_only=True):
     """What a run did. The numbers count cases."""
 
     document: FleetDocument
+    with_report: int
     examined: int
     vanished: int
     retryable: int
@@ -63,6 +64,7 @@ def run_fleet(
     results = [entry.result for entry in ledger.entries.values()]
     return RunResult(
         document=document,
+        with_report=sum(result.document is not None for result in results),
         examined=update.examined,
         vanished=len(update.vanished),
         retryable=sum(result.problem in RETRIED_PROBLEMS for result in results),
