@@ -1,14 +1,12 @@
 """Runs the tasks of a run on an existing Dask cluster."""
 
 import logging
-import pickle
 import pkgutil
 import time
 import uuid
 import warnings
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from functools import partial
 from itertools import chain, islice
 from queue import Empty, SimpleQueue
 from typing import Any, cast
@@ -18,11 +16,11 @@ from distributed.versions import VersionMismatchWarning
 
 from pveforensics.bundle.names import shorten_for_message
 from pveforensics.errors import PveForensicsError, UsageError
-from pveforensics.fleet.dask_worker import CallOutcome, DaskSession, join_session, leave_session, run_call
+from pveforensics.fleet.dask_worker import DaskTask, join_run, leave_run, run_task
 from pveforensics.fleet.engine import Item, LostTask, Result
 from pveforensics.fleet.locations import storage_for
 from pveforensics.fleet.tasks import BundleSource, RunOptions
-from pveforensics.fleet.worker_check import WorkerRequirements, describe_other_version, find_worker_problem
+from pveforensics.fleet.worker_check import WorkerRequirements, describe_other_version
 from pveforensics.masking import mask_secrets
 from pveforensics.version import __version__
 
@@ -38,8 +36,16 @@ _MARKER = ".dask-marker"
 _VERSION_NAME = "pveforensics.version:__version__"
 _RESUME = "Finished bundles are saved. Run the same command again to continue."
 
+_COMPUTED_AGAIN = object()
+"""Stands for a result that was lost with its worker before it was fetched."""
+
 _Future = Any
 """Dask's futures and client have almost no type annotations."""
+
+
+class _DaskClient(distributed.Client):
+    def __del__(self) -> None:
+        """Do nothing. After a failed connection, the inherited method delays the exit and prints a traceback."""
 
 
 class DaskEngine:
@@ -49,7 +55,7 @@ class DaskEngine:
         self._address = address
         self._warn = warn
         self._client: Any = None
-        self._session: DaskSession | None = None
+        self._required: WorkerRequirements | None = None
         self._marker: str | None = None
         self._threads = 0
         self._counted_at = -float("inf")
@@ -63,13 +69,13 @@ class DaskEngine:
         first = list(islice(waiting, 1))
         if not first:
             return
-        session = self._session or self._start_session(options, first[0])
+        required = self._required or self._start_run(options, first[0])
         waiting = chain(first, waiting)
         running: dict[_Future, Item] = {}
         finished: SimpleQueue[_Future] = SimpleQueue()
         while True:
             for item in islice(waiting, max(0, self._window() - len(running))):
-                future = self._submit(session, partial(function, item, options), options.timeout_s)
+                future = self._submit(required, DaskTask(function, item, options))
                 future.add_done_callback(finished.put)
                 running[future] = item
             if not running:
@@ -78,21 +84,21 @@ class DaskEngine:
                 future = finished.get(timeout=_COUNT_THREADS_EVERY_S)
             except Empty:
                 continue
-            outcome = self._fetch(future)
-            if outcome is None:
+            result = self._fetch(future)
+            if result is _COMPUTED_AGAIN:
                 future.add_done_callback(finished.put)
                 continue
             # A result that stays in the memory of a worker is computed again if that worker dies.
             future.release()
-            yield running.pop(future), cast("Result | LostTask", _unpack(outcome))
+            yield running.pop(future), cast("Result | LostTask", result)
 
     def close(self) -> None:
         """Disconnect, which makes the scheduler drop the waiting tasks. The cluster keeps running."""
         client, self._client = self._client, None
         marker, self._marker = self._marker, None
-        if client and self._session and client.status == "running":
+        if client and self._required and client.status == "running":
             with suppress(Exception):  # The processes of a worker that cannot be reached end when they are idle.
-                client.run(leave_session, self._session.id, on_error="ignore", callback_timeout=_CLOSE_TIMEOUT_S)
+                client.run(leave_run, self._required.run_id, on_error="ignore", callback_timeout=_CLOSE_TIMEOUT_S)
         if client:
             with suppress(Exception):
                 client.close(timeout=_CLOSE_TIMEOUT_S)
@@ -100,33 +106,32 @@ class DaskEngine:
             with suppress(OSError):
                 storage_for(marker).delete(marker)
 
-    def _start_session(self, options: RunOptions, first: object) -> DaskSession:
+    def _start_run(self, options: RunOptions, first: object) -> WorkerRequirements:
         """Connect, and check the scheduler and all of its current workers."""
         self._connect()
         self._check_versions()
-        session_id = uuid.uuid4().hex
+        run_id = uuid.uuid4().hex
         self._marker = f"{options.output}/{_MARKER}"
         try:
-            storage_for(self._marker).write(self._marker, session_id.encode())
+            storage_for(self._marker).write(self._marker, run_id.encode())
         except OSError as error:
             raise UsageError(f"Cannot write to {options.output} ({error.strerror}).") from error
-        required = WorkerRequirements(__version__, options, self._marker, session_id.encode(), _readable_file(first))
-        self._session = DaskSession(session_id, pickle.dumps(partial(find_worker_problem, required)))
+        self._required = WorkerRequirements(__version__, options, self._marker, run_id, _readable_file(first))
         with self._explaining_failures():
-            answers = self._client.run(join_session, self._session, on_error="return")
+            answers = self._client.run(join_run, self._required, on_error="return")
         for answer in answers.values():
             if isinstance(answer, PveForensicsError):
                 raise answer
-        return self._session
+        return self._required
 
     def _connect(self) -> None:
         # Dask logs a traceback for each failed connection. The one that matters is reported as an error.
-        for library in ("distributed", "tornado", "asyncio"):
+        for library in ("distributed", "distributed.client", "tornado", "asyncio"):
             logging.getLogger(library).setLevel(logging.CRITICAL + 1)
         try:
             with warnings.catch_warnings():
                 warnings.simplefilter("ignore", VersionMismatchWarning)  # It also lists libraries that tasks never use.
-                self._client = cast("Any", distributed.Client)(
+                self._client = cast("Any", _DaskClient)(
                     self._address, timeout=CONNECT_TIMEOUT_S, set_as_default=False, name="pveforensics"
                 )
         except Exception as error:  # Dask has no exception class for a bad address or missing TLS settings.
@@ -173,23 +178,23 @@ class DaskEngine:
         elif now - self._without_workers_since > WAIT_FOR_WORKERS_S:
             raise UsageError(f"{problem} {_RESUME}")
 
-    def _submit(self, session: DaskSession, call: Callable[[], object], timeout_s: float) -> _Future:
+    def _submit(self, required: WorkerRequirements, task: DaskTask) -> _Future:
         """The key is unique, because two runs with the same key would get the same result."""
         key = f"pvf-{uuid.uuid4().hex}"
         with self._explaining_failures():
-            return self._client.submit(run_call, session, pickle.dumps(call), timeout_s, key=key, retries=0)
+            return self._client.submit(run_task, required, task, key=key, retries=0)
 
-    def _fetch(self, future: _Future) -> CallOutcome | None:
-        """Return the outcome of a finished task, or None if it was lost with its worker and is computed again."""
+    def _fetch(self, future: _Future) -> object:
+        """Return the result of a finished task, a `LostTask`, or `_COMPUTED_AGAIN`."""
         with self._explaining_failures():
             try:
-                return cast("CallOutcome", future.result(timeout=CONNECT_TIMEOUT_S))
+                return future.result(timeout=CONNECT_TIMEOUT_S)
             except distributed.KilledWorker:
-                return "killed"
+                return LostTask("killed")
             except TimeoutError:
                 if future.status == "error":
                     raise
-                return None
+                return _COMPUTED_AGAIN
 
     @contextmanager
     def _explaining_failures(self) -> Iterator[None]:
@@ -228,16 +233,6 @@ def _readable_file(item: object) -> str | None:
     """Return a file of a task that this machine could see, if it has one."""
     files = item.files if isinstance(item, BundleSource) else ()
     return next((file.location for file in files if file.error is None), None)
-
-
-def _unpack(outcome: CallOutcome) -> object:
-    """Return the result of a task, or raise the error that concerns the whole run."""
-    if not isinstance(outcome, bytes):
-        return LostTask(outcome)
-    result = pickle.loads(outcome)  # noqa: S301 - Dask itself unpickles every result.
-    if isinstance(result, PveForensicsError):
-        raise result
-    return result
 
 
 def _summarize(error: Exception) -> str:

@@ -5,6 +5,7 @@ Drivers take their keys and passwords from their own configuration. No message o
 
 import errno
 import os
+import posixpath
 import shutil
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -19,12 +20,10 @@ from dateutil import parser
 from pveforensics.bundle.limits import MIB, size_words
 from pveforensics.bundle.names import shorten_for_message
 from pveforensics.errors import UsageError
+from pveforensics.fleet.locations import CHAIN, fsspec_url
 from pveforensics.fleet.storage import StoredFile
 from pveforensics.interrupts import cleaning_up
 from pveforensics.masking import mask_secrets
-
-_CHAIN = "::"
-"""Separates the URL of a member from that of its archive, as in `zip://june/a.tgz::/srv/all.zip`."""
 
 _OBJECT_STORES = frozenset({"s3", "s3a", "gs", "gcs", "abfs", "az", "memory"})
 """An object appears only when its upload is complete, and renaming it would copy it."""
@@ -61,7 +60,7 @@ class RemoteStorage:
                 # Object stores may list a directory in itself, as an empty object whose name ends with a slash.
                 if entry["name"].strip("/") == path.strip("/"):
                     continue
-                child = _join(directory, entry["name"].rstrip("/").rpartition("/")[2])
+                child = posixpath.join(directory, posixpath.basename(entry["name"].rstrip("/")))
                 if entry["type"] != "directory":
                     yield _describe_file(child, entry)
                 elif child != skip:
@@ -78,8 +77,7 @@ class RemoteStorage:
         """Copy the file to a private temporary directory."""
         directory = tempfile.mkdtemp(prefix="pveforensics-")
         with cleaning_up(lambda: shutil.rmtree(directory, ignore_errors=True)):
-            name = location.partition(_CHAIN)[0].rpartition("/")[2]
-            copy = Path(directory, name)
+            copy = Path(directory, location.rpartition("/")[2])
             with _raising_os_errors():
                 _download(location, copy, max_bytes)
             yield str(copy)
@@ -113,7 +111,7 @@ class RemoteStorage:
 
 def require_drivers(location: str) -> None:
     """Raise UsageError unless fsspec has a driver for each protocol in a URL."""
-    for protocol in (link.partition("://")[0] for link in location.split(_CHAIN) if "://" in link):
+    for protocol in (link.partition("://")[0] for link in location.split(CHAIN) if "://" in link):
         try:
             fsspec.get_filesystem_class(protocol)
         except ValueError as error:
@@ -125,14 +123,8 @@ def require_drivers(location: str) -> None:
 
 def _open(location: str) -> tuple[Any, str]:
     """Return the file system of a URL and the path in it."""
-    file_system, path = fsspec.url_to_fs(location)
+    file_system, path = fsspec.url_to_fs(fsspec_url(location))
     return file_system, path
-
-
-def _join(directory: str, name: str) -> str:
-    inner, chain, outer = directory.partition(_CHAIN)
-    separator = "" if inner.endswith("/") else "/"
-    return f"{inner}{separator}{name}{chain}{outer}"
 
 
 def _download(location: str, target: Path, max_bytes: int) -> None:

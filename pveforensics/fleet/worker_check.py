@@ -16,13 +16,13 @@ _SHARE_STORAGE = "Mount it at the same path on all machines, or use a URL such a
 class WorkerRequirements(Struct, frozen=True):
     """What a worker must have in common with the run.
 
-    The run wrote `token` to the file `marker` in its output directory. `bundle` is a file that the run can see.
+    The run wrote `run_id` to the file `marker` in its output directory. `bundle` is a file that the run can see.
     """
 
     version: str
     options: RunOptions
     marker: str
-    token: bytes
+    run_id: str
     bundle: str | None
 
 
@@ -31,12 +31,12 @@ def describe_other_version(found: str, expected: str) -> str:
     return f"runs pveforensics {found}, but this command is version {expected}. Install the same version on both."
 
 
-def find_worker_problem(required: WorkerRequirements) -> str | None:
+def find_worker_problem(required: WorkerRequirements, options: RunOptions) -> str | None:
     """Return why this machine cannot take part, as the end of a sentence whose subject is the worker, or None."""
     if required.version != __version__:
         return describe_other_version(__version__, required.version)
     try:
-        return _check_rules(required.options) or _check_output(required) or _check_bundle(required.bundle)
+        return _check_rules(options) or _check_output(required) or _check_bundle(required.bundle)
     except PveForensicsError as error:
         return f"cannot take part in this run. {error}"
 
@@ -61,7 +61,7 @@ def _check_output(required: WorkerRequirements) -> str | None:
     not_shared = f"cannot see the output directory {output}. {_SHARE_STORAGE}"
     trial = f"{required.marker}-{os.urandom(6).hex()}"
     try:
-        if storage.read(required.marker) != required.token:
+        if storage.read(required.marker) != required.run_id.encode():
             return not_shared
         storage.write(trial, b"")
         storage.delete(trial)

@@ -1,13 +1,8 @@
 """What runs on a Dask worker, tested without a cluster."""
 
+import operator
 import os
-import pickle
-import signal
 import sys
-import tempfile
-import time
-from functools import partial
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -15,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.errors import UsageError
 from pveforensics.fleet import dask_worker
+from pveforensics.fleet.engine import LostTask
 from pveforensics.fleet.scheduler import make_dask_engine
 from pveforensics.fleet.tasks import RunOptions
 from pveforensics.fleet.worker_check import WorkerRequirements, find_worker_problem
@@ -24,47 +20,44 @@ from pveforensics.version import __version__
 
 
 @pytest.fixture
-def run(monkeypatch):
-    """Return a function that runs a call as a task. The worker passes its check unless it has a `problem`."""
-    monkeypatch.setattr(dask_worker, "get_worker", lambda: SimpleNamespace(address="tcp://worker"))
-
-    def run_call(call, timeout_s=120.0, problem=""):
-        session = dask_worker.DaskSession("test", pickle.dumps(partial(str, problem)))
-        outcome = dask_worker.run_call(session, pickle.dumps(call), timeout_s)
-        return pickle.loads(outcome) if isinstance(outcome, bytes) else outcome
-
-    yield run_call
-    dask_worker.leave_session("test")
-
-
-def test_a_child_is_reused_until_a_task_times_out(run):
-    child, scratch = run(os.getpid), run(tempfile.gettempdir)
-    assert run(os.getpid) == child != os.getpid()
-    assert run(partial(time.sleep, 600), timeout_s=0.01) == "timeout"
-    assert not Path(scratch).exists()
-    assert run(os.getpid) != child
-
-
-def test_a_task_that_kills_its_process_does_not_harm_the_next(run):
-    assert run(partial(signal.raise_signal, signal.SIGKILL)) == "killed"
-    assert run(partial(abs, -3)) == 3
-
-
-def test_a_worker_that_joins_late_is_checked_with_its_first_task(run):
-    with pytest.raises(UsageError, match="The Dask worker tcp://worker has other rules"):
-        run(os.getpid, problem="has other rules")
-
-
-@pytest.fixture
 def required(tmp_path):
     (tmp_path / "marker").write_bytes(b"token")
     (tmp_path / "a.tgz").touch()
     options = RunOptions(str(tmp_path), Options(), load_pack(examples=False).sha256)
-    return WorkerRequirements(__version__, options, str(tmp_path / "marker"), b"token", str(tmp_path / "a.tgz"))
+    return WorkerRequirements(__version__, options, str(tmp_path / "marker"), "token", str(tmp_path / "a.tgz"))
+
+
+def problem_of(required):
+    return find_worker_problem(required, required.options)
+
+
+@pytest.fixture
+def run(monkeypatch):
+    """Return a function that runs `function(item, options)` as a task of a Dask worker."""
+    monkeypatch.setattr(dask_worker, "get_worker", lambda: SimpleNamespace(address="tcp://worker"))
+
+    def run_task(required, function, item):
+        return dask_worker.run_task(required, dask_worker.DaskTask(function, item, required.options))
+
+    yield run_task
+    dask_worker.leave_run("token")
+
+
+def test_a_task_is_stopped_at_the_time_limit_and_the_next_one_runs(run, required, tmp_path):
+    os.mkfifo(tmp_path / "stalled")
+    stalled = replace(required, marker=str(tmp_path / "stalled"))
+    impatient = replace(required, options=replace(required.options, timeout_s=0.01))
+    assert run(impatient, find_worker_problem, stalled) == LostTask("timeout")
+    assert run(required, operator.eq, required.options) is True
+
+
+def test_a_worker_that_joins_late_is_checked_with_its_first_task(run, required):
+    with pytest.raises(UsageError, match="The Dask worker tcp://worker runs pveforensics"):
+        run(replace(required, version="0.0.1"), operator.eq, 1)
 
 
 def test_a_suitable_worker_passes_and_leaves_no_file(required, tmp_path):
-    assert find_worker_problem(required) is None
+    assert problem_of(required) is None
     assert sorted(path.name for path in tmp_path.iterdir()) == ["a.tgz", "marker"]
 
 
@@ -72,12 +65,12 @@ def test_each_difference_of_a_worker_is_named(required, tmp_path):
     missing = str(tmp_path / "missing")
     other_rules = replace(required.options, rules_sha256="0" * 64)
     missing_rules = replace(required.options, analysis=Options(rules=(missing,)))
-    assert "this command is version 0.0.1" in find_worker_problem(replace(required, version="0.0.1"))
-    assert "has a different rule pack" in find_worker_problem(replace(required, options=other_rules))
-    assert "Copy each directory of --rules" in find_worker_problem(replace(required, options=missing_rules))
-    assert "cannot see the output directory" in find_worker_problem(replace(required, marker=missing))
-    assert "cannot see the output directory" in find_worker_problem(replace(required, token=b"of another run"))
-    assert f"cannot see {missing}" in find_worker_problem(replace(required, bundle=missing))
+    assert "this command is version 0.0.1" in problem_of(replace(required, version="0.0.1"))
+    assert "has a different rule pack" in problem_of(replace(required, options=other_rules))
+    assert "Copy each directory of --rules" in problem_of(replace(required, options=missing_rules))
+    assert "cannot see the output directory" in problem_of(replace(required, marker=missing))
+    assert "cannot see the output directory" in problem_of(replace(required, run_id="of another run"))
+    assert f"cannot see {missing}" in problem_of(replace(required, bundle=missing))
 
 
 def test_a_missing_extra_is_named(monkeypatch):

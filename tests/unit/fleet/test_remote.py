@@ -69,7 +69,8 @@ def test_bundles_are_read_from_a_zip_file(tmp_path):
         archive.writestr(zipfile.ZipInfo("acme/a.tgz", (2026, 3, 1, 0, 0, 0)), b"12345")
     url = normalize_location(f"zip://::{tmp_path}/all.zip")
     (file,) = storage_for(url).list_files(url)
-    assert file.location == f"zip://acme/a.tgz::{tmp_path}/all.zip"
+    assert file.location == f"{url}/acme/a.tgz" == normalize_location(f"zip://acme/a.tgz::{tmp_path}/all.zip")
+    assert normalize_location(file.location) == file.location
     assert file.modified_us == datetime(2026, 3, 1, tzinfo=UTC).timestamp() * 1_000_000
     with storage_for(url).local_copy(file.location, 5) as copy:
         assert (Path(copy).name, Path(copy).read_bytes()) == ("a.tgz", b"12345")
