@@ -48,6 +48,12 @@ def fleet(
             help="Read the bundles from a CSV list with the columns path, customer and ticket ('-' is standard input).",
         ),
     ] = None,
+    scheduler: Annotated[
+        str | None,
+        typer.Option(
+            metavar="URL", help="Analyze on the workers of this running Dask scheduler, for example tls://dask:8786."
+        ),
+    ] = None,
     timeout: Annotated[
         str, typer.Option(metavar="DURATION", help="Time limit for one bundle, for example 90s, 15m or 1h.")
     ] = "15m",
@@ -88,15 +94,16 @@ def fleet(
 
     request = _make_request(locations or (), listing, unit, forget or (), retry=retry)
     require_libraries("The fleet command", "pyarrow")
-    from pveforensics.cli.fleet_progress import show_run_progress
+    from pveforensics.cli.fleet_progress import show_run_progress, warn_during_progress
     from pveforensics.fleet.local_engine import LocalEngine
     from pveforensics.fleet.run import run_fleet
+    from pveforensics.fleet.scheduler import make_dask_engine
     from pveforensics.model import Options
     from pveforensics.sources.workers import cores
 
     folders = tuple(os.path.abspath(folder) for folder in rules or ())  # noqa: PTH100 - The report shows the typed name.
     options = _make_options(output, Options(since, until, timezone, rules=folders, now=now), timeout)
-    engine = LocalEngine(jobs or cores())
+    engine = LocalEngine(jobs or cores()) if scheduler is None else make_dask_engine(scheduler, warn_during_progress)
     with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show:
         result = run_fleet(request, options, engine, show)
     if not quiet:

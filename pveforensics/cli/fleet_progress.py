@@ -7,6 +7,7 @@ import sys
 import time
 from collections.abc import Iterator
 
+from pveforensics.cli.outputs import print_notices
 from pveforensics.cli.progress import BAR_COLUMNS, ERASE_LINE, REDRAW_S, write_status
 from pveforensics.fleet.progress import RunProgress, ShowProgress
 
@@ -34,6 +35,13 @@ def show_run_progress(*, quiet: bool) -> Iterator[ShowProgress]:
     finally:
         if is_terminal:
             write_status(ERASE_LINE)
+
+
+def warn_during_progress(text: str) -> None:
+    """Print a warning on a line of its own, even if the bar is being shown."""
+    if sys.stderr.isatty():
+        write_status(ERASE_LINE)
+    print_notices([f"pveforensics: {text}"])
 
 
 def describe_progress(progress: RunProgress) -> str:

@@ -10,6 +10,8 @@ from pveforensics.fleet.locations import refuse_credentials
 
 def make_dask_engine(address: str, warn: Callable[[str], None]) -> Engine:
     """Return the engine of the Dask scheduler at `address`. `warn` receives lines that the user should see at once."""
+    if not address.strip():  # Without an address, Dask would start a cluster of its own.
+        raise UsageError("--scheduler: The address is empty. Use a value such as tls://dask:8786.")
     refuse_credentials(address if "://" in address else f"tcp://{address}")
     if not find_spec("distributed"):
         raise UsageError(

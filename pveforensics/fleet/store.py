@@ -32,6 +32,8 @@ SUMMARY = "fleet.json"
 
 LEAST_FREE_BYTES = 1 << 30
 
+_LOCK = f"{STATE}/lock"
+_OWN_NAMES = frozenset({CASES, LAKE, REPORTS, OVERVIEW, SUMMARY})
 _DOCUMENT_SUFFIX = ".json.gz"
 _OWN_CASE_FILE = re.compile(rf"{CASES}/[0-9a-f]{{2}}/\.?[0-9a-f]{{32}}\.[^/]+")
 """Matches the files of cases and their temporary names. Other files in that directory are never deleted."""
@@ -133,13 +135,16 @@ def _name_rows(document: str) -> str:
 def open_store(location: str) -> Iterator[OutputStore]:
     """Create the output directory if necessary, and keep other runs out of it. Remote storage offers no lock."""
     if is_remote(location):
-        yield OutputStore(location)
+        store = OutputStore(location)
+        with _naming_failure(location):
+            _claim_remote_directory(store)
+        yield store
         return
     import fcntl  # noqa: PLC0415 - Windows lacks it, and remote storage does not need it.
 
     with _naming_failure(location):
         _prepare_directory(Path(location))
-        lock = os.open(Path(location, STATE, "lock"), os.O_RDWR | os.O_CREAT, 0o600)
+        lock = os.open(Path(location, _LOCK), os.O_RDWR | os.O_CREAT, 0o600)
     try:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)  # The kernel releases it however the process ends.
@@ -160,13 +165,24 @@ def _prepare_directory(directory: Path) -> None:
     names = {path.name for path in directory.iterdir()}
     if not names:
         directory.chmod(0o700)
-    foreign = sorted(names & {CASES, LAKE, REPORTS, OVERVIEW, SUMMARY})
-    if foreign and not (directory / STATE / "lock").exists():
+    if not (directory / _LOCK).exists():
+        _refuse_foreign_files(str(directory), names)
+    make_private_directory(directory / STATE)
+
+
+def _claim_remote_directory(store: OutputStore) -> None:
+    """Refuse a directory in which a run would replace files that no run wrote, and mark any other as an output."""
+    if not store.list_names(_LOCK):
+        _refuse_foreign_files(store.location, {name for name in _OWN_NAMES if store.list_names(name)})
+        store.write(_LOCK, b"")
+
+
+def _refuse_foreign_files(directory: str, names: set[str]) -> None:
+    if foreign := sorted(names & _OWN_NAMES):
         raise UsageError(
             f"{directory} contains {foreign[0]}, but is not the output of an earlier run. "
             "Choose another directory with -o."
         )
-    make_private_directory(directory / STATE)
 
 
 @contextmanager

@@ -12,6 +12,7 @@ from fsspec.implementations.memory import MemoryFileSystem
 
 from pveforensics.errors import UsageError
 from pveforensics.fleet.locations import normalize_location, storage_for
+from pveforensics.fleet.store import open_store
 
 
 @pytest.fixture(params=["memory", "local"])
@@ -62,6 +63,16 @@ def test_a_file_above_the_limit_is_not_copied(root):
     with pytest.raises(OSError, match="larger than 4 bytes") as caught, storage.local_copy(f"{root}/a.tgz", 4):
         pass
     assert caught.value.errno == errno.EFBIG
+
+
+def test_an_output_directory_is_refused_if_it_has_tables_of_somebody_else(root):
+    with open_store(f"{root}/ours") as store:
+        store.write("lake/cases/part-0.parquet", b"")
+    with open_store(f"{root}/ours") as store:
+        assert store.list_names("lake") == {"lake/cases/part-0.parquet"}
+    storage_for(root).write(f"{root}/theirs/lake/sales.parquet", b"")
+    with pytest.raises(UsageError, match="not the output of an earlier run"), open_store(f"{root}/theirs"):
+        pass
 
 
 def test_bundles_are_read_from_a_zip_file(tmp_path):
