@@ -1,0 +1,93 @@
+"""The `fleet` command: exit codes, messages and signals."""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+
+import pytest
+from fleet_bundles import Fault, Visit, write_bundle
+
+from pveforensics.cli import main
+
+SMALL = Visit(hours=3, faults=(Fault("disk-errors", "beta"),))
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch, capfd):
+    (tmp_path / "in").mkdir()
+    monkeypatch.chdir(tmp_path)
+
+    def run_fleet(*options):
+        monkeypatch.setattr(sys, "argv", ["pveforensics", "fleet", *options])
+        with pytest.raises(SystemExit) as leaving:
+            main()
+        return leaving.value.code, *capfd.readouterr()
+
+    return run_fleet
+
+
+def test_exit_codes(run, tmp_path):
+    assert run("in")[0] == 3
+    (tmp_path / "in/picture.png").write_bytes(b"\x89PNG\r\n\x1a\n\0\0")
+    code, _, errors = run("in", "-v")
+    assert (code, "picture.png: no log or configuration file" in errors) == (3, True)
+    whole = write_bundle(tmp_path / "in/whole.tgz", SMALL).read_bytes()
+    code, summary, _ = run("in")
+    assert (code, summary.splitlines()[-1]) == (0, "Overview: fleet/overview.html")
+    assert run("in", "-q", "--fail-on", "low") == (1, "", "")
+    assert run("in", "--fail-on", "catastrophic")[0] == 0
+    (tmp_path / "in/cut.tgz").write_bytes(whole[: len(whole) * 3 // 4])
+    assert run("in")[0] == 4
+    assert run("--forget", "*.tgz")[0] == 0
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        (),
+        ("in", "--timeout", "soon"),
+        ("in", "--timeout", "0s"),
+        ("in", "--case", "node"),
+        ("in", "--since", "then"),
+        ("in", "-o", "in"),
+        ("--from", "missing.csv"),
+        ("--forget", ""),
+    ],
+)
+def test_a_mistake_is_one_line_and_writes_nothing(run, tmp_path, options):
+    code, _, errors = run(*options)
+    assert (code, errors.count("\n"), "Internal" in errors) == (2, 1, False)
+    assert not (tmp_path / "fleet").exists()
+
+
+def test_the_command_says_what_to_install_without_pyarrow(run, monkeypatch):
+    monkeypatch.setitem(sys.modules, "pyarrow", None)
+    code, _, errors = run("in")
+    assert (code, "pip install pyarrow" in errors) == (2, True)
+
+
+@pytest.mark.parametrize(("stop", "code"), [(signal.SIGINT, 130), (signal.SIGKILL, -signal.SIGKILL)])
+def test_a_stopped_run_keeps_its_work_and_leaves_no_worker(run, tmp_path, stop, code):
+    for day in range(1, 7):
+        write_bundle(tmp_path / f"in/{day}.tgz", SMALL._replace(day=f"2026-03-0{day}"))
+    scratch = tmp_path / "scratch"
+    scratch.mkdir()
+    command = [sys.executable, "-m", "pveforensics", "fleet", "in", "--jobs", "1"]
+    with subprocess.Popen(
+        command,
+        stderr=subprocess.PIPE,
+        env={**os.environ, "TMPDIR": str(scratch)},
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # noqa: PLW1509 - A shell may ignore it.
+    ) as process:
+        while process.poll() is None and not list(tmp_path.glob("fleet/cases/*/*.rows")):
+            time.sleep(0.01)
+        process.send_signal(stop)
+        errors = process.stderr.read()  # Workers share this pipe, so it ends only when all of them have.
+    assert (process.returncode, b"Traceback" in errors, list(scratch.iterdir())) == (code, False, [])
+    finished = next(tmp_path.glob("fleet/cases/*/[!.]*.rows"))
+    written = finished.stat().st_mtime_ns
+    assert run("in")[0] == 0
+    assert finished.stat().st_mtime_ns == written
+    assert len(list(tmp_path.glob("fleet/cases/*/*"))) == 12
