@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
+from pathlib import PurePosixPath
 
 from pveforensics.fleet.file_rows import order_of_arrival, row_id
 from pveforensics.fleet.ledger import LedgerEntry
@@ -41,8 +42,9 @@ def find_regrouped(entries: Mapping[str, LedgerEntry], given: Mapping[str, Bundl
 
 def find_vanished(entries: Iterable[str], given: Collection[str], roots: Sequence[SearchRoot]) -> set[str]:
     """Return the earlier cases that the search would have found if their files still existed."""
-    absent = (location for location in entries if location not in given)
-    return {location for location in absent if any(root.contains(location) for root in roots)}
+    searched = {PurePosixPath(root.location) for root in roots}
+    absent = {location: PurePosixPath(location) for location in entries if location not in given}
+    return {location for location, path in absent.items() if not searched.isdisjoint((path, *path.parents))}
 
 
 def find_possible_duplicates(

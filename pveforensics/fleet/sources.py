@@ -3,7 +3,7 @@
 import csv
 import io
 import posixpath
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from typing import Literal
 
 from msgspec import Struct
@@ -25,10 +25,6 @@ class SearchRoot(Struct, frozen=True):
     customer: str | None = None
     ticket: str | None = None
     is_listed: bool = False
-
-    def contains(self, location: str) -> bool:
-        """Return whether a location is this root or lies below it."""
-        return location == self.location or location.startswith(_as_prefix(self.location))
 
 
 def parse_list(data: bytes, name: str) -> list[SearchRoot]:
@@ -70,15 +66,21 @@ def _read_csv(data: bytes, name: str) -> list[list[str]]:
 
 
 def find_sources(roots: Sequence[SearchRoot], unit: CaseUnit, output: str) -> list[BundleSource]:
-    """Return the cases below the roots, sorted by location. A case below several roots belongs to the first one.
+    """Return the cases below the roots in a fixed order. A file below several roots belongs to the first one.
 
     Raises InputError if a root that is not from a list cannot be searched.
     """
-    found: dict[str, BundleSource] = {}
+    found: dict[str, tuple[StoredFile, SearchRoot]] = {}
     for root in roots:
-        for source in _group_into_cases(root, _list_root(root, output), unit):
-            found.setdefault(source.location, source)
-    return [found[location] for location in sorted(found)]
+        for file in _list_root(root, output):
+            found.setdefault(file.location, (file, root))
+    files = [found[location][0] for location in sorted(found)]
+    sources = []
+    for location, members in group_by_key((_locate_case(file, unit), file) for file in files).items():
+        first, root = found[members[0].location]
+        customer = root.customer or _first_directory(root, first)
+        sources.append(BundleSource(location, tuple(members), customer, root.ticket or None))
+    return sources
 
 
 def _list_root(root: SearchRoot, output: str) -> list[StoredFile]:
@@ -96,19 +98,12 @@ def _list_root(root: SearchRoot, output: str) -> list[StoredFile]:
         raise InputError(message) from error
     outputs = {output_directory_of(file.location) for file in files}
     skipped = tuple(_as_prefix(directory) for directory in outputs if directory)
-    return sorted((file for file in files if not file.location.startswith(skipped)), key=lambda file: file.location)
+    return [file for file in files if not file.location.startswith(skipped)]
 
 
-def _group_into_cases(root: SearchRoot, files: Iterable[StoredFile], unit: CaseUnit) -> Iterator[BundleSource]:
-    """Yield one case for each file, or for each directory that directly contains files."""
-
-    def location_of_case(file: StoredFile) -> str:
-        stands_alone = unit == "file" or file.location == root.location or file.error is not None
-        return file.location if stands_alone else posixpath.dirname(file.location)
-
-    for location, members in group_by_key((location_of_case(file), file) for file in files).items():
-        customer = root.customer or _first_directory(root, members[0])
-        yield BundleSource(location, tuple(members), customer, root.ticket or None)
+def _locate_case(file: StoredFile, unit: CaseUnit) -> str:
+    """Return the location of a file's case. A file that cannot be examined must not spoil the case of its directory."""
+    return file.location if unit == "file" or file.error else posixpath.dirname(file.location)
 
 
 def _first_directory(root: SearchRoot, file: StoredFile) -> str | None:

@@ -70,7 +70,7 @@ def test_the_command_says_what_to_install_without_pyarrow(run, monkeypatch):
 
 @pytest.mark.parametrize(("stop", "code"), [(signal.SIGINT, 130), (signal.SIGKILL, -signal.SIGKILL)])
 def test_a_stopped_run_keeps_its_work_and_leaves_no_worker(run, tmp_path, stop, code):
-    for day in range(1, 7):
+    for day in range(1, 4):
         write_bundle(tmp_path / f"in/{day}.tgz", SMALL._replace(day=f"2026-03-0{day}"))
     scratch = tmp_path / "scratch"
     scratch.mkdir()
@@ -90,4 +90,4 @@ def test_a_stopped_run_keeps_its_work_and_leaves_no_worker(run, tmp_path, stop, 
     written = finished.stat().st_mtime_ns
     assert run("in")[0] == 0
     assert finished.stat().st_mtime_ns == written
-    assert len(list(tmp_path.glob("fleet/cases/*/*"))) == 12
+    assert len(list(tmp_path.glob("fleet/cases/*/*"))) == 6

@@ -263,6 +263,8 @@ def test_a_folder_can_be_one_case(desk):
     sources = find_sources([SearchRoot(str(desk.bundles))], "folder", str(desk.output))
     found = [(Path(source.location).name, source.customer, len(source.files)) for source in sources]
     assert found == [("acme", "acme", 4), ("birch", "birch", 3)]
+    named = [SearchRoot(str(desk.bundles / "acme" / name)) for name in ("march.tgz", "june.tgz")]
+    assert [len(source.files) for source in find_sources(named, "folder", str(desk.output))] == [2]
 
 
 def test_a_list_names_customers_and_tickets_and_may_name_missing_files(desk):
