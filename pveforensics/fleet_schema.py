@@ -9,6 +9,7 @@ import msgspec
 from pveforensics.case.schema import Span, Time
 
 FLEET_SCHEMA = "pveforensics.fleet/1"
+MOST_NAMED_CLUSTERS = 500  # Only the most urgent clusters are named on the page and get a report.
 
 
 class FleetGenerator(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -226,7 +226,8 @@ def _first_actions(document: schema.Document) -> dict[str, str]:
     own = [(finding.id, remedy) for finding in document.findings for remedy in finding.remedies]
     actions: dict[str, str] = {}
     for finding_id, remedy in (*advised, *own):
-        actions.setdefault(finding_id, "" if remedy.caution else remedy.text)
+        if remedy.step != "hold":  # A prohibition is not a step to take.
+            actions.setdefault(finding_id, "" if remedy.caution else remedy.text)
     return actions
 
 

@@ -13,6 +13,7 @@ from pveforensics.fleet.recurrences import find_recurrences, sort_recurrences, s
 from pveforensics.fleet.risks import STALE_DAYS, age_in_days, find_risks, is_stale, sort_risks
 from pveforensics.fleet.rows import FileRow, FindingRow
 from pveforensics.fleet_schema import (
+    MOST_NAMED_CLUSTERS,
     FleetCluster,
     FleetDocument,
     FleetFault,
@@ -25,11 +26,10 @@ from pveforensics.fleet_schema import (
 )
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality
-from pveforensics.timebase import DAY, Instant, merge_spans
+from pveforensics.timebase import DAY, Instant, merge_spans, rfc3339
 from pveforensics.wording import sort_names
 
 RECENT_DAYS = 30
-MOST_REPORTS = 500
 
 
 class FleetSummary:
@@ -55,8 +55,8 @@ class FleetSummary:
 
     def finish(self, files: Sequence[FileRow], generator: FleetGenerator) -> FleetDocument:
         """Return the document. `files` are all files that were given, sorted by path."""
-        clusters = _in_order_of_urgency(self._clusters, self._recurrences, self._risks)
-        for index, cluster in enumerate(clusters[:MOST_REPORTS]):
+        clusters = _in_order_of_urgency(self._clusters, self._recurrences, self._risks, self._now_us)
+        for index, cluster in enumerate(clusters[:MOST_NAMED_CLUSTERS]):
             clusters[index] = replace(cluster, report=f"reports/{cluster.cluster_id}.html")
         ranks = {cluster.cluster_id: rank for rank, cluster in enumerate(clusters)}
         versions = [
@@ -158,9 +158,13 @@ def _describe_files(files: Sequence[FileRow]) -> Iterator[tuple[str, FleetFile]]
 
 
 def _in_order_of_urgency(
-    clusters: Sequence[FleetCluster], recurrences: Sequence[FleetRecurrence], risks: Sequence[FleetRisk]
+    clusters: Sequence[FleetCluster], recurrences: Sequence[FleetRecurrence], risks: Sequence[FleetRisk], now_us: int
 ) -> list[FleetCluster]:
-    """Sort the clusters: recent ongoing failures first, then by the worst lasting or recurring fault, stale ones last."""
+    """Sort the clusters by their recent ongoing failures, then recent faults, then lasting or recurring faults.
+
+    Stale clusters come last.
+    """
+    recent_from = rfc3339(max(0, now_us - RECENT_DAYS * DAY))
     recurring = group_by_key((each.cluster_id, each) for each in recurrences)
     at_risk = group_by_key((each.cluster_id, each) for each in risks)
 
@@ -170,6 +174,7 @@ def _in_order_of_urgency(
         return (
             not cluster.stale,
             _worst_level(cluster.ongoing) if _is_recent(cluster) else 0,
+            _worst_level([fault for fault in cluster.faults if (fault.start or "") >= recent_from]),
             worst,
             sum(each.occurrences for each in repeated if _worst_level([each]) == worst),
             Criticality(cluster.severity).rank,

@@ -12,6 +12,7 @@ from pveforensics.timebase import DAY
 from pveforensics.wording import MONTHS
 
 _MOST_LANES = 12
+_ENOUGH_LANES = 3
 _LANE_HEIGHT = 19.0
 _LONGEST_SPAN = 366 * DAY
 _MONTHS_SHOWN = 12
@@ -51,10 +52,11 @@ class MonthAxis:
 
 
 def draw_recurrences(content: FleetContent) -> RecurrenceChart | None:
-    """Return the chart of the first recurring rule, or None if no named cluster has a dated occurrence of it."""
+    """Return the chart of a severe recurring fault, or None if no named cluster has a dated occurrence of it."""
     if not content.document.recurring_rules:
         return None
-    rule = content.document.recurring_rules[0].rule
+    # The rules are sorted by severity. One that affects only a cluster or two makes a poor chart.
+    rule = max(content.document.recurring_rules, key=lambda each: min(each.clusters, _ENOUGH_LANES)).rule
     recurrences = [each for each in content.document.recurrences if each.rule == rule]
     lanes = [each for each in recurrences if each.cluster_id in content.named and known_times(*each.times)]
     lanes = sorted(lanes, key=lambda each: (each.occurrences, each.last or ""), reverse=True)[:_MOST_LANES]

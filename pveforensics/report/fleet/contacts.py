@@ -1,11 +1,12 @@
 """Says whom to contact first, and why."""
 
 import itertools
+from collections.abc import Sequence
 
 from msgspec import Struct
 
 from pveforensics.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
-from pveforensics.report.fleet.content import FleetContent, mark_possible, severity_rank, version_name
+from pveforensics.report.fleet.content import FleetContent, faults_before, mark_possible, severity_rank, version_name
 from pveforensics.wording import count_words
 
 _MOST_CONTACTS = 4
@@ -38,18 +39,35 @@ def first_contacts(content: FleetContent) -> list[Contact]:
 def contact_for(content: FleetContent, cluster: FleetCluster) -> Contact | None:
     """Return the strongest reason to contact the owner of a cluster, or None if there is none.
 
-    As in the order of the clusters, a recent ongoing failure comes first, and a single past fault or a risk last.
+    As in the order of the clusters, a recent ongoing failure comes first, then a recent fault, then whatever lasts or
+    recurs. A single fault counts only if it is not much older than the newest logs.
     """
     ongoing = [_ongoing_failure(content, cluster, fault) for fault in cluster.ongoing[:1]]
     is_recent = cluster.age_days is not None and cluster.age_days <= content.totals.recent_days
     if ongoing and is_recent:
         return ongoing[0]
     recurrences = sorted(content.recurrences.get(cluster.cluster_id, []), key=lambda each: -each.occurrences)
-    reasons = ongoing + [_recurring_fault(content, cluster, each) for each in recurrences]
-    if not reasons:
-        reasons += [_past_fault(content, cluster, fault) for fault in reversed(cluster.faults)]
-        reasons += [_risk(content, cluster, risk) for risk in content.risks.get(cluster.cluster_id, [])]
+    if recent := content.recent_faults(cluster):
+        return _most_severe(_recent_reasons(content, cluster, recent, recurrences))
+    if ongoing or recurrences:
+        return _most_severe([*ongoing, *(_recurring_fault(content, cluster, each) for each in recurrences)])
+    faults = faults_before(cluster, cluster.as_of, content.totals.stale_days)
+    risks = [_risk(content, cluster, risk) for risk in content.risks.get(cluster.cluster_id, [])]
+    return _most_severe([*(_past_fault(content, cluster, fault) for fault in reversed(faults)), *risks])
+
+
+def _most_severe(reasons: Sequence[Contact]) -> Contact | None:
+    """Return the first of the most severe reasons."""
     return max(reasons, key=lambda reason: severity_rank(reason.criticality), default=None)
+
+
+def _recent_reasons(
+    content: FleetContent, cluster: FleetCluster, recent: Sequence[FleetFault], recurrences: Sequence[FleetRecurrence]
+) -> list[Contact]:
+    """Return a reason for each recent fault, with those that recur first."""
+    keys = {(fault.rule, fault.subject) for fault in recent}
+    repeated = [_recurring_fault(content, cluster, each) for each in recurrences if (each.rule, each.subject) in keys]
+    return [*repeated, *(_past_fault(content, cluster, fault) for fault in recent)]
 
 
 def _ongoing_failure(content: FleetContent, cluster: FleetCluster, fault: FleetFault) -> Contact:
@@ -66,6 +84,8 @@ def _recurring_fault(content: FleetContent, cluster: FleetCluster, recurrence: F
 
 def _past_fault(content: FleetContent, cluster: FleetCluster, fault: FleetFault) -> Contact:
     detail = f"This happened on {content.date(fault.start)}."
+    if recurrences := content.recurrences.get(cluster.cluster_id):
+        detail += f" The cluster has had {count_words(len(recurrences), 'recurring fault')}."
     action = content.sentence(fault.action, fault.start)
     return Contact(content.describe_fault(fault), detail, action, fault.criticality, cluster)
 
@@ -79,8 +99,8 @@ def _risk(content: FleetContent, cluster: FleetCluster, risk: FleetRisk) -> Cont
 def describe_recurrence(content: FleetContent, recurrence: FleetRecurrence) -> tuple[str, str]:
     """Return a sentence about what happened, and one about how often."""
     title = (recurrence.title or content.rule_title(recurrence.rule)) + mark_possible(is_possible=recurrence.possible)
-    times, bundles = count_words(recurrence.occurrences, "time"), count_words(recurrence.cases, "bundle")
-    how_often = f"This fault occurred at least {times} in {bundles}, most recently on {content.date(recurrence.last)}."
+    counts = f"{count_words(recurrence.occurrences, 'occurrence')} in {count_words(recurrence.cases, 'bundle')}"
+    how_often = f"This happened on {content.date(recurrence.last)} and was the latest of {counts}."
     return content.sentence(title, recurrence.last), how_often
 
 

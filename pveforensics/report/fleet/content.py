@@ -3,7 +3,14 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from pveforensics.fleet_schema import CompanionVersion, FleetCluster, FleetDocument, FleetFault, VersionCorrelation
+from pveforensics.fleet_schema import (
+    MOST_NAMED_CLUSTERS,
+    CompanionVersion,
+    FleetCluster,
+    FleetDocument,
+    FleetFault,
+    VersionCorrelation,
+)
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality, WallClock
 from pveforensics.report.clock import ReportClock
@@ -11,9 +18,8 @@ from pveforensics.report.labels import label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.timebase import DAY
 from pveforensics.wording import count_words, list_nodes
-
-MOST_CLUSTERS = 500
 
 _LONGEST_NAME = 32
 _LONGEST_SENTENCE = 160
@@ -31,7 +37,7 @@ _COMPONENTS = {
 
 def named_clusters(document: FleetDocument) -> list[FleetCluster]:
     """Return the clusters that the page names, the most urgent first. It links the `report` of each that has one."""
-    return document.clusters[:MOST_CLUSTERS]
+    return document.clusters[:MOST_NAMED_CLUSTERS]
 
 
 class FleetContent:
@@ -47,13 +53,19 @@ class FleetContent:
         self.risks = group_by_key((each.cluster_id, each) for each in document.risks)
         self.ongoing = [cluster for cluster in document.clusters if cluster.ongoing and not cluster.stale]
         self.formerly_ongoing = [cluster for cluster in document.clusters if cluster.ongoing and cluster.stale]
-        self.with_new_faults = [cluster for cluster in document.clusters if cluster.new_faults]
+        self.recently_affected = [cluster for cluster in document.clusters if self.recent_faults(cluster)]
         self.without_findings = [cluster for cluster in document.clusters if self._has_no_findings(cluster)]
 
     def _has_no_findings(self, cluster: FleetCluster) -> bool:
         """Return whether nothing was found although there are logs. Without logs, that would not be good news."""
         has_findings = cluster.faults or cluster.ongoing or self.risks.get(cluster.cluster_id)
         return bool(cluster.periods) and not has_findings and severity_rank(cluster.severity) == 0
+
+    def recent_faults(self, cluster: FleetCluster) -> list[FleetFault]:
+        """Return the last occurrence of each fault of the last days, the most severe first."""
+        faults = faults_before(cluster, self.document.generator.now, self.totals.recent_days)
+        latest = {(fault.rule, fault.subject): fault for fault in faults}
+        return sorted(latest.values(), key=lambda each: (severity_rank(each.criticality), each.start), reverse=True)
 
     def rule_title(self, rule: str) -> str:
         """Return the general name of a rule."""
@@ -79,6 +91,14 @@ class FleetContent:
         """Return the title of a fault as a sentence, which says so if the fault is only possible."""
         title = fault.title or self.rule_title(fault.rule)
         return self.sentence(title + mark_possible(is_possible=fault.confidence < _LIKELY_FROM), fault.start)
+
+
+def faults_before(cluster: FleetCluster, time: str | None, days: int) -> list[FleetFault]:
+    """Return the faults that began no more than `days` before a time, in order of time."""
+    end = time_us(time)
+    if end is None:
+        return []
+    return [fault for fault in cluster.faults if (time_us(fault.start) or 0) >= end - days * DAY]
 
 
 def mark_possible(*, is_possible: bool) -> str:

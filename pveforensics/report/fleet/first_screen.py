@@ -5,8 +5,6 @@ from collections import Counter
 from msgspec import Struct
 
 from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
-from pveforensics.report.phrases import time_us
-from pveforensics.timebase import DAY
 from pveforensics.wording import count_words
 
 ENOUGH_CLUSTERS = 30  # With fewer clusters, the test for correlations rarely finds a version.
@@ -72,32 +70,30 @@ def _describe_no_ongoing_failure(content: FleetContent) -> str:
     totals = content.totals
     if totals.stale_clusters == totals.clusters:
         return f"There are no logs from the last {totals.stale_days} days, so the current state is unknown."
-    if totals.stale_clusters:
-        return f"No ongoing failure was found in clusters with logs from the last {totals.stale_days} days."
+    if unknown := sum(cluster.stale or cluster.status == "unknown" for cluster in content.document.clusters):
+        return f"No ongoing failure was found, but the state of {count_words(unknown, 'cluster')} is unknown."
     return "No ongoing failure was found at the end of the newest logs."
 
 
 def recent_activity(content: FleetContent) -> FleetStatement:
     """Return the most severe fault of the last days, with the number of clusters that it affected."""
-    totals, now = content.totals, content.clock.day
+    totals = content.totals
     topic = f"Last {totals.recent_days} days"
-    if now is None or not totals.recent_clusters:
+    if not totals.recent_clusters:
         return FleetStatement("No logs cover this period.", topic=topic)
-    since = now - totals.recent_days * DAY
     clusters: Counter[str] = Counter()
     ranks: Counter[str] = Counter()
-    for cluster in content.document.clusters:
-        recent = [fault for fault in cluster.faults if (time_us(fault.start) or 0) >= since]
-        clusters.update({fault.rule for fault in recent})
-        for fault in recent:
+    for faults in map(content.recent_faults, content.recently_affected):
+        clusters.update({fault.rule for fault in faults})
+        for fault in faults:
             ranks[fault.rule] = max(ranks[fault.rule], severity_rank(fault.criticality))
     covered = f"{count_words(totals.recent_clusters, 'cluster')} with logs from this period"
     if not clusters:
-        return FleetStatement(f"No fault began in the {covered}.", topic=topic)
+        return FleetStatement("No fault was found that began in this period.", f"This applies to the {covered}.", topic)
     rule = max(sorted(clusters), key=lambda each: (ranks[each], clusters[each]))
     share = "the" if totals.recent_clusters == 1 else f"{clusters[rule]:,} of the"
     answer = f"The most severe fault was “{content.rule_title(rule)}”."
-    return FleetStatement(answer, f"It was found in {share} {covered}.", topic)
+    return FleetStatement(answer, f"It was found in {share} {covered}.", topic, "recent")
 
 
 def key_facts(content: FleetContent) -> list[FleetStatement]:
@@ -136,13 +132,15 @@ def correlations(content: FleetContent) -> FleetStatement:
 def _risks(content: FleetContent) -> FleetStatement:
     topic, totals = "Configuration risks", content.totals
     outdated = len({risk.cluster_id for risk in content.document.risks if risk.status != "present"})
+    source = "This is based on the newest complete bundle of each cluster."
     too_old = f"the evidence is undated or more than {totals.stale_days} days old"
     if totals.clusters_with_risks:
-        answer = f"{_share(content, totals.clusters_with_risks)} had at least one in the newest complete bundle."
-        return FleetStatement(answer, f"For {outdated:,} more, {too_old}." if outdated else "", topic, "risks")
+        answer = f"{_share(content, totals.clusters_with_risks)} had at least one."
+        detail = f"For {outdated:,} more, {too_old}." if outdated else source
+        return FleetStatement(answer, detail, topic, "risks")
     if outdated:
         return FleetStatement("Unknown.", f"{count_words(outdated, 'cluster')} had one, but {too_old}.", topic, "risks")
-    return FleetStatement("None found.", "Only the newest complete bundle of a cluster counts.", topic)
+    return FleetStatement("None found.", source, topic)
 
 
 def _missing_evidence(content: FleetContent) -> FleetStatement:

@@ -44,6 +44,7 @@ def overview_html(document: FleetDocument) -> str:
         months=MonthAxis(content),
         recurrences_by_rule=group_by_key((each.rule, each) for each in document.recurrences),
         risk_groups=sections.group_risks(content),
+        has_enough_clusters=document.totals.clusters >= first_screen.ENOUGH_CLUSTERS,
         most=OverviewLimits(),
         sections=sections,
         contact_for=contact_for,

@@ -9,7 +9,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
 from pveforensics.report.labels import STATUSES, label_of
-from pveforensics.report.phrases import known_times
+from pveforensics.report.phrases import as_sentence, capitalize, known_times
 from pveforensics.timebase import SECOND, duration_words
 from pveforensics.wording import count_words
 
@@ -75,5 +75,11 @@ def logged_time(cluster: FleetCluster) -> str:
 
 def group_files(files: Sequence[FleetFile]) -> list[tuple[str, list[FleetFile]]]:
     """Return each reason with its files, the most common reason first."""
-    groups = group_by_key((file.reason, file) for file in files)
+    groups = group_by_key((_reason_as_sentence(file.reason), file) for file in files)
     return sorted(groups.items(), key=lambda group: -len(group[1]))
+
+
+def _reason_as_sentence(reason: str) -> str:
+    """Return a reason as a sentence. One that starts with a file name keeps its case."""
+    starts_with_word = reason.partition(" ")[0].isalpha()
+    return as_sentence(capitalize(reason) if starts_with_word else reason) or "The reason is unknown."

@@ -25,7 +25,7 @@ phrases:
   store.fields.storage: {a Windows share: "on an SMB server"}
   store.fields.kind: {nfs: NFS, cifs: SMB/CIFS, esxi: ESXi, glusterfs: GlusterFS}
 impact: {effect: unknown, text: "Disk on the unresponsive storage"}
-check: "NFS and SMB server responses"
+check: "Unresponsive NFS or SMB servers"
 component: nas
 criticality: medium
 severity_reason: "every process that accesses an unresponsive share hangs or fails"

@@ -213,7 +213,7 @@ def test_risks_come_from_the_newest_complete_case_and_expire(run):
 
 
 def test_clusters_are_in_the_order_in_which_to_call(run, monkeypatch):
-    monkeypatch.setattr(summary, "MOST_REPORTS", 3)
+    monkeypatch.setattr(summary, "MOST_NAMED_CLUSTERS", 3)
     document = run(
         case("stale", 1, fault(1, ongoing=True, criticality="catastrophic"), headline="stale"),
         case("healthy", 99, headline="healthy"),
@@ -224,6 +224,16 @@ def test_clusters_are_in_the_order_in_which_to_call(run, monkeypatch):
     assert [each.headline for each in document.clusters] == ["ongoing", "recurs", "healthy", "stale"]
     assert [bool(each.report) for each in document.clusters] == [True, True, True, False]
     assert (document.totals.clusters_with_ongoing, document.totals.stale_clusters) == (1, 1)
+
+
+def test_a_recent_severe_fault_comes_before_a_fault_that_stopped_recurring(run):
+    document = run(
+        case("recurred", 10, fault(10, criticality="high")),
+        case("recurred", 40, fault(40, criticality="high")),
+        case("recurred", 99, headline="recurred"),
+        case("fenced", 95, fault(95, "self-fence", criticality="catastrophic"), headline="fenced"),
+    )
+    assert [each.headline for each in document.clusters] == ["fenced", "recurred"]
 
 
 @pytest.mark.parametrize(("outcome", "expected"), [("clear", ["disk-errors"]), ("could_not_check", [])])

@@ -12,7 +12,7 @@ from pveforensics.report.fleet.html import overview_html
 from pveforensics.report.fleet.markdown import fleet_markdown
 from pveforensics.report.fleet.terminal import fleet_terminal
 from pveforensics.sources.saved_text.own_outputs import is_own_output
-from tests.fixtures.fleet_documents import busy_fleet, cluster, fault, fleet, recurrence_in, risk_in
+from tests.fixtures.fleet_documents import busy_fleet, cluster, days_ago, fault, fleet, recurrence_in, risk_in
 
 HOSTILE = '"><script>alert(1)</script>\x1b[31m\u202e\udcff\n[x](https://example.com)' + "W" * 5000
 NAS = fault(6, "nas", "Storage nas did not respond", "medium")
@@ -60,9 +60,25 @@ def test_a_recurrence_outranks_a_milder_failure_only_if_that_is_not_recent(text_
     recent, older = fenced_twice(1, ongoing=[NAS]), fenced_twice(2, age=60, ongoing=[NAS])
     text = text_of(fleet([recent, older], [recurrence_in(recent), recurrence_in(older)]))
     assert "customer-1 / prod: Storage nas did not respond." in text
-    assert (
-        "customer-2 / prod: pve2 was reset by its watchdog. This fault occurred at least 2 times in 2 bundles" in text
-    )
+    assert "customer-2 / prod: pve2 was reset by its watchdog. This happened on 1 Oct and was the latest of 2" in text
+
+
+def test_a_recent_severe_fault_is_the_reason_even_if_a_milder_one_recurs():
+    repeated = cluster(1, cases=2, faults=[replace(NAS, start=days_ago(100)), NAS])
+    fenced = replace(repeated, faults=[*repeated.faults, fault(5)], new_faults=[fault(5)])
+    text = page_text(fleet([fenced], [recurrence_in(repeated)]))
+    assert "prod: pve2 was reset by its watchdog. This happened on 26 Nov. The cluster has had 1 recurring" in text
+    assert "The most severe fault was “Watchdog reset (self-fencing)”." in text
+    assert "watchdog. (26 Nov, new) Storage nas did not respond. (25 Nov)" in text
+
+
+def test_a_single_fault_long_before_the_newest_logs_is_no_reason_to_call():
+    assert "no reason to contact a customer" in page_text(fleet([cluster(1, cases=2, faults=[fault(200)])]))
+
+
+def test_the_headline_does_not_hide_an_unknown_state():
+    text = page_text(fleet([cluster(1, faults=[NAS], status="unknown"), cluster(2)]))
+    assert "1 of 2 clusters had a fault. No ongoing failure was found, but the state of 1 cluster is unknown." in text
 
 
 def test_an_uncertain_fault_is_called_possible():
