@@ -70,8 +70,10 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     beliefs: tuple[Belief, ...] = attempt(notes, (), partitions.find_beliefs, view, intervals)
     history = replace(
         history,
-        machine_ids=attempt(notes, {}, machines.find_machine_ids, view, loss="machine IDs are missing"),
-        versions=attempt(notes, {}, versions.find_versions, view, loss="versions are missing"),
+        machine_ids=attempt(
+            notes, history.machine_ids, machines.find_machine_ids, view, loss="machine IDs are missing"
+        ),
+        versions=attempt(notes, history.versions, versions.find_versions, view, loss="versions are missing"),
     )
     history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
     return Reconstruction(history, view)
