@@ -1,0 +1,102 @@
+"""Pairs the findings of two reports by rule, subject and node, never by title."""
+
+from collections.abc import Callable, Sequence
+
+import msgspec
+
+from pveforensics.case.schema import Finding
+from pveforensics.findings.subjects import CLUSTER
+from pveforensics.grouping import group_by_key
+
+_MOVABLE_THINGS = ("guest:", "job:", "osd:", "ceph:")
+"""These are the same thing on any node."""
+
+
+class FindingPair(msgspec.Struct, frozen=True):
+    """The findings about one problem in the old and in the new report. One of the lists may be empty."""
+
+    old: tuple[Finding, ...] = ()
+    new: tuple[Finding, ...] = ()
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """The findings of both reports."""
+        return (*self.old, *self.new)
+
+
+def nodes_of(findings: Sequence[Finding]) -> set[str]:
+    """Return the nodes that the findings name."""
+    return {node for finding in findings for node in finding.nodes}
+
+
+def node_of_subject(subject: str) -> str:
+    """Return the node in `node:pve1` or `disk:sda@pve1`, or an empty string."""
+    return subject.removeprefix("node:") if subject.startswith("node:") else subject.partition("@")[2]
+
+
+def pair_findings(old: Sequence[Finding], new: Sequence[Finding]) -> list[FindingPair]:
+    """Return one pair for each problem. Every finding is in exactly one pair."""
+    singles = [*(FindingPair(old=(each,)) for each in old), *(FindingPair(new=(each,)) for each in new)]
+    pairs: list[FindingPair] = []
+    for of_rule in group_by_key((single.findings[0].rule, single) for single in singles).values():
+        by_subject = group_by_key((single.findings[0].subject, single) for single in of_rule)
+        exact = [pair for group in by_subject.values() for pair in _join(group, _are_at_one_place)]
+        pairs += _join(exact, _is_part_of_other)
+    return pairs
+
+
+def _join(pairs: Sequence[FindingPair], are_related: Callable[[FindingPair, FindingPair], bool]) -> list[FindingPair]:
+    """Join each pair with the earlier ones to which it is related."""
+    joined: list[FindingPair] = []
+    for pair in pairs:
+        groups = group_by_key((are_related(other, pair), other) for other in joined)
+        parts = [*groups[True], pair]
+        old = tuple(finding for part in parts for finding in part.old)
+        new = tuple(finding for part in parts for finding in part.new)
+        joined = [*groups[False], FindingPair(old, new)]
+    return joined
+
+
+def _are_at_one_place(one: FindingPair, other: FindingPair) -> bool:
+    """Return whether two pairs with the same subject share a node, or have a subject for which nodes do not matter."""
+    finding = other.findings[0]
+    # A cluster-wide setting names the nodes that sent their configuration.
+    is_cluster_setting = finding.subject == CLUSTER and finding.kind == "state"
+    return is_cluster_setting or finding.subject.startswith(_MOVABLE_THINGS) or _share_node(one, other)
+
+
+def _share_node(one: FindingPair, other: FindingPair) -> bool:
+    nodes, other_nodes = nodes_of(one.findings), nodes_of(other.findings)
+    return not nodes or not other_nodes or not nodes.isdisjoint(other_nodes)
+
+
+def _is_part_of_other(one: FindingPair, other: FindingPair) -> bool:
+    """Return whether one report has a wider subject for a problem that the other report also has.
+
+    Merged findings and the reports of earlier releases have wider subjects, such as `node:pve1` for `disk:sda@pve1`.
+    Without this step, such a problem would be both resolved and new.
+    """
+    if not ((one.old and other.new) or (one.new and other.old)):
+        return False
+    if one.old and one.new and other.old and other.new:
+        return False
+    subjects = {finding.subject for finding in one.findings}
+    other_subjects = {finding.subject for finding in other.findings}
+    if not any(_includes(a, b) or _includes(b, a) for a in subjects for b in other_subjects):
+        return False
+    objects, other_objects = _objects_of(one), _objects_of(other)
+    if objects and other_objects:
+        return not objects.isdisjoint(other_objects)
+    return _share_node(one, other)
+
+
+def _includes(wide: str, narrow: str) -> bool:
+    if wide == narrow:
+        return False
+    if wide.startswith("node:"):
+        return node_of_subject(narrow) in ("", node_of_subject(wide))
+    return wide in (CLUSTER, narrow.partition("@")[0])
+
+
+def _objects_of(pair: FindingPair) -> set[str]:
+    return {name for finding in pair.findings for name in (*finding.guests, *finding.storages, *finding.jobs)}

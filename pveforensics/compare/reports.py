@@ -1,0 +1,87 @@
+"""One of the two JSON reports of a comparison, indexed by what the comparison looks up."""
+
+import functools
+from collections.abc import Iterable, Sequence
+
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment
+
+Spans = tuple[tuple[Instant, Instant], ...]
+
+
+def moment_of(time: str | None) -> Instant | None:
+    """Return the moment of a time in a report, or None if it has none or is no real date."""
+    try:
+        return parse_moment(time) if time else None
+    except ValueError:  # The schema accepts dates such as 31 February.
+        return None
+
+
+def seconds_in(spans: Spans, after: Instant | None = None) -> float:
+    """Return the total length of the spans, or of their parts after a moment."""
+    lengths = (end.us - max(start.us, after.us if after else start.us) for start, end in spans)
+    return sum(length for length in lengths if length > 0) / SECOND
+
+
+class ComparedReport:
+    """A report with the file name that the user gave for it."""
+
+    def __init__(self, document: schema.Document, name: str) -> None:
+        self.document = document
+        self.name = name
+        self.nodes = {node.name: node for node in document.nodes}
+        self.checks = group_by_key((check.rule, check) for check in document.checks)
+        self.sources = {source.path: source for source in document.sources}
+        self.ongoing = frozenset(document.at_end.ongoing)
+        self._coverage = {node.name: _parse_spans(node.coverage) for node in document.nodes}
+
+    @property
+    def is_redacted(self) -> bool:
+        """Whether the report has pseudonyms in place of names."""
+        return self.document.redaction is not None or bool(self.document.generator.options.get("redact"))
+
+    @functools.cached_property
+    def nodes_in_bundle(self) -> frozenset[str]:
+        """The nodes that sent files."""
+        return frozenset(node.name for node in self.document.nodes if node.in_bundle)
+
+    @functools.cached_property
+    def intact_sources(self) -> list[schema.Source]:
+        """The files that were read completely."""
+        damaged = {entry.path for entry in self.document.not_read if entry.damage}
+        return [source for source in self.document.sources if source.path not in damaged]
+
+    @functools.cached_property
+    def accompanying(self) -> frozenset[str]:
+        """The ids of the findings that belong to an incident whose head is another finding."""
+        incidents = (incident for incident in self.document.incidents if incident.head)
+        return frozenset(each for incident in incidents for each in incident.findings if each != incident.head)
+
+    @functools.cached_property
+    def spans(self) -> Spans:
+        """The times for which any node has logs."""
+        return self.coverage(self.nodes)
+
+    @property
+    def start(self) -> Instant | None:
+        """The start of the logs."""
+        return self.spans[0][0] if self.spans else None
+
+    @property
+    def end(self) -> Instant | None:
+        """The end of the logs."""
+        return self.spans[-1][1] if self.spans else None
+
+    def coverage(self, nodes: Iterable[str]) -> Spans:
+        """Return the times for which one of the nodes has logs."""
+        return merge_spans(span for node in nodes for span in self._coverage.get(node, ()))
+
+    def lines(self, ids: Iterable[str]) -> list[schema.Evidence]:
+        """Return the cited lines with these ids, each once."""
+        return [self.document.evidence[key] for key in dict.fromkeys(ids) if key in self.document.evidence]
+
+
+def _parse_spans(spans: Sequence[schema.Span]) -> Spans:
+    moments = ((moment_of(span.start), moment_of(span.end)) for span in spans)
+    return tuple((start, end) for start, end in moments if start and end)

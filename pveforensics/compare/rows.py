@@ -1,0 +1,208 @@
+"""Decides what became of each finding."""
+
+from collections.abc import Collection, Sequence
+
+import msgspec
+from msgspec.structs import replace
+
+from pveforensics.case.schema import Evidence, Finding, Span
+from pveforensics.compare.pairing import FindingPair, nodes_of, pair_findings
+from pveforensics.compare.phrases import SEVERITY_RANKS, length_words, times_words
+from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
+from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
+from pveforensics.compare.visibility import Blindness, can_check, find_blindness, find_witnesses
+from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import list_nodes, sort_names
+
+_SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, because each aligns the clocks anew.
+_WORSE_RATE = 2 * 0.95  # Logs of "3 days" never have exactly the same length, so twice as often has a tolerance.
+_WORSE_BY_AT_LEAST = 2
+_LINES_PER_SIDE = 3
+
+
+class RowVerdict(msgspec.Struct, frozen=True):
+    """A status with its short form in words, its explanation, and what would settle it if it is unknown."""
+
+    status: RowStatus
+    result: str
+    why: str
+    collect: str = ""
+
+
+def compare_findings(old: ComparedReport, new: ComparedReport, state_rules: Collection[str] = ()) -> list[Row]:
+    """Return one row for each problem in either report, the most urgent first.
+
+    `state_rules` are the rules whose findings are states, which the reports of earlier releases do not record.
+    """
+    pairs = pair_findings(old.document.findings, new.document.findings)
+    rows = sorted((_PairJudge(pair, old, new, state_rules).row() for pair in pairs), key=_urgency)
+    return [replace(row, id=f"r{number}") for number, row in enumerate(rows, 1)]
+
+
+def _urgency(row: Row) -> tuple[object, ...]:
+    is_minor = row.accepted is not None or row.criticality == "info"
+    rank = SEVERITY_RANKS.get(row.criticality, 0)
+    return is_minor, STATUSES.index(row.status), not row.head, -rank, row.rule, row.subject, row.nodes
+
+
+class _PairJudge:
+    """Makes the row of one pair. `before` has its old findings, and `after` those that the new report adds."""
+
+    def __init__(
+        self, pair: FindingPair, old: ComparedReport, new: ComparedReport, state_rules: Collection[str]
+    ) -> None:
+        self.old = old
+        self.new = new
+        self.rule = pair.findings[0].rule
+        self.is_state = self.rule in state_rules or any(finding.kind == "state" for finding in pair.findings)
+        self.witnesses = find_witnesses(pair.old, old) if pair.old else find_witnesses(pair.new, new)
+        self.old_end = self._find_old_end()
+        later = [finding for finding in pair.new if self.is_state or self._is_after_old_logs(finding)]
+        self.predates_old_end = not pair.old and not later
+        self.before = pair.old
+        self.after = pair.new if self.predates_old_end else tuple(later)
+
+    def row(self) -> Row:
+        """Return the row, without its id."""
+        verdict = self._verdict()
+        findings, report = (self.after, self.new) if self.after else (self.before, self.old)
+        main = _worst(findings)
+        both = (*self.before, *self.after)
+        is_accepted = all(finding.accepted for finding in findings)
+        return Row(
+            status=verdict.status,
+            rule=self.rule,
+            subject=main.subject,
+            nodes=sort_names(nodes_of(both)),
+            guests=sort_names(guest for finding in both for guest in finding.guests),
+            kind="state" if self.is_state else "event",
+            head=any(finding.id not in report.accompanying for finding in findings),
+            title=main.title,
+            criticality=main.criticality,
+            confidence=main.confidence,
+            result=verdict.result,
+            why=verdict.why,
+            collect=verdict.collect,
+            old=self._observe(self.before, verdict),
+            new=self._observe(self.after, verdict),
+            evidence_old=_cite(self.before, self.old),
+            evidence_new=_cite(self.after, self.new),
+            accepted=main.accepted if is_accepted else None,
+        )
+
+    def _find_old_end(self) -> Instant | None:
+        """Return the end of the old logs of the witnesses, or of all nodes if the witnesses have none."""
+        spans = self.old.coverage(self.witnesses)
+        return spans[-1][1] if spans else self.old.end
+
+    def _is_after_old_logs(self, finding: Finding) -> bool:
+        """Return whether an event of the new report happened or continued after the old logs end."""
+        last = moment_of(finding.end) or moment_of(finding.start)
+        if last is None or self.old_end is None or finding.id in self.new.ongoing:
+            return True
+        return last.us > self.old_end.us + _SAME_MOMENT_S * SECOND
+
+    def _verdict(self) -> RowVerdict:
+        if self.before and self.after:
+            return self._judge_in_both()
+        return self._judge_only_old() if self.before else self._judge_only_new()
+
+    def _judge_only_old(self) -> RowVerdict:
+        if blindness := find_blindness(self.before, self.old, self.new, "new", is_state=self.is_state):
+            return _unknown(blindness)
+        if self.is_state:
+            return RowVerdict("repaired", "Resolved", "The check ran on the new bundle and no longer finds this.")
+        seconds = self._new_log_seconds()
+        if seconds <= _SAME_MOMENT_S:
+            owner = f" of {list_nodes(self.witnesses)}" if self.witnesses else ""
+            why = f"The new bundle has no logs{owner} from after the end of the old logs."
+            return _unknown(Blindness(why, "Collect a bundle with later logs."))
+        length = length_words(seconds)
+        why = f"The new logs cover {length} and would have shown it. This does not prove that the cause was fixed."
+        return RowVerdict("quiet", f"Not seen in {length} of logs", why)
+
+    def _judge_only_new(self) -> RowVerdict:
+        blindness = find_blindness(self.after, self.new, self.old, "old", is_state=self.is_state)
+        if blindness:
+            return _unknown(replace(blindness, why=f"It is present, but it may not be new. {blindness.why}"))
+        if self.predates_old_end:
+            return _unknown(Blindness("It happened before the old logs end, but only the new bundle shows it."))
+        if self.is_state:
+            return RowVerdict("new", "New", "The check ran on the old bundle and did not find this.")
+        seconds = seconds_in(self.old.coverage(self.witnesses or self.old.nodes))
+        if not seconds:
+            return _unknown(Blindness("It is present, but it may not be new. The old bundle has no dated logs for it."))
+        return RowVerdict("new", "New", f"The old logs cover {length_words(seconds)} and do not show it.")
+
+    def _judge_in_both(self) -> RowVerdict:
+        old_level, new_level = _worst(self.before).criticality, _worst(self.after).criticality
+        if SEVERITY_RANKS.get(new_level, 0) > SEVERITY_RANKS.get(old_level, 0):
+            why = f"The severity rose from {old_level} to {new_level}."
+            return RowVerdict("worse", f"Worse ({old_level} to {new_level})", why)
+        old_nodes, new_nodes = nodes_of(self.before), nodes_of(self.after)
+        # A node that the old bundle could not check may have been affected all along.
+        added = {node for node in new_nodes - old_nodes if can_check(self.old, self.rule, node)}
+        if old_nodes and len(added) > len(old_nodes - new_nodes):
+            result = f"Worse ({len(old_nodes)} to {len(new_nodes)} nodes)"
+            return RowVerdict("worse", result, f"It now also affects {list_nodes(added)}.")
+        if not self.is_state:
+            return self._judge_frequency()
+        change = f" The severity fell from {old_level} to {new_level}." if old_level != new_level else ""
+        return RowVerdict("still_there", "Unchanged", f"Both bundles show it.{change}")
+
+    def _judge_frequency(self) -> RowVerdict:
+        old_count, new_count = len(self.before), len(self.after)
+        old_s = seconds_in(self.old.coverage(self.witnesses) or self.old.spans)
+        new_s = self._new_log_seconds() or seconds_in(self.new.spans, self.old_end)
+        if not old_s or not new_s:
+            return RowVerdict("still_there", "Unchanged", "Both bundles show it.")
+        why = (
+            f"It was found {times_words(old_count)} in {length_words(old_s)} of old logs "
+            f"and {times_words(new_count)} in {length_words(new_s)} of new logs."
+        )
+        is_more_frequent = new_count / new_s >= _WORSE_RATE * old_count / old_s
+        if is_more_frequent and new_count >= old_count + _WORSE_BY_AT_LEAST:
+            return RowVerdict("worse", f"Worse ({old_count} to {new_count})", why)
+        return RowVerdict("still_there", "Unchanged", why)
+
+    def _new_log_seconds(self) -> float:
+        """Return how long the new logs of the witnesses continue after the old ones. The shortest of them counts."""
+        if not self.witnesses:
+            return seconds_in(self.new.spans, self.old_end)
+        present = (node for node in self.witnesses if node in self.new.nodes_in_bundle)
+        return min((seconds_in(self.new.coverage([node]), self.old_end) for node in present), default=0.0)
+
+    def _observe(self, findings: Sequence[Finding], verdict: RowVerdict) -> Observation:
+        if not findings:
+            if verdict.status == "cannot_tell":
+                return Observation(outcome="unknown", text="unknown")
+            return Observation(outcome="clear", text="not present" if self.is_state else "none")
+        main = _worst(findings)
+        return Observation(
+            outcome="found",
+            text="present" if self.is_state else times_words(len(findings)),
+            count=len(findings),
+            criticality=main.criticality,
+            confidence=main.confidence,
+            title=main.title,
+            summary=main.summary,
+            nodes=sort_names(nodes_of(findings)),
+            findings=[finding.id for finding in findings],
+            occurrences=[Span(start=each.start, end=each.end) for each in findings if each.start or each.end],
+        )
+
+
+def _unknown(blindness: Blindness) -> RowVerdict:
+    return RowVerdict("cannot_tell", "Unknown", blindness.why, blindness.collect)
+
+
+def _worst(findings: Sequence[Finding]) -> Finding:
+    return max(findings, key=lambda finding: (SEVERITY_RANKS.get(finding.criticality, 0), finding.confidence))
+
+
+def _cite(findings: Sequence[Finding], report: ComparedReport) -> list[Evidence]:
+    """Return the lines that prove the worst of the findings, without their context."""
+    if not findings:
+        return []
+    main = _worst(findings)
+    return [replace(line, before=(), after=()) for line in report.lines(main.proof or main.evidence)[:_LINES_PER_SIDE]]

@@ -1,0 +1,132 @@
+"""The first screen of a comparison: its headline and its key facts."""
+
+from collections.abc import Sequence
+
+from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
+from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
+from pveforensics.model import Phrase, WallClock, join_names
+from pveforensics.wording import count_words
+
+_POSSIBLE_BELOW = 0.75
+
+
+def summarize(comparison: Comparison, clock: WallClock) -> Summary:
+    """Return the summary of a comparison whose other parts are complete."""
+    rows = comparison.rows
+    parts = _headline([row for row in rows if _is_problem(row)])
+    levels = (row.criticality for row in regressions(rows))
+    facts = [
+        _resolved(rows),
+        _new_or_worse(rows),
+        _changes(comparison),
+        _confidence(comparison),
+        _missing_evidence(comparison),
+    ]
+    return Summary(
+        headline="".join(part.text for part in parts),
+        headline_parts=parts,
+        severity=max(levels, key=lambda level: SEVERITY_RANKS.get(level, 0), default="info"),
+        counts={status: len(_with_status(rows, status)) for status in STATUSES},
+        facts=facts,
+        clock=clock,
+    )
+
+
+def regressions(rows: Sequence[Row]) -> list[Row]:
+    """Return the rows that are new or worse and not accepted. Only these count for `--fail-on`."""
+    return [row for row in _with_status(rows, "new", "worse") if row.accepted is None]
+
+
+def _is_problem(row: Row) -> bool:
+    return row.accepted is None and row.criticality != "info"
+
+
+def _with_status(rows: Sequence[Row], *statuses: RowStatus) -> list[Row]:
+    return [row for row in rows if row.status in statuses]
+
+
+def _count_sentence(rows: Sequence[Row], singular: str, plural: str) -> str:
+    return f"{count_words(len(rows), 'finding')} {singular if len(rows) == 1 else plural}."
+
+
+def _headline(rows: Sequence[Row]) -> list[Phrase]:
+    """Name the most severe finding that needs attention, and count the others by status."""
+    unknown = _with_status(rows, "cannot_tell")
+    present = [row for row in unknown if row.new.outcome == "found"]
+    groups = [
+        (_with_status(rows, "new"), "is new", "are new"),
+        (_with_status(rows, "worse"), "is worse", "are worse"),
+        (present, "is present and may be new", "are present and may be new"),
+        (_with_status(rows, "still_there"), "is still present", "are still present"),
+        ([row for row in unknown if row.new.outcome != "found"], "could not be rechecked", "could not be rechecked"),
+        (_with_status(rows, "repaired"), "is resolved", "are resolved"),
+        (_with_status(rows, "quiet"), "was not seen again", "were not seen again"),
+    ]
+    counts = " ".join(_count_sentence(*group) for group in groups if group[0])
+    candidates = [*regressions(rows), *present] or _with_status(rows, "still_there")
+    if not candidates:
+        return [Phrase(counts or "Neither bundle has a finding that needs attention.", strong=True)]
+    lead = max(candidates, key=lambda row: (row.head, SEVERITY_RANKS.get(row.criticality, 0)))
+    label = {"new": "New", "worse": "Worse", "still_there": "Still present"}.get(lead.status, "Possibly new")
+    doubt = " (possible)" if lead.confidence < _POSSIBLE_BELOW else ""
+    parts = [Phrase(f"{label}{doubt}: "), Phrase(f"{lead.title.rstrip('. ')}.", strong=True)]
+    return [*parts, Phrase(f" In total, {counts}")] if len(rows) > 1 else parts
+
+
+def _ids(rows: Sequence[Row]) -> list[str]:
+    return [row.id for row in rows]
+
+
+def _resolved(rows: Sequence[Row]) -> Fact:
+    resolved, quiet = _with_status(rows, "repaired"), _with_status(rows, "quiet")
+    answer = _count_sentence(resolved, "is resolved", "are resolved") if resolved else "None."
+    detail = _count_sentence(quiet, "was not seen again", "were not seen again") if quiet else ""
+    return Fact(topic="resolved", answer=answer, detail=detail, rows=_ids(resolved))
+
+
+def _new_or_worse(rows: Sequence[Row]) -> Fact:
+    counted = regressions(rows)
+    groups = [
+        (_with_status(counted, "new"), "is new", "are new"),
+        (_with_status(counted, "worse"), "is worse", "are worse"),
+    ]
+    answer = " ".join(_count_sentence(*group) for group in groups if group[0])
+    undecided = [row for row in _with_status(rows, "cannot_tell") if row.new.outcome == "found"]
+    detail = _count_sentence(undecided, "is present and may be new", "are present and may be new") if undecided else ""
+    return Fact(topic="new_or_worse", answer=answer or "None found.", detail=detail, rows=_ids(counted))
+
+
+def _changes(comparison: Comparison) -> Fact:
+    items = list(dict.fromkeys(each.what for each in comparison.changes if each.kind != "logged"))
+    logged = sum(each.kind == "logged" for each in comparison.changes)
+    detail = f"The new logs record {count_words(logged, 'other change' if items else 'change')}." if logged else ""
+    if items:
+        return Fact(topic="changes", answer=f"{join_names(items)} changed.", detail=detail)
+    if logged:
+        return Fact(topic="changes", answer=detail)
+    if comparison.unchanged:
+        return Fact(topic="changes", answer="None found in the versions and settings that both bundles show.")
+    return Fact(topic="changes", answer="Unknown.", detail="The bundles have no version or setting to compare.")
+
+
+def _confidence(comparison: Comparison) -> Fact:
+    match = comparison.same_cluster
+    if not match.same:
+        return Fact(topic="confidence", answer="The bundles may be from different clusters.", detail=match.why)
+    answer = "Machine IDs confirm that this is the same cluster." if match.sure == 1 else "This is likely the same cluster."
+    quiet = _with_status(comparison.rows, "quiet")
+    detail = f"The new logs cover {length_words(comparison.new.log_s)}, so an event that was not seen can still recur."
+    return Fact(topic="confidence", answer=answer, detail=detail if quiet else "", rows=_ids(quiet))
+
+
+def _missing_evidence(comparison: Comparison) -> Fact:
+    unknown = _with_status(comparison.rows, "cannot_tell")
+    sentences = []
+    if comparison.gap_s is not None and comparison.gap_s > 0:
+        sentences.append(f"There are no logs for the {length_words(comparison.gap_s)} between the bundles.")
+    if unknown:
+        sentences.append(f"The status of {count_words(len(unknown), 'finding')} is unknown.")
+    if comparison.lost_sight:
+        sentences.append("The new bundle lacks files that the old one has, or some of its files are damaged.")
+    answer, *others = sentences or ["None found."]
+    return Fact(topic="missing_evidence", answer=answer, detail=" ".join(others), rows=_ids(unknown))

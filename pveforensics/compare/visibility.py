@@ -1,0 +1,163 @@
+"""Decides whether a report could have shown a finding of the other report. Only then does its absence mean anything."""
+
+import posixpath
+from collections.abc import Sequence
+
+import msgspec
+
+from pveforensics.case.schema import Finding, Source
+from pveforensics.compare.pairing import node_of_subject, nodes_of
+from pveforensics.compare.reports import ComparedReport
+from pveforensics.model import Outcome
+from pveforensics.wording import list_nodes, sort_names
+
+SYSTEM_LOGS = frozenset({"syslog", "journal"})
+"""Each of these kinds of source can replace any other log of its node."""
+
+GUEST_CONFIGURATION = "guest_config"
+
+
+class Blindness(msgspec.Struct, frozen=True):
+    """Why a report could not have shown a finding, and what would settle the question."""
+
+    why: str
+    collect: str = ""
+
+
+def is_shared(source: Source) -> bool:
+    """Return whether a file is the same on all nodes, so that the copy of any node will do."""
+    is_in_cluster_file_system = "etc/pve/" in source.path or source.kind.endswith(".cfg")
+    return not source.node or is_in_cluster_file_system or source.kind in ("corosync.conf", GUEST_CONFIGURATION)
+
+
+def can_check(report: ComparedReport, rule: str, node: str) -> bool:
+    """Return whether a rule gave a definite result for a node."""
+    checks = report.checks[rule]
+    has_result = any(check.outcome in (Outcome.FOUND, Outcome.CLEAR) for check in checks)
+    return has_result and node in report.nodes_in_bundle and not any(check.node == node for check in checks)
+
+
+def find_witnesses(findings: Sequence[Finding], origin: ComparedReport) -> list[str]:
+    """Return the nodes in whose own files the findings were seen, as far as the findings are about these nodes."""
+    cited = {line.node for finding in findings for line in origin.lines(finding.evidence)} & origin.nodes_in_bundle
+    named = cited & {node_of_subject(finding.subject) for finding in findings if not _is_link(finding)}
+    return sort_names(named or cited & nodes_of(findings) or cited or nodes_of(findings))
+
+
+def find_blindness(
+    findings: Sequence[Finding], origin: ComparedReport, other: ComparedReport, label: str, *, is_state: bool
+) -> Blindness | None:
+    """Return why `other` could not have shown these findings of `origin`, or None if it could.
+
+    `label` is the word for `other` in sentences, `old` or `new`.
+    """
+    rule = findings[0].rule
+    witnesses = find_witnesses(findings, origin)
+    if not other.checks[rule]:
+        return Blindness(
+            f"The {label} report was created without the rule {rule}.", "Analyze both bundles with the same rules."
+        )
+    if is_state:
+        blindness = _lacks_files(findings, witnesses, origin, other, label)
+    else:
+        blindness = _lacks_logs(findings, witnesses, origin, other, label)
+    return blindness or _lacks_result(rule, origin, other, label, witnesses)
+
+
+def _lacks_result(
+    rule: str, origin: ComparedReport, other: ComparedReport, label: str, witnesses: Sequence[str]
+) -> Blindness | None:
+    """Return the blindness of a check that has no definite result, or whose result cannot be matched by name."""
+    outcomes = {check.outcome for check in other.checks[rule]}
+    if Outcome.CLEAR in outcomes:
+        return None
+    if Outcome.FOUND not in outcomes:
+        reason = other.checks[rule][0].reason.rstrip(". ")
+        return Blindness(f"The check had no result in the {label} bundle. {reason}.", _collect_on(witnesses, label))
+    if other.document.guest_story is not None:
+        return Blindness(f"The {label} report is limited to one guest.", "Analyze the bundle without `--guest`.")
+    if origin.is_redacted or other.is_redacted:
+        return Blindness(
+            f"The {label} report has a finding of the same rule, which may be this one under another pseudonym.",
+            "Compare the bundles, or reports that are not redacted.",
+        )
+    return None
+
+
+def _lacks_files(
+    findings: Sequence[Finding], witnesses: Sequence[str], origin: ComparedReport, other: ComparedReport, label: str
+) -> Blindness | None:
+    """Return the blindness of a report that lacks a file from which a state was read."""
+    sources = _cited_sources(findings, origin)
+    for source in sources:
+        is_needed = is_shared(source) or source.node in witnesses
+        if is_needed and not has_counterpart(source, other):
+            name = posixpath.basename(source.path)
+            nodes = [] if is_shared(source) else [source.node]
+            owner = f" of {source.node}" if nodes else ""
+            return Blindness(
+                f"The {label} bundle has no complete counterpart to the file {name}{owner}.", _collect_on(nodes, label)
+            )
+    rule = findings[0].rule
+    if sources and all(map(is_shared, sources)):
+        return None
+    unchecked = [node for node in witnesses if not can_check(other, rule, node)]
+    return _describe_unchecked(rule, unchecked, other, label) if unchecked else None
+
+
+def _lacks_logs(
+    findings: Sequence[Finding], witnesses: Sequence[str], origin: ComparedReport, other: ComparedReport, label: str
+) -> Blindness | None:
+    """Return the blindness of a report that lacks the logs in which an event was seen."""
+    rule = findings[0].rule
+    sources = _cited_sources(findings, origin)
+
+    def would_show(node: str) -> bool:
+        kinds = SYSTEM_LOGS.union(source.kind for source in sources if source.node == node)
+        has_log = any(source.node == node and source.kind in kinds for source in other.document.sources)
+        return has_log and can_check(other, rule, node)
+
+    blind = [node for node in witnesses if not would_show(node)]
+    # Either end logs the loss of a link, and any peer logs the loss of a node.
+    is_one_enough = all(map(_is_link, findings)) or nodes_of(findings).isdisjoint(witnesses)
+    if not blind or (is_one_enough and len(blind) < len(witnesses)):
+        return None
+    return _describe_unchecked(rule, blind, other, label)
+
+
+def _describe_unchecked(rule: str, nodes: Sequence[str], report: ComparedReport, label: str) -> Blindness:
+    collect = _collect_on(nodes, label)
+    if absent := [node for node in nodes if node not in report.nodes_in_bundle]:
+        return Blindness(f"The {label} bundle has no files from {list_nodes(absent)}.", collect)
+    reasons = (
+        check.reason.rstrip(". ")
+        for check in report.checks[rule]
+        if check.node in ("", *nodes) and check.outcome not in (Outcome.FOUND, Outcome.CLEAR)
+    )
+    reason = next(reasons, "The log that showed the finding is missing")
+    return Blindness(f"The check had no result for {list_nodes(nodes)} in the {label} bundle. {reason}.", collect)
+
+
+def _collect_on(nodes: Sequence[str], label: str) -> str:
+    """Return the advice for a gap in the new bundle. A gap in the old one can no longer be closed."""
+    if label != "new":
+        return ""
+    return f"Run the script of `pveforensics collect` on {list_nodes(nodes) or 'any node'}."
+
+
+def _cited_sources(findings: Sequence[Finding], report: ComparedReport) -> list[Source]:
+    paths = dict.fromkeys(line.path for finding in findings for line in report.lines(finding.evidence))
+    return [report.sources[path] for path in paths if path in report.sources]
+
+
+def has_counterpart(source: Source, report: ComparedReport) -> bool:
+    """Return whether a report has a complete file with the same role as a file of the other report."""
+    kinds = SYSTEM_LOGS | {source.kind} if source.kind in SYSTEM_LOGS or source.format else {source.kind}
+    candidates = [each for each in report.intact_sources if each.kind in kinds]
+    if source.kind == GUEST_CONFIGURATION:
+        return any(posixpath.basename(each.path) == posixpath.basename(source.path) for each in candidates)
+    return any(is_shared(source) or each.node == source.node for each in candidates)
+
+
+def _is_link(finding: Finding) -> bool:
+    return finding.subject.startswith("link:")
