@@ -802,6 +802,8 @@ class Check(Struct, frozen=True):
     node: str = ""
     name: str = ""
     class_: str = ""
+    searched: tuple[str, ...] = ()
+    """For `not_applicable`, the nodes on which the rule could have found the fault and did not."""
 
 
 class Benign(Struct, frozen=True):

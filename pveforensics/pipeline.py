@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -17,7 +18,9 @@ from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
 from pveforensics.case.compile import compile_case
-from pveforensics.case.document import make_document
+from pveforensics.case.document import load_document, make_document
+from pveforensics.case.recognize import is_json_report
+from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
 from pveforensics.clocks import date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
@@ -191,6 +194,24 @@ def predict_failures(
     case = compile_case(sources, names, replace(timeline, events=()), history, Verdicts(), (), options, pack.sha256)
     document = make_whatif_document(state, case, fail)
     return redactor.redact_whatif(document) if redactor else document
+
+
+def load_or_analyze(
+    path: str,
+    pack: RulePack,
+    options: Options = Options(),
+    progress: Progress = lambda _: None,
+    show_bytes: ShowBytes | None = None,
+) -> Document:
+    """Return the JSON report at a path, or that of the bundle there. Only `options.accept` applies to both."""
+    if not is_json_report(Path(path)):
+        return make_document(analyze([path], pack, options, progress=progress, show_bytes=show_bytes))
+    entries = _load_accepted(options, pack)
+    document = load_document(Path(path).read_bytes(), path)
+    if not entries:
+        return document
+    accepted = {finding.id: finding.accepted for finding in accept_findings(restore_case(document), entries).findings}
+    return replace(document, findings=[replace(each, accepted=accepted[each.id]) for each in document.findings])
 
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:

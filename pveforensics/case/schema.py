@@ -342,6 +342,7 @@ class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node: str = ""
     name: str = ""
     class_: str = msgspec.field(name="class", default="")
+    searched: list[str] = []
 
 
 class Benign(msgspec.Struct, frozen=True, kw_only=True, gc=False):

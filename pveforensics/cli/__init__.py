@@ -17,6 +17,7 @@ from pveforensics.bundle.names import is_archive_name
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.analyze import analyze, demo
 from pveforensics.cli.bundle import collect, inventory, timeline
+from pveforensics.cli.compare import compare
 from pveforensics.cli.explain import explain
 from pveforensics.cli.fleet import fleet
 from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, show_help
@@ -87,6 +88,7 @@ add_commands(
         "demo": demo,
         "whatif": whatif,
         "fleet": fleet,
+        "compare": compare,
         "explain": explain,
         "collect": collect,
         "inventory": inventory,

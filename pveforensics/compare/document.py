@@ -1,6 +1,6 @@
 """Puts two reports in order, checks that they are of one cluster, and assembles their comparison."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -25,12 +25,10 @@ def make_comparison(
     *,
     anyway: bool = False,
     now: str | None = None,
-    state_rules: Collection[str] = (),
 ) -> Comparison:
     """Return the comparison of two reports. The one whose logs end first is the old one.
 
-    Raises UsageError if they are not known to be of one cluster, unless `anyway` is set. `state_rules` are the rules
-    whose findings are states, which the reports of earlier releases do not record.
+    Raises UsageError if they are not known to be of one cluster, unless `anyway` is set.
     """
     is_swapped = first.end is not None and second.end is not None and first.end.us > second.end.us
     old, new = (second, first) if is_swapped else (first, second)
@@ -42,7 +40,7 @@ def make_comparison(
         )
     clock = new.document.summary.clock
     old_label, new_label = _labels(old, new, clock)
-    rows = compare_findings(old, new, state_rules)
+    rows = compare_findings(old, new)
     changes, unchanged = find_changes(old, new)
     comparison = Comparison(
         generator=Generator(

@@ -1,6 +1,6 @@
 """Decides what became of each finding."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 import msgspec
 from msgspec.structs import replace
@@ -29,13 +29,10 @@ class RowVerdict(msgspec.Struct, frozen=True):
     collect: str = ""
 
 
-def compare_findings(old: ComparedReport, new: ComparedReport, state_rules: Collection[str] = ()) -> list[Row]:
-    """Return one row for each problem in either report, the most urgent first.
-
-    `state_rules` are the rules whose findings are states, which the reports of earlier releases do not record.
-    """
+def compare_findings(old: ComparedReport, new: ComparedReport) -> list[Row]:
+    """Return one row for each problem in either report, the most urgent first."""
     pairs = pair_findings(old.document.findings, new.document.findings)
-    rows = sorted((_PairJudge(pair, old, new, state_rules).row() for pair in pairs), key=_urgency)
+    rows = sorted((_PairJudge(pair, old, new).row() for pair in pairs), key=_urgency)
     return [replace(row, id=f"r{number}") for number, row in enumerate(rows, 1)]
 
 
@@ -48,13 +45,11 @@ def _urgency(row: Row) -> tuple[object, ...]:
 class _PairJudge:
     """Makes the row of one pair. `before` has its old findings, and `after` those that the new report adds."""
 
-    def __init__(
-        self, pair: FindingPair, old: ComparedReport, new: ComparedReport, state_rules: Collection[str]
-    ) -> None:
+    def __init__(self, pair: FindingPair, old: ComparedReport, new: ComparedReport) -> None:
         self.old = old
         self.new = new
         self.rule = pair.findings[0].rule
-        self.is_state = self.rule in state_rules or any(finding.kind == "state" for finding in pair.findings)
+        self.is_state = any(finding.kind == "state" for finding in pair.findings)
         self.witnesses = find_witnesses(pair.old, old) if pair.old else find_witnesses(pair.new, new)
         self.old_end = self._find_old_end()
         later = [finding for finding in pair.new if self.is_state or self._is_after_old_logs(finding)]
@@ -119,6 +114,7 @@ class _PairJudge:
             return _unknown(Blindness(why, "Collect a bundle with later logs."))
         length = length_words(seconds)
         why = f"The new logs cover {length} and would have shown it. This does not prove that the cause was fixed."
+        why += "".join(f" {check.reason.rstrip('. ')}." for check in self.new.checks[self.rule] if check.searched)
         return RowVerdict("quiet", f"Not seen in {length} of logs", why)
 
     def _judge_only_new(self) -> RowVerdict:

@@ -113,7 +113,9 @@ def _confidence(comparison: Comparison) -> Fact:
     match = comparison.same_cluster
     if not match.same:
         return Fact(topic="confidence", answer="The bundles may be from different clusters.", detail=match.why)
-    answer = "Machine IDs confirm that this is the same cluster." if match.sure == 1 else "This is likely the same cluster."
+    answer = (
+        "Machine IDs confirm that this is the same cluster." if match.sure == 1 else "This is likely the same cluster."
+    )
     quiet = _with_status(comparison.rows, "quiet")
     detail = f"The new logs cover {length_words(comparison.new.log_s)}, so an event that was not seen can still recur."
     return Fact(topic="confidence", answer=answer, detail=detail if quiet else "", rows=_ids(quiet))

@@ -8,6 +8,7 @@ import msgspec
 from pveforensics.case.schema import Finding, Source
 from pveforensics.compare.pairing import node_of_subject, nodes_of
 from pveforensics.compare.reports import ComparedReport
+from pveforensics.findings.checks import BOOT_END_CLASSES
 from pveforensics.model import Outcome
 from pveforensics.wording import list_nodes, sort_names
 
@@ -33,7 +34,7 @@ def is_shared(source: Source) -> bool:
 def can_check(report: ComparedReport, rule: str, node: str) -> bool:
     """Return whether a rule gave a definite result for a node."""
     checks = report.checks[rule]
-    has_result = any(check.outcome in (Outcome.FOUND, Outcome.CLEAR) for check in checks)
+    has_result = any(check.outcome in (Outcome.FOUND, Outcome.CLEAR) or node in check.searched for check in checks)
     return has_result and node in report.nodes_in_bundle and not any(check.node == node for check in checks)
 
 
@@ -61,7 +62,28 @@ def find_blindness(
         blindness = _lacks_files(findings, witnesses, origin, other, label)
     else:
         blindness = _lacks_logs(findings, witnesses, origin, other, label)
-    return blindness or _lacks_result(rule, origin, other, label, witnesses)
+    if blindness:
+        return blindness
+    # The logs would have shown an event even if they have no sign of its component, or only lesser messages.
+    if not is_state and witnesses and any(check.searched for check in other.checks[rule]):
+        return _has_similar_finding(findings, other, label)
+    # A fence whose last lines never reached the disk looks like any other reset.
+    if findings[0].class_ in BOOT_END_CLASSES and (blindness := _has_similar_finding(findings, other, label)):
+        return blindness
+    return _lacks_result(rule, origin, other, label, witnesses)
+
+
+def _has_similar_finding(findings: Sequence[Finding], other: ComparedReport, label: str) -> Blindness | None:
+    """Return the blindness of a report in which another rule may describe the same fault from less evidence."""
+    class_ = findings[0].class_
+    classes = BOOT_END_CLASSES if class_ in BOOT_END_CLASSES else {class_}
+    nodes, subjects = nodes_of(findings), {finding.subject for finding in findings}
+    for finding in other.document.findings:
+        is_same_thing = finding.subject in subjects or (class_ in BOOT_END_CLASSES and nodes & set(finding.nodes))
+        is_similar = finding.class_ in classes and finding.rule != findings[0].rule
+        if is_similar and is_same_thing and finding.criticality != "info":
+            return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
+    return None
 
 
 def _lacks_result(
@@ -152,7 +174,7 @@ def _cited_sources(findings: Sequence[Finding], report: ComparedReport) -> list[
 
 def has_counterpart(source: Source, report: ComparedReport) -> bool:
     """Return whether a report has a complete file with the same role as a file of the other report."""
-    kinds = SYSTEM_LOGS | {source.kind} if source.kind in SYSTEM_LOGS or source.format else {source.kind}
+    kinds = SYSTEM_LOGS if source.kind in SYSTEM_LOGS else {source.kind}
     candidates = [each for each in report.intact_sources if each.kind in kinds]
     if source.kind == GUEST_CONFIGURATION:
         return any(posixpath.basename(each.path) == posixpath.basename(source.path) for each in candidates)

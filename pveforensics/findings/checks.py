@@ -13,6 +13,7 @@ from pveforensics.findings.context import CannotTell, describe_missing_input
 from pveforensics.findings.index import FactIndex
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
 from pveforensics.model import Check, Facts, Finding, Outcome, join_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import clauses
@@ -21,6 +22,7 @@ from pveforensics.rulepack.errors import look_up_error
 from pveforensics.wording import sort_names
 
 _TABLES = read_table(__file__, "checks.toml")
+BOOT_END_CLASSES = frozenset(_TABLES["boot_end_classes"])
 _CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as a possible one.
 _GENERAL_COMPONENTS = ("", "cluster")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
@@ -68,7 +70,7 @@ def _nodes_with_result(findings: Sequence[Finding]) -> set[str]:
     return {"", UNKNOWN_NODE}.union(witnesses, *(finding.nodes for finding in findings)) if findings else set()
 
 
-def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
+def find_inconclusive_check(rule: Rule, checks: Sequence[Check], run: RuleRun) -> Check | None:
     """Return the row for a rule that found nothing but must not read as passed, or None if it may pass.
 
     That is the case if its messages were logged but stayed below the threshold, or if it checks backups and the result
@@ -78,7 +80,7 @@ def find_inconclusive_check(rule: Rule, run: RuleRun) -> Check | None:
         return None
     clause = rule.find[0].clause
     if isinstance(clause, clauses.ThresholdClause) and run.first_matches(clause.inner).matches:
-        return Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
+        return _logged_without_finding(rule, checks, run.index)
     if rule.id in _TABLES["backup_checks"] and _has_unfinished_backup(run.index):
         return Check(rule.id, Outcome.COULD_NOT_CHECK, "The result of at least one backup task was not detected")
     return None
@@ -95,11 +97,24 @@ def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matc
         return tuple(checks)
     outcomes = {check.outcome for check in checks}
     if Outcome.CLEAR in outcomes and (has_matched or _is_in_logs(rule.find[0].clause, run.index)):
-        withheld = Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING)
+        withheld = _logged_without_finding(rule, checks, run.index)
         return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
     if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(_TABLES["task_checks"].get(rule.id, ()), run.index):
         return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
     return tuple(_credit_command_output(check, run.index) for check in checks)
+
+
+def _logged_without_finding(rule: Rule, checks: Sequence[Check], index: FactIndex) -> Check:
+    searched = _searched_nodes(checks, index.nodes)
+    return Check(rule.id, Outcome.NOT_APPLICABLE, _LOGGED_WITHOUT_FINDING, searched=searched)
+
+
+def _searched_nodes(checks: Sequence[Check], nodes: Iterable[str]) -> tuple[str, ...]:
+    """Return the nodes on which the rows of one rule say that it could have found the fault and did not."""
+    if not any(check.outcome is Outcome.CLEAR for check in checks):
+        return tuple(node for check in checks for node in check.searched)
+    unchecked = {check.node for check in checks}
+    return tuple(node for node in nodes if node not in unchecked)
 
 
 def _credit_command_output(check: Check, index: FactIndex) -> Check:
@@ -157,19 +172,23 @@ def qualify_checks(
     worst = {(finding.rule, _claimed_cause(finding)): finding for finding in by_severity}
     ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
     denied = _find_checks_of_stated_errors(findings, by_id)
+    checks = list(checks)
+    by_rule = group_by_key((check.rule, check) for check in checks)
+    searched = {rule_id: _searched_nodes(own, facts.nodes) for rule_id, own in by_rule.items()}
     rows = []
     for check in checks:
         rule = by_id[check.rule]
         row = check
         if rule.component and rule.component not in components:
             reason = f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
-            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason)
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
         elif _is_fallback(rule) and check.outcome is not Outcome.FOUND:
             row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
         elif check.outcome is Outcome.CLEAR and (
             opposite := denied.get(rule.id) or _find_contradicting_finding(rule, ranked, by_id)
         ):
-            row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {opposite.title}")
+            reason = f"See the related finding: {opposite.title}"
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
         elif check.outcome is Outcome.COULD_NOT_CHECK and (answer := _find_answer(rule, check.node, ranked, by_id)):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {answer.title}")
         rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
@@ -252,8 +271,8 @@ def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapp
     ):
         return None
     others = (finding for finding in findings if finding.rule != rule.id and (not node or node in finding.nodes))
-    if rule.class_ in _TABLES["boot_end_classes"]:
-        return next((finding for finding in others if finding.class_ in _TABLES["boot_end_classes"]), None)
+    if rule.class_ in BOOT_END_CLASSES:
+        return next((finding for finding in others if finding.class_ in BOOT_END_CLASSES), None)
     subject = (rule.class_, rule.component)
     return next((finding for finding in others if (finding.class_, rules[finding.rule].component) == subject), None)
 

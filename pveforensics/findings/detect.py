@@ -85,9 +85,9 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     if occurrences > FINDINGS_PER_RULE:
         reported = f"only the {FINDINGS_PER_RULE} newest and most severe are reported"
         limits.append(f"the rule {rule.id} found {occurrences} occurrences, and {reported}")
-    if not findings and (inconclusive := find_inconclusive_check(rule, run)):
-        return Verdicts(checks=(inconclusive,), limits=tuple(limits))
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
+    if not findings and (inconclusive := find_inconclusive_check(rule, checks, run)):
+        return Verdicts(checks=(inconclusive,), limits=tuple(limits))
     rows = withhold_pass(rule, checks, run, has_matched=bool(primaries.matches))
     return Verdicts(tuple(findings), checks=rows, limits=tuple(limits))
 

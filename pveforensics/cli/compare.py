@@ -1,0 +1,143 @@
+"""The `compare` command."""
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli.analyze import EXIT_FOUND
+from pveforensics.cli.progress import show_progress
+from pveforensics.errors import UsageError
+from pveforensics.outputs import STDOUT, OutputSet, check_outputs, write_outputs
+
+if TYPE_CHECKING:
+    from pveforensics.compare.schema import Comparison
+    from pveforensics.model import Options
+
+_INPUT_HELP = "The {} bundle (an archive, a directory or a single file), or its JSON report."
+
+
+def compare(
+    context: typer.Context,
+    old: Annotated[str, typer.Argument(metavar="OLD", help=_INPUT_HELP.format("earlier"), show_default=False)],
+    new: Annotated[str, typer.Argument(metavar="NEW", help=_INPUT_HELP.format("later"), show_default=False)],
+    output: Annotated[
+        str | None,
+        typer.Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
+        ),
+    ] = None,
+    json: Annotated[
+        str | None, typer.Option("--json", metavar="FILE", help="Write the comparison as JSON to FILE.")
+    ] = None,
+    markdown: Annotated[
+        str | None, typer.Option("--markdown", metavar="FILE", help="Write the comparison as Markdown to FILE.")
+    ] = None,
+    fail_on: Annotated[
+        str | None,
+        typer.Option(
+            "--fail-on",
+            metavar="LEVEL",
+            help="Exit with status 1 if a new or worse finding has this severity or higher "
+            f"({', '.join(arguments.LEVELS)}).",
+            callback=arguments.check_level,
+        ),
+    ] = None,
+    anyway: Annotated[
+        bool, typer.Option("--anyway", help="Compare the inputs even if they are not identified as the same cluster.")
+    ] = False,
+    accept: arguments.Accept = None,
+    timezone: arguments.Timezone = None,
+    rules: arguments.RuleFolders = None,
+    jobs: arguments.Jobs = None,
+    now: arguments.Now = None,
+    quiet: arguments.Quiet = False,
+    verbose: Annotated[
+        bool, typer.Option("-v", "--verbose", help="Also show the details and the evidence of each finding.")
+    ] = False,
+) -> None:
+    """Compare two bundles of one cluster: what is resolved, new or worse.
+
+    Each input can be a bundle or a JSON report. To write an output to standard output, use '-' as its file name.
+    """
+    from pveforensics.compare.summary import regressions
+    from pveforensics.model import Options
+    from pveforensics.sources.workers import cores
+
+    inputs = arguments.check_inputs(context, [old, new])
+    if inputs == ["-", "-"]:
+        raise UsageError("Only one input can be read from standard input ('-').")
+    output, markdown = reports.sort_by_name(output, markdown)
+    output, json, markdown = map(outputs.home_of, (output, json, markdown))
+    reports.reject_json_name(output)
+    protected = [*inputs, *filter(None, [accept])]
+    check_outputs([output, json, markdown], protected)
+    options = Options(timezone=timezone, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), accept=accept)
+    comparison = _compare_inputs(inputs, options, anyway=anyway, quiet=quiet)
+    with write_outputs(protected) as files:
+        _write_files(files, comparison, page=output, json=json, markdown=markdown)
+    if not quiet and STDOUT not in (output, json, markdown):
+        _print_summary(comparison, output, verbose=verbose)
+    elif not quiet and comparison.swapped:
+        notices.warn(f"The inputs were swapped, because {comparison.old.name} is the earlier one.")
+    if any(arguments.reaches_level(row.criticality, fail_on) for row in regressions(comparison.rows)):
+        raise typer.Exit(EXIT_FOUND)
+    raise typer.Exit(0 if comparison.old.complete and comparison.new.complete else outputs.EXIT_PARTIAL)
+
+
+def _compare_inputs(inputs: list[str], options: "Options", *, anyway: bool, quiet: bool) -> "Comparison":
+    from pveforensics.compare.document import make_comparison
+    from pveforensics.compare.reports import ComparedReport
+    from pveforensics.pipeline import load_or_analyze
+    from pveforensics.rulepack import load_pack
+
+    pack = load_pack(options.rules, examples=False)
+    notices.warn_about_unknown_names(pack)
+    compared = []
+    for path, name in zip(inputs, _short_names(inputs), strict=True):
+        with show_progress(quiet=quiet, shows_paths=True) as progress:
+            document = load_or_analyze(path, pack, options, progress.show_path, progress.show_bytes)
+        compared.append(ComparedReport(document, name))
+    return make_comparison(*compared, anyway=anyway, now=options.now)
+
+
+def _short_names(inputs: list[str]) -> list[str]:
+    """Return the file names of the inputs, with their directory's name if they are equal. A full path is private."""
+    paths = [Path(path).absolute() for path in inputs]
+    if paths[0].name != paths[1].name:
+        return [path.name for path in paths]
+    return [f"{path.parent.name}/{path.name}" for path in paths]
+
+
+def _write_files(
+    files: OutputSet, comparison: "Comparison", *, page: str | None, json: str | None, markdown: str | None
+) -> None:
+    """Write the outputs that were asked for. Each renderer is imported only if it is needed."""
+    if json:
+        from pveforensics.case.document import document_pieces
+
+        files.write(json, document_pieces(comparison))
+    if page:
+        from pveforensics.report.compare.html import compare_html
+
+        files.write(page, compare_html(comparison).encode("utf-8", "backslashreplace"))
+    if markdown:
+        from pveforensics.report.compare.markdown import compare_markdown
+
+        files.write(markdown, compare_markdown(comparison).encode("utf-8", "backslashreplace"))
+
+
+def _print_summary(comparison: "Comparison", page: str | None, *, verbose: bool) -> None:
+    import shutil
+
+    from pveforensics.report.compare.terminal import compare_terminal
+    from pveforensics.report.safe_text import show_whole_name
+
+    width = shutil.get_terminal_size().columns
+    outputs.print_text(compare_terminal(comparison, width, verbose=verbose, colour=outputs.wants_colour()))
+    if page:
+        outputs.print_text(f"report: {show_whole_name(page)}")

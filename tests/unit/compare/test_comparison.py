@@ -1,0 +1,131 @@
+"""What became of each finding, and what changed. Absence counts only where the bundle could have shown the fault."""
+
+import functools
+
+import pytest
+from fleet_bundles import Fault, Visit, write_bundle
+from msgspec.structs import replace
+
+from pveforensics.case.schema import Finding
+from pveforensics.compare.document import make_comparison
+from pveforensics.compare.pairing import pair_findings
+from pveforensics.compare.phrases import length_words
+from pveforensics.compare.reports import ComparedReport
+from pveforensics.model import NotRead
+from pveforensics.pipeline import load_or_analyze
+from pveforensics.rulepack import load_pack
+
+DISK = Fault("disk-errors", "beta")
+NAS = Fault("nas-not-responding", "beta")
+SICK = Visit(faults=(DISK, NAS), full_root=("beta",))
+HEALTHY = Visit(day="2026-06-01", links=2, kernel="6.8.12-9-pve")
+
+
+@pytest.fixture(scope="module")
+def document_of(tmp_path_factory):
+    pack = load_pack((), examples=False)
+
+    @functools.cache
+    def analyze(visit):
+        return load_or_analyze(str(write_bundle(tmp_path_factory.mktemp("visit") / "bundle.tgz", visit)), pack)
+
+    return analyze
+
+
+@pytest.fixture
+def compare(document_of):
+    def run(*inputs, **options):
+        documents = (document_of(each) if isinstance(each, Visit) else each for each in inputs)
+        return make_comparison(*map(ComparedReport, documents, ("first", "second")), **options)
+
+    return run
+
+
+def statuses(comparison, *rules):
+    return [row.status for rule in rules for row in comparison.rows if row.rule == rule]
+
+
+def test_states_are_resolved_and_events_are_only_not_seen(compare):
+    comparison = compare(SICK, HEALTHY)
+    assert statuses(comparison, "one-corosync-link", "root-nearly-full") == ["repaired"] * 2
+    assert statuses(comparison, DISK.rule, NAS.rule) == ["quiet"] * 2
+    assert {row.result for row in comparison.rows if row.status == "quiet"} == {"Not seen in 6 hours of logs"}
+    assert comparison.lost_sight == []
+
+
+def test_changes_and_order(compare):
+    comparison = compare(HEALTHY, SICK)
+    assert (comparison.swapped, comparison.old.name, comparison.old.label) == (True, "second", "March")
+    changes = {(each.what, each.node, each.old, each.new) for each in comparison.changes}
+    assert {("Corosync links", "", "1", "2"), ("Kernel", "beta", SICK.kernel, HEALTHY.kernel)} <= changes
+    assert "corosync" in comparison.unchanged
+
+
+def test_a_missing_node_proves_nothing(compare):
+    comparison = compare(SICK, HEALTHY._replace(without=("beta",)))
+    assert statuses(comparison, "root-nearly-full", DISK.rule, NAS.rule) == ["cannot_tell"] * 3
+    assert statuses(comparison, "one-corosync-link") == ["repaired"]
+    assert [each.what for each in comparison.lost_sight] == ["beta"]
+    assert all("beta" in row.collect for row in comparison.rows if row.rule == DISK.rule)
+
+
+def test_a_missing_or_damaged_file_resolves_nothing(compare, document_of):
+    damaged = [NotRead(each.path, "It is truncated.") for each in document_of(HEALTHY).sources if each.kind == "df"]
+    for new in (HEALTHY._replace(has_commands=False), replace(document_of(HEALTHY), not_read=damaged)):
+        comparison = compare(SICK, new)
+        assert statuses(comparison, "root-nearly-full") == ["cannot_tell"]
+        assert any("df-local.txt" in each.what for each in comparison.lost_sight)
+
+
+def test_a_finding_is_new_only_where_the_old_bundle_could_show_it(compare):
+    new = SICK._replace(day="2026-09-01")
+    rules = ("root-nearly-full", DISK.rule, NAS.rule)
+    assert statuses(compare(HEALTHY, new), *rules) == ["new"] * 3
+    blind = compare(HEALTHY._replace(without=("beta",)), new)
+    assert statuses(blind, *rules) == ["cannot_tell"] * 3
+    assert "may be new" in blind.summary.headline
+
+
+def test_worse_depends_on_the_length_of_the_logs(compare):
+    often = HEALTHY._replace(hours=24, faults=tuple(NAS._replace(hour=hour) for hour in (2, 10, 18)))
+    assert statuses(compare(SICK, often), NAS.rule) == ["still_there"]
+    assert statuses(compare(SICK._replace(hours=24), often), NAS.rule) == ["worse"]
+
+
+def test_an_event_in_both_logs_belongs_to_the_old_bundle(compare):
+    assert statuses(compare(SICK, SICK._replace(hours=24)), DISK.rule) == ["quiet"]
+    assert statuses(compare(SICK, SICK), DISK.rule, "root-nearly-full") == ["cannot_tell", "still_there"]
+
+
+def test_a_rule_that_one_report_lacks_is_unknown(compare, document_of):
+    new = document_of(HEALTHY)
+    new = replace(new, checks=[check for check in new.checks if check.rule != "root-nearly-full"])
+    assert statuses(compare(SICK, new), "root-nearly-full") == ["cannot_tell"]
+
+
+def test_a_fenced_node_that_was_reset_again_is_not_called_quiet(compare, document_of):
+    old = document_of(Visit(faults=(Fault("self-fence", "beta"),)))
+    fence = next(finding for finding in old.findings if finding.rule == "self-fence")
+    assert statuses(compare(old, HEALTHY), "self-fence") == ["quiet"]
+    new = document_of(HEALTHY)
+    reset = replace(fence, rule="vanished", start="2026-06-01T03:00:00.000Z", end=None, evidence=[], proof=[])
+    assert statuses(compare(old, replace(new, findings=[reset])), "self-fence") == ["cannot_tell"]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "pairs"),
+    [
+        (("disk:sda@a", "a"), ("disk:sdb@a", "a"), 2),
+        (("node:a", "a"), ("disk:sda@a", "a"), 1),
+        (("node:a", "a"), ("disk:sda@b", "b"), 2),
+        (("cluster:all", "ab"), ("node:a", "a"), 1),
+        (("guest:vm:100", "a"), ("guest:vm:100", "b"), 1),
+    ],
+)
+def test_pairing(old, new, pairs):
+    findings = ([Finding(id="f", rule="r", subject=subject, nodes=list(nodes))] for subject, nodes in (old, new))
+    assert len(pair_findings(*findings)) == pairs
+
+
+def test_the_length_of_logs_is_not_overstated():
+    assert [length_words(hours * 3600) for hours in (71, 62, 30, 1)] == ["3 days", "2 days", "30 hours", "60 minutes"]
