@@ -66,7 +66,7 @@ def find_blindness(
         return blindness
     # The logs would have shown an event even if they have no sign of its component, or only lesser messages.
     if not is_state and witnesses and any(check.searched for check in other.checks[rule]):
-        return _has_similar_finding(findings, other, label)
+        return _has_similar_finding(findings, other, label) or _has_same_symptom(findings, origin, other, label)
     # A fence whose last lines never reached the disk looks like any other reset.
     if findings[0].class_ in BOOT_END_CLASSES and (blindness := _has_similar_finding(findings, other, label)):
         return blindness
@@ -83,6 +83,24 @@ def _has_similar_finding(findings: Sequence[Finding], other: ComparedReport, lab
         is_similar = finding.class_ in classes and finding.rule != findings[0].rule
         if is_similar and is_same_thing and finding.criticality != "info":
             return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
+    return None
+
+
+def _has_same_symptom(
+    findings: Sequence[Finding], origin: ComparedReport, other: ComparedReport, label: str
+) -> Blindness | None:
+    """Return the blindness of a report in which the same disk, link or job is in the same state, without a finding."""
+    things = {finding.subject for finding in findings if not finding.subject.startswith("node:")}
+    proof = {line for finding in findings for line in finding.proof}
+    symptoms = {
+        (interval.subject, interval.state)
+        for interval in origin.document.intervals
+        if interval.subject in things and not proof.isdisjoint(interval.evidence)
+    }
+    if any((interval.subject, interval.state) in symptoms for interval in other.document.intervals):
+        return Blindness(
+            f"The {label} logs have the same kind of messages for it, but they do not amount to a finding."
+        )
     return None
 
 

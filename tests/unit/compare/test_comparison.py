@@ -6,7 +6,7 @@ import pytest
 from fleet_bundles import Fault, Visit, write_bundle
 from msgspec.structs import replace
 
-from pveforensics.case.schema import Finding
+from pveforensics.case.schema import Check, Finding
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.pairing import pair_findings
 from pveforensics.compare.phrases import length_words
@@ -16,7 +16,7 @@ from pveforensics.pipeline import load_or_analyze
 from pveforensics.rulepack import load_pack
 
 DISK = Fault("disk-errors", "beta")
-NAS = Fault("nas-not-responding", "beta")
+NAS = Fault("nas-not-responding", "beta", hour=4)
 SICK = Visit(faults=(DISK, NAS), full_root=("beta",))
 HEALTHY = Visit(day="2026-06-01", links=2, kernel="6.8.12-9-pve")
 
@@ -110,6 +110,12 @@ def test_a_fenced_node_that_was_reset_again_is_not_called_quiet(compare, documen
     new = document_of(HEALTHY)
     reset = replace(fence, rule="vanished", start="2026-06-01T03:00:00.000Z", end=None, evidence=[], proof=[])
     assert statuses(compare(old, replace(new, findings=[reset])), "self-fence") == ["cannot_tell"]
+
+
+def test_messages_without_a_finding_are_not_called_quiet(compare, document_of):
+    new = document_of(SICK._replace(day="2026-09-01"))
+    withheld = Check(rule=DISK.rule, outcome="not_applicable", reason="Related messages were found", searched=["beta"])
+    assert statuses(compare(SICK, replace(new, findings=[], checks=[withheld])), DISK.rule) == ["cannot_tell"]
 
 
 @pytest.mark.parametrize(
