@@ -242,7 +242,9 @@ class _ExplainedTimes:
     """The lines that findings and benign rules cite, and the periods in which errors are expected."""
 
     def __init__(self, verdicts: Verdicts, events: Sequence[Event], boots: Iterable[Boot]) -> None:
-        self._lines = _places(_cited_lines(verdicts))
+        cited = list(_cited_lines(verdicts))
+        self._lines = _places(cited)
+        self._texts = group_by_key(((line.node, line.at.us // SECOND), line.text) for line in cited if line.at)
         self._signatures = {(event.signature, event.node) for event in events if self._cites(event)}
         self._spans = _spans_around_findings(verdicts.findings)
         self._failing_since = _starts_of_open_failures(verdicts.findings)
@@ -251,6 +253,14 @@ class _ExplainedTimes:
 
     def _cites(self, event: Event) -> bool:
         return any((line.path, line.line) in self._lines for line in event.evidence)
+
+    def _cites_copy(self, alarm: _Alarm) -> bool:
+        """Return whether the line is cited from another file, which may give its time with less precision."""
+        line = alarm.event.evidence[0]
+        if line.at is None:
+            return False
+        texts = self._texts.get((line.node, line.at.us // SECOND), ())
+        return any(text.rstrip().endswith(alarm.message) for text in texts)
 
     def is_near(self, event: Event) -> bool:
         """Return whether a finding cites the line or was in progress around it, whatever the line says."""
@@ -264,6 +274,8 @@ class _ExplainedTimes:
         """Return whether a finding, a restart of corosync, a startup or a shutdown explains the line."""
         event = alarm.event
         if (alarm.signature, event.node) in self._signatures or self.is_near(event) or self._restarts.explain(event):
+            return True
+        if self._cites_copy(alarm):
             return True
         if event.at is None:
             return False

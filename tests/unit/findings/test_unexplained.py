@@ -116,3 +116,22 @@ def test_votes_that_were_joined_into_one_line_are_read(tmp_path):
     )
     document = make_document(analyze([str(tmp_path)], PACK, Options(year=2026)))
     assert "1 of 3" in markdown_summary(document)
+
+
+def test_a_copy_of_a_cited_line_is_not_unrecognized(tmp_path):
+    lost_lock = ("pve-ha-lrm", "status change active => lost_agent_lock")
+    expired = ("watchdog-mux", "client (PID 7) watchdog expired - disable watchdog updates")
+    boot = ("kernel", "Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
+    routine = [(f"01:{minute:02}:00", "CRON", "(root) CMD (true)") for minute in range(30)]
+    lines = [*routine, ("02:05:06", *lost_lock), ("02:05:51", *expired), ("02:08:00", *boot)]
+    lines += [("03:05:06", *lost_lock), ("03:05:51", *expired), ("03:08:00", *boot)]
+    forms = {
+        "syslog": "2026-03-14T{}+00:00 alpha {}[7]: {}\n",
+        "relay.log": "<29>1 2026-03-14T{}Z alpha {} 7 - -  {}\n",
+    }
+    (tmp_path / "alpha").mkdir()
+    for name, form in forms.items():
+        (tmp_path / "alpha" / name).write_text("".join(form.format(*line) for line in lines))
+    case = analyze([str(tmp_path)], PACK, Options())
+    assert any("lost_agent_lock" in line.text for finding in case.findings for line in finding.evidence)
+    assert not case.unexplained
