@@ -55,10 +55,28 @@ def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[Gu
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
     row = _with_bound(_with_start(index, findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
-    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in findings)
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(downs[-1]))
-    return replace(row, text=_describe_effect(row, hits, first, has_node_ended=has_node_ended))
+    return replace(row, text=_describe_effect(row, hits, first, findings))
+
+
+def presumably_down_guests(index: CaseIndex) -> set[str]:
+    """Return the guests whose last downtime has no end and is only presumed, so that no sentence states it as fact."""
+    guests = set()
+    for incident in index.case.incidents:
+        findings = [index.findings[key] for key in incident.findings if key in index.findings]
+        for hit in incident.guests:
+            down = downtime_interval(index, hit) if hit.down_to is None and not hit.planned else None
+            if down is not None and _is_presumed(findings, down):
+                guests.add(hit.guest)
+    return guests
+
+
+def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
+    """Return whether neither a line shows the end of the guest, nor a finding a fence, crash or unclean boot."""
+    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in findings)
+    is_end_logged = down.fields.get("state") in ("killed", "crashed", "ended", "stopped")
+    return bool(down.fields.get("lag_s")) and not has_node_ended and not is_end_logged
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
@@ -155,18 +173,16 @@ def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:
     return replace(row, bound="at_most") if may_be_shorter else row
 
 
-def _describe_effect(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, *, has_node_ended: bool) -> str:
+def _describe_effect(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, findings: Sequence[Finding]) -> str:
     """Return the text for the effect column of the impact table, such as `Down, restarted on pve2`.
 
     `hits` are all downtimes of the guest in the incident, and `first` is the one that gives the row its start.
-    `has_node_ended` means that the incident includes a fence, crash or unclean boot.
     """
-    is_end_logged = first.fields.get("state") in ("killed", "crashed", "ended", "stopped")
     if len(hits) > 1:
         effect = f"Down {len(hits)} times"
     elif hits[0].planned and first.fields.get("state") in ("stopped", "ended"):
         effect = "Stopped on request"
-    elif not has_node_ended and first.fields.get("lag_s") and not is_end_logged:
+    elif _is_presumed(findings, first):
         effect = "Presumably down"  # The node was only unreachable, and no fence is confirmed.
     else:
         effect = "Down"

@@ -243,7 +243,7 @@ def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactR
     """Yield the sentence on guests, with their names and with their number, and then the one on absent nodes."""
     rows = _rows_that_add_news(view, rows)
     for most_names in (3, 1):
-        for sentence in describe_impact(rows, most_names)[:1]:
+        for sentence in describe_impact(index, rows, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
     absent = [node.name for node in index.case.at_end.nodes if node.absent and node.name in nodes_of(view.group)]
     if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:

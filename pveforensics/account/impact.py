@@ -1,11 +1,11 @@
 """The impact table: one row for each guest and incident, and the sentences that sum it up."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
-from pveforensics.account.downtime import has_kept_running, row_of_downtime
+from pveforensics.account.downtime import has_kept_running, presumably_down_guests, row_of_downtime
 from pveforensics.account.failures import failure_time, has_only_task_start, is_failure
 from pveforensics.account.guests_at_end import paused_guests
 from pveforensics.account.incident_view import IncidentView
@@ -230,13 +230,13 @@ def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
     return f"{qualifier}about " if qualifier and is_approximate else qualifier
 
 
-def describe_impact(rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
+def describe_impact(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
     """Return a sentence for each known effect, the most serious first."""
-    return list(_impact_sentences(rows, most_names))
+    return list(_impact_sentences(rows, presumably_down_guests(index), most_names))
 
 
-def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
-    groups = group_by_key((_outcome(row), row) for row in rows)
+def _impact_sentences(rows: Sequence[ImpactRow], presumed: Container[str], most_names: int) -> Iterator[str]:
+    groups = group_by_key((_outcome(row, is_presumed=row.guest in presumed), row) for row in rows)
     for outcome, (singular, plural) in _SENTENCES.items():
         if members := groups.get(outcome):
             guests = list_guests((row.guest for row in members), most_names)
@@ -252,6 +252,7 @@ _SENTENCES = {
         "{guests} were restarted with data that was {age} old.",
     ),
     "still_down": ("{guests} is still down.", "{guests} are still down."),
+    "presumably_down": ("{guests} is presumably still down.", "{guests} are presumably still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
     "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
     "unseen": ("It is unknown whether HA restarted {guests}.", "It is unknown whether HA restarted {guests}."),
@@ -265,14 +266,14 @@ _SENTENCES = {
 }
 
 
-def _outcome(row: ImpactRow) -> str:
+def _outcome(row: ImpactRow, *, is_presumed: bool) -> str:
     """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
     if row.effect != "down":
         return "doubled" if row.restart == "doubled" else row.effect
     if row.end is not None:
         return "old_data" if row.data_age_s else "was_down"
     if row.ongoing:
-        return "still_down"
+        return "presumably_down" if is_presumed else "still_down"
     if row.recovered_to:
         return "recovered"
     return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")

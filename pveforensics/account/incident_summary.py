@@ -32,7 +32,7 @@ def summarize_incident(
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=_assign_roles(index, view, root),
-        impact=summarize_impact(impact),
+        impact=summarize_impact(index, impact),
     )
 
 
@@ -49,9 +49,9 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
     return max((preferred, *findings), key=lambda each: each.criticality.rank)
 
 
-def summarize_impact(rows: Sequence[ImpactRow]) -> str:
+def summarize_impact(index: CaseIndex, rows: Sequence[ImpactRow]) -> str:
     """Return the impact in a few sentences. Without a row it is unknown, because silence does not prove no impact."""
-    sentences = describe_impact(rows)
+    sentences = describe_impact(index, rows)
     if named := [row.guest for row in rows if row.effect == "unknown" and row.restart != "doubled"]:
         sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
     return " ".join(sentences) or "The effect of this incident on guests is unknown."

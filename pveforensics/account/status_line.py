@@ -1,11 +1,12 @@
 """The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, title_of, write_clause
+from pveforensics.account.downtime import presumably_down_guests
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.incident_view import is_mirror, is_same_failure, weigh_finding
 from pveforensics.account.last_messages import seconds_of_silence
@@ -32,6 +33,7 @@ _GOOD_NODES = {
 _UNKNOWN_NODES = {"unknown": ("It is unknown whether {} is online.", "It is unknown whether {} are online.")}
 _BAD_GUESTS = {
     "down": ("{} is down.", "{} are down."),
+    "presumably_down": ("{} is presumably down.", "{} are presumably down."),
     "hung": ("{} is not responding.", "{} are not responding."),
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
@@ -50,7 +52,7 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_node_sentences(at_end, _BAD_NODES, size)]
     at_end = _without_described_guests(at_end, failures[:_MOST_FAILURES])
-    bad += _guest_sentences(at_end, _BAD_GUESTS)
+    bad += _guest_sentences(at_end, _BAD_GUESTS, presumably_down_guests(index))
     at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
     good = [
         *_node_sentences(at_end, _GOOD_NODES, size),
@@ -190,9 +192,13 @@ def _node_sentences(at_end: AtEnd, patterns: _Patterns, cluster_size: int) -> It
             yield as_sentence(start_with_nodes(sentence))
 
 
-def _guest_sentences(at_end: AtEnd, patterns: _Patterns) -> Iterator[str]:
-    """Yield a sentence for each state in `patterns` that some guest is in, naming those guests."""
-    by_state = group_by_key((guest.state.value, guest.guest) for guest in at_end.guests)
+def _guest_sentences(at_end: AtEnd, patterns: _Patterns, presumed: Container[str] = ()) -> Iterator[str]:
+    """Yield a sentence for each state in `patterns` that some guest is in. The `presumed` ones are not proven down."""
+
+    def label(guest: GuestAtEnd) -> str:
+        return "presumably_down" if guest.state is GuestState.DOWN and guest.guest in presumed else guest.state.value
+
+    by_state = group_by_key((label(guest), guest.guest) for guest in at_end.guests)
     for state, (singular, plural) in patterns.items():
         if names := by_state.get(state):
             yield (singular if len(names) == 1 else plural).format(_name_guests(names))

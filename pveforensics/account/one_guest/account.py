@@ -253,11 +253,12 @@ class _StoryWriter:
 
     def summarize_impact(self, rows: Sequence[ImpactRow]) -> str:
         """Return the impact in a sentence for each kind of effect. Several downtimes are counted."""
-        sentences = [sentence for row in rows if row not in self._rows for sentence in describe_impact([row])]
+        others = (row for row in rows if row not in self._rows)
+        sentences = [sentence for row in others for sentence in describe_impact(self._index, [row])]
         if len(self._rows) > 1:
             sentences.insert(0, f"{guest_label(self._guest)} was down {len(self._rows)} times.")
         else:
-            sentences[:0] = describe_impact(self._rows)
+            sentences[:0] = describe_impact(self._index, self._rows)
         if rows and not sentences:
             return f"The effect on {guest_label(self._guest)} is unknown."
         return " ".join(dict.fromkeys(sentences))

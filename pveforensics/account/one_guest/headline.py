@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.clauses import as_sentence, title_of, write_clause
+from pveforensics.account.downtime import presumably_down_guests
 from pveforensics.account.failures import NODE_ENDING_CLASSES
 from pveforensics.account.headline import state_failure
 from pveforensics.account.impact import duration_of
@@ -53,7 +54,8 @@ class GuestHeadline:
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
         is_only_lost = [each.class_ for each in outage.causes] == ["node_lost"] and row.end is None
-        presumably = " presumably" if is_only_lost or outage.interval.fields.get("presumed") == "yes" else ""
+        is_unproven = is_only_lost or (row.ongoing and self._guest in presumably_down_guests(self._index))
+        presumably = " presumably" if is_unproven or outage.interval.fields.get("presumed") == "yes" else ""
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
         if row.ongoing:

@@ -1,6 +1,6 @@
 """The impact table claims only the starts and durations that the logs show."""
 
-from small_cases import account, at, finding, interval, reset
+from small_cases import account, at, finding, interval, node, reset
 
 from pveforensics.model import Course
 
@@ -37,3 +37,13 @@ def test_a_guest_whose_end_is_logged_is_not_merely_presumed_down():
     failure = finding(class_="resource_exhaustion", guests=("vm:100",), course=Course.EVENT, end=600)
     (row,) = account(failure, intervals=[down]).impact
     assert row.text.startswith("Down")
+
+
+def test_a_presumed_downtime_is_presumed_in_the_table_the_impact_and_the_status():
+    gone = interval("node:alpha", "unreachable", 600, None, manner="vanished")
+    down = interval("guest:vm:100", "down", 600, None, node_before="alpha", planned="no", state="fence", lag_s="60")
+    lost = finding(class_="node_lost", guests=("vm:100",), end=None)
+    case = account(lost, intervals=[gone, down], nodes=[node("alpha", log_end=600)])
+    assert case.impact[0].text == "Presumably down"
+    assert case.summary.impact == "VM 100 is presumably still down."
+    assert "VM 100 is presumably down." in case.at_end.statement
