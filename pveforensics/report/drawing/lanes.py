@@ -110,8 +110,13 @@ def _network_faults(
 
 
 def _is_network_fault(interval: schema.Interval) -> bool:
-    """Return whether the node's own network failed, as opposed to a stopped peer or an unreachable QDevice."""
-    return not interval.fields.get("explained_by") and interval.fields.get("shape") != "qdevice"
+    """Return whether the node's own network failed, as opposed to a stopped peer or an unreachable QDevice.
+
+    Retransmits are tracked for all members, since any may be at fault. They are drawn only where they were logged.
+    """
+    shape = interval.fields.get("shape")
+    is_storm_of_peer = shape == "storm" and interval.fields.get("own_log") == "no"
+    return not interval.fields.get("explained_by") and shape != "qdevice" and not is_storm_of_peer
 
 
 def _bars(intervals: Iterable[schema.Interval], state: str, label: str, open_end: int) -> Iterator[Bar]:

@@ -222,6 +222,13 @@ def test_the_wait_for_quorum_at_startup_is_not_drawn_as_a_fault(fenced, opened_b
     assert (("degraded", "No quorum") in lane_of(fenced, "alpha", window)) is is_drawn
 
 
+@pytest.mark.parametrize(("own_log", "is_drawn"), [("no", False), ("yes", True)])
+def test_retransmits_are_drawn_only_on_a_node_that_logged_them(fenced, own_log, is_drawn):
+    fields = {"shape": "storm", "own_log": own_log}
+    storm = schema.Interval(subject="node:alpha", state="network_trouble", start=at(9), end=at(20), fields=fields)
+    assert (("degraded", "Network errors") in lane_of(fenced, "alpha", storm)) is is_drawn
+
+
 def test_a_network_fault_is_not_drawn_into_the_next_startup(fenced):
     fault = schema.Interval(subject="node:alpha", state="network_trouble", start=at(10), end=at(300))
     reset = replace(fault, state="ended", start=at(70), end=at(200), fields={"manner": "unclean"})
