@@ -30,7 +30,7 @@ from pveforensics.history.trackers.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
-from pveforensics.model import Event, Interval, join_names
+from pveforensics.model import Event, Evidence, Interval, join_names
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
@@ -74,6 +74,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
     found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
+        found = [_confirm_degraded_pool(each, sign, lines) for each in found]
         fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     # An undated sign adds nothing if the same problem is known with its time.
@@ -84,6 +85,16 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
     return (each for each in distinct if each.start is not None or (each.subject, each.state) not in dated)
+
+
+def _confirm_degraded_pool(trouble: Interval, sign: StorageSign, lines: tuple[Evidence, ...]) -> Interval:
+    """Turn an unrepaired device fault from zed into a degraded pool if `zpool status` (`sign`) shows that state."""
+    if trouble.fields["how"] != "device_event" or is_repaired_pool(trouble):
+        return trouble
+    shows_degraded_pool = sign.kind == "zfs" and sign.state == "degraded" and sign.how in ("", "rebuilding")
+    if not shows_degraded_pool or sign.name != trouble.fields["pool"]:
+        return trouble
+    return replace(trouble, fields={**trouble.fields, "how": ""}, evidence=(*trouble.evidence, *lines[:1]))
 
 
 def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:

@@ -25,7 +25,8 @@ class StorageSign(NamedTuple):
 
     `how` refines the state: `suspended` or `missing` for a pool, `disk` if a single disk slows it, or the reason why a
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
-    devices of a pool that is suspended or faulted.
+    devices of a pool that is suspended or faulted. `how` is `device_event` if zed reports a device fault, which leaves
+    the state of the pool open.
     """
 
     name: str = ""
@@ -243,7 +244,7 @@ _PARTITION = LazyPattern(r"-part\d+$|(?<=\bsd[a-z])\d+$|(?<=n\d)p\d+$")
 
 
 def _read_zfs_event(event: Event) -> StorageSign | None:
-    """Return the ZFS pool that zed reports as suspended, slow or degraded."""
+    """Return the ZFS pool that zed reports as suspended or slow, or in which it reports a device fault."""
     event_class, state = event.fields.get("class", ""), event.fields.get("vdev_state", "")
     sign = StorageSign(name=event.fields.get("pool", ""), by="pool", kind="zfs", state="offline", source="zed")
     if event_class.endswith("io_failure"):
@@ -252,7 +253,9 @@ def _read_zfs_event(event: Event) -> StorageSign | None:
         disk = _PARTITION.sub("", event.fields.get("vdev") or "")
         return sign._replace(state="slow", how="disk" if disk else "", devices=disk)
     if event_class.endswith("statechange") and state in ("FAULTED", "UNAVAIL", "REMOVED", "DEGRADED"):
-        return sign._replace(state="degraded", devices=f"{event.fields.get('vdev') or 'a device'} {state}")
+        # A pool stays ONLINE if it loses a cache or spare device, and the line shows only the state of the device.
+        device = f"{event.fields.get('vdev') or 'a device'} {state}"
+        return sign._replace(state="degraded", how="device_event", devices=device)
     return None
 
 

@@ -41,7 +41,7 @@ look:
     command: "corosync-cmapctl -m stats | grep latency_ave"
     expect: "every link averages less than 5000 microseconds."
 hold:
-  - text: "Do not start backups or migrations over the cluster network until the retransmits stop"
+  - text: "Do not start backups or migrations over the cluster network if corosync is still logging retransmits"
 press: []
 later:
   - text: "Move corosync to a dedicated network without storage, backup or migration traffic"

@@ -17,7 +17,7 @@ phrases:
     resilvered: "A resilver finished at {store.end}."
     quiet: "The logs do not show a repair."
     boot_end: "The logs do not show a repair before the node went down."
-  store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", device: "online with a failed or missing device", "": "degraded"}
+  store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", device: "online with a failed or missing device", device_event: "reporting a device fault", "": "degraded"}
 impact: {effect: unknown, text: "Disk on the affected pool"}
 check: "Degraded ZFS pools"
 component: zfs

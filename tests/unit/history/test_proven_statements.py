@@ -114,3 +114,28 @@ def test_an_existing_volume_alone_does_not_prove_replication():
     log = "Mar 14 02:10:00 alpha pvedaemon[900]: volume 'tank/vm-310-disk-0' already exists\n"
     (finding,) = findings_of("copy-in-the-way", {"alpha/var/log/syslog": log})
     assert "replication" not in f"{finding.title} {finding.summary}".lower()
+
+
+@pytest.mark.parametrize(
+    ("pool", "state", "words"),
+    [
+        ("tank", "DEGRADED", "degraded"),
+        ("tank", "ONLINE", "reporting a device fault"),
+        ("rpool", "DEGRADED", "reporting a device fault"),
+    ],
+)
+def test_only_the_state_of_the_pool_shows_that_it_is_degraded(pool, state, words):
+    files = {
+        "alpha/var/log/syslog": f"Mar 14 02:10:00 alpha zed[900]: eid=1 {FAULTED}\n",
+        "alpha/zpool.txt": f"  pool: {pool}\n state: {state}\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n"
+        f"\t{pool} {state} 0 0 0\n\nerrors: No known data errors\n",
+    }
+    assert f"ZFS pool tank on alpha was {words}" in [each.title for each in findings_of("pool-degraded", files)]
+
+
+def test_the_caution_about_retransmits_does_not_claim_that_they_continue():
+    storm = "".join(f"Mar 14 02:13:{n} alpha corosync[7]:   [TOTEM ] Retransmit List: {n}\n" for n in range(10, 30))
+    log = f"{storm}Mar 15 02:13:30 alpha CRON[9]: (root) CMD (true)\n"
+    (finding,) = findings_of("retransmit-storm", {"alpha/var/log/syslog": log})
+    (caution,) = (each.text for each in finding.remedies if each.step == "hold")
+    assert caution.endswith("if corosync is still logging retransmits")
