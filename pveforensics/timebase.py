@@ -18,6 +18,11 @@ SECOND = 1_000_000
 MINUTE = 60 * SECOND
 HOUR = 60 * MINUTE
 DAY = 24 * HOUR
+FOREVER_US = 1 << 60
+"""A duration that never runs out, or a time after all others (about the year 38,500).
+
+It leaves room in an int64, so that it can be negated and added to any time, or to itself, in NumPy arrays.
+"""
 
 _EPOCH = dt.datetime(1970, 1, 1, tzinfo=dt.UTC)
 

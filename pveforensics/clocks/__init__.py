@@ -14,7 +14,7 @@ from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.model import Event, Options, Timeline
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import MatchedLine, NodeNames, ScannedLog
-from pveforensics.timebase import merge_spans
+from pveforensics.timebase import FOREVER_US, merge_spans
 
 
 class DatedEvents(NamedTuple):
@@ -79,7 +79,7 @@ def date_alarming_lines(
     ]
     if options.since or options.until:
         # The coverage is already clipped to the window, and the huge gap merges all of it into one span.
-        spans = merge_spans(((each.start, each.end) for each in dated.common.coverage), gap_us=1 << 62)
+        spans = merge_spans(((each.start, each.end) for each in dated.common.coverage), gap_us=FOREVER_US)
         events = [
             each
             for each in events

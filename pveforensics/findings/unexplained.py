@@ -10,7 +10,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import Boot, Event, Evidence, Finding, Snapshot, Verdicts
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
-from pveforensics.timebase import MINUTE, SECOND, Instant, merge_spans
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spans
 
 _BEFORE_S, _AFTER_S = 60, 120  # The errors that accompany a finding are logged this long before and after it.
 
@@ -409,4 +409,4 @@ def _summarize_as_event(group: Sequence[_Alarm]) -> Event:
 
 def _us(moment: Instant | None) -> int:
     """Return the time as a sort key. An unknown time comes last."""
-    return moment.us if moment is not None else 1 << 62
+    return moment.us if moment is not None else FOREVER_US

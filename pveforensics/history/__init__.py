@@ -13,6 +13,7 @@ from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers import TRACKERS, node_life, partitions
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
 from pveforensics.sources.readings import NodeNames
+from pveforensics.timebase import FOREVER_US
 
 __all__ = ["Reconstruction", "reconstruct", "reconstruct_boots", "reconstruct_with_state"]
 
@@ -82,4 +83,4 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
 def _order(interval: Interval) -> tuple[str, str, int, int]:
     """Return the sort key of an interval. An unknown start sorts first, and an unknown end sorts last."""
     start = interval.start.us if interval.start is not None else -1
-    return (interval.subject, interval.state, start, interval.end.us if interval.end is not None else 1 << 62)
+    return (interval.subject, interval.state, start, interval.end.us if interval.end is not None else FOREVER_US)

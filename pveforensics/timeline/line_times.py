@@ -14,14 +14,14 @@ from pveforensics.clocks.offsets import ClockError
 from pveforensics.model import Event
 from pveforensics.sources.logs.coverage import MONTH_BEGINS
 from pveforensics.sources.readings import NodeNames, WrittenStamp
-from pveforensics.timebase import DAY, QUARTER, SECOND, Instant, TimeBasis
+from pveforensics.timebase import DAY, FOREVER_US, QUARTER, SECOND, Instant, TimeBasis
 from pveforensics.timeline.selection import NEVER
 from pveforensics.timeline.sink import NO_FORM, BatchSpool, FileLines, StampForm
 
 Indexes = npt.NDArray[np.int64]
 
 BASES = tuple(TimeBasis)
-_UNKNOWN = -(1 << 60)
+_UNKNOWN = -FOREVER_US
 
 
 class LineMoments(NamedTuple):

@@ -16,9 +16,9 @@ from pveforensics.account.one_guest.mentions import number_of, numbers_in_event,
 from pveforensics.clocks.dating.window import parse_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Case, Event, GuestStory, Options
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
-NEVER = 1 << 62
+NEVER = FOREVER_US
 """The sort key for the lines of a file without any date. They come last."""
 
 

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from pveforensics.timebase import (
     DAY,
+    FOREVER_US,
     HOUR,
     SECOND,
     Instant,
@@ -160,3 +161,9 @@ def test_offsets_of_summer_and_winter_are_named_by_the_rule_that_both_follow():
 )
 def test_a_bound_is_rounded_so_that_it_remains_true(seconds, lower, upper):
     assert (lower_bound_words(seconds), upper_bound_words(seconds)) == (lower, upper)
+
+
+def test_forever_is_after_every_date_and_leaves_room_in_an_int64():
+    last_date_us = int(dt.datetime.max.replace(tzinfo=dt.UTC).timestamp()) * SECOND
+    assert last_date_us < FOREVER_US
+    assert 2 * FOREVER_US + last_date_us < 2**63

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.clocks.dating.event_drafts import EventDraft
 from pveforensics.grouping import group_by_key
 from pveforensics.sources.readings import ScannedLog
-from pveforensics.timebase import HOUR, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
 
 # The sender and the logger can stamp one message up to a second apart, and some logs drop the fraction.
 _SAME = 3 * SECOND // 2
@@ -279,4 +279,4 @@ def _set_sort_keys(stream: Sequence[EventDraft]) -> None:
 
 
 def _sort_key(draft: EventDraft) -> int:
-    return draft.key if draft.key is not None else 1 << 62
+    return draft.key if draft.key is not None else FOREVER_US

@@ -8,9 +8,9 @@ from pveforensics.history.estate import Estate, Guest
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.history.trackers.tasks import NEVER_US, SETTERS, NodeTask, tasks_of_node, when_overtaken
+from pveforensics.history.trackers.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
 from pveforensics.model import GoodBackup, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
 """These locks are set without a task or by several kinds of tasks, so task lists do not show their holder."""
@@ -38,7 +38,7 @@ def why_ended(view: TimelineIndex, task: NodeTask) -> str:
         return "rebooted"
     if _killed_at(view, task) is not None:
         return "killed"
-    if task.type == "vzdump" and when_overtaken(view, task.node, task.start.us) < NEVER_US:
+    if task.type == "vzdump" and when_overtaken(view, task.node, task.start.us) < FOREVER_US:
         return "overtaken"
     return ""
 
@@ -61,7 +61,7 @@ def _has_rebooted_since(view: TimelineIndex, task: NodeTask, start: Instant) -> 
 
 def _killed_at(view: TimelineIndex, task: NodeTask) -> Instant | None:
     """Return when the OOM killer terminated the task's process, or None if it did not."""
-    kills = view.events_between(task.node, task.start.us, NEVER_US, "oom_kill") if task.start is not None else ()
+    kills = view.events_between(task.node, task.start.us, FOREVER_US, "oom_kill") if task.start is not None else ()
     return next((at for at, event in kills if event.fields.get("pid") == task.pid), None)
 
 

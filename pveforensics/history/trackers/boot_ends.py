@@ -21,7 +21,7 @@ from pveforensics.history.trackers.undated_lines import stated_moment
 from pveforensics.model import Coverage, Event, Evidence
 from pveforensics.resources import read_table
 from pveforensics.sources.logs.coverage import HOLE_US
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 
 class NodeLife(Struct, frozen=True):
@@ -62,7 +62,7 @@ def _find_shutdown_marks(view: TimelineIndex, life: NodeLife, end: Instant) -> S
     Examples are a reboot request and the stop of the journal. An event does not count if the node kept running long
     after it: 30 minutes for a request, otherwise 10 minutes.
     """
-    first = life.start.us if life.start is not None else -(1 << 62)
+    first = life.start.us if life.start is not None else -FOREVER_US
     # `opening.last` is the last startup message of this boot. Nothing before it can belong to its shutdown.
     if life.opening.last is not None and life.opening.last.us < end.us:
         first = max(first, life.opening.last.us)
@@ -73,7 +73,7 @@ def _find_shutdown_marks(view: TimelineIndex, life: NodeLife, end: Instant) -> S
 
 def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """Return whether a marker indicates a shutdown of the node, and not a daemon restart or the end of a session."""
-    fields, next_us = event.fields, life.next_at.us if life.next_at is not None else 1 << 62
+    fields, next_us = event.fields, life.next_at.us if life.next_at is not None else FOREVER_US
     # A service that was stopped earlier may have been started again.
     is_at_end = life.end is not None and life.end.us - at.us <= 15 * SECOND
     match event.kind:
@@ -103,7 +103,7 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
 
 def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """Return whether a stopped daemon logged no restart before the next boot."""
-    next_us = life.next_at.us if life.next_at is not None else 1 << 62
+    next_us = life.next_at.us if life.next_at is not None else FOREVER_US
     is_back = event.program in (
         start.program for _, start in view.events_between(life.node, at.us, next_us - 1, "service.daemon_start")
     )

@@ -10,10 +10,10 @@ from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines
 from pveforensics.history.meanings import MEANINGS, meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
-from pveforensics.history.trackers.episodes import FOREVER_US, NodeEpisodes, events_of_kinds
+from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
 from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 _CLOCKS = re.compile(r"clock skew")
 """Clock skew is the only warning that is not a fault of Ceph. Monitors require clocks within 0.05 s of each other."""

@@ -10,10 +10,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import REQUEST_US
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.model import LAPSED_AT, Event, Evidence, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant
-
-FOREVER_US = 1 << 60
-"""The quiet time of a problem that ends only with a recovery message or a reboot."""
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _MISSED_REPEATS = 3
 _LEAST_PAUSE_US = MINUTE

@@ -13,10 +13,10 @@ from pveforensics.history.rings import RingMembership, losses_by_ring, orderly_l
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import runs_by_uptime
-from pveforensics.history.trackers.episodes import FOREVER_US, is_stopping
+from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
 

@@ -23,7 +23,7 @@ from pveforensics.history.trackers.network_outages import count_outages, find_en
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
 from pveforensics.model import Evidence, Interval, join_names
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
@@ -102,7 +102,7 @@ def _troubles_of_fault(
     lines = fault.evidence + trouble.evidence
     recovery = _recovery_lines(view, trouble.end) if fields["closed_by"] == "up" else ()
     evidence = tuple(dict.fromkeys(lines[:4] + recovery + lines[4:]))
-    last_us = 1 << 62 if trouble.end is None else trouble.end.us + 10 * SECOND
+    last_us = FOREVER_US if trouble.end is None else trouble.end.us + 10 * SECOND
     harmed = (
         node for node in view.nodes if view.times_of(node, *_HARM_KINDS).any_between(fault.signs[0].at.us, last_us)
     )
@@ -305,7 +305,7 @@ def _trouble_interval(
     signs, node = episode.signs, episode.node
     start = _start_of(signs)
     end, closed_by = find_end(view, node, signs, is_explained=bool(episode.explained))
-    last_us = 1 << 62 if end is None else end.us + 2 * SECOND
+    last_us = FOREVER_US if end is None else end.us + 2 * SECOND
     is_quorum_lost = any(times.any_between(start.us - SECOND, last_us) for times in known_losses.lost_quorum.values())
     flaps = max(Counter(sign.mark for sign in signs if sign.kind == "link").values(), default=0)
     is_stall = _is_stall(episode, start, end, pauses)

@@ -15,7 +15,6 @@ from pveforensics.history.by_node import (
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
-    FOREVER_US,
     Episode,
     NodeEpisodes,
     boot_end_after,
@@ -26,7 +25,7 @@ from pveforensics.history.trackers.episodes import (
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.model import LAPSED_AT, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
-from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
 """The condition of the NIC that each kind of event shows, with the most severe one last."""

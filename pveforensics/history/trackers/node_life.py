@@ -20,14 +20,13 @@ from pveforensics.history.trackers.boot_records import (
     runs_by_uptime,
     wtmp_records,
 )
-from pveforensics.history.trackers.episodes import FOREVER_US
 from pveforensics.history.trackers.ha_daemons import read_watchdog_state, watchdog_armed_at
 from pveforensics.history.trackers.last_contact import LastContact, find_last_contact
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.model import Boot, Interval, join_names
 from pveforensics.sources.logs.coverage import HOLE_US
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
 _TRIGGERS = {

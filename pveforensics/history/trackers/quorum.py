@@ -1,5 +1,6 @@
 """Finds the windows in which a node had no quorum, and the times when it had lost its QDevice."""
 
+import sys
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Self
 
@@ -14,7 +15,7 @@ from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 LOST = ("corosync_quorum_lost", "pmxcfs_quorum_lost")
 GAINED = ("corosync_quorum_gained", "pmxcfs_quorum_gained")
@@ -40,7 +41,7 @@ _STARTS = (
 _LAG_US = 2 * SECOND
 _STOP_US = 10 * SECOND
 _HA_ROUNDS_US = 20 * SECOND
-_SORTS_LAST = 1 << 62
+_SORTS_LAST = sys.maxsize
 _CLOCK_TOLERANCE_S = 5.0
 _SILENT_US = MINUTE
 """The last state in a log is assumed to hold for this long after its last line."""
@@ -434,7 +435,7 @@ def _usable_dumps(view: TimelineIndex, node: str) -> list[Snapshot]:
         dumps = [dump for dump in dumps if dump.at is not None]
     if any(dump.at is None for dump in quorate):
         dumps = [dump for dump in dumps if quorum_in_dump(dump)]
-    return sorted(dumps, key=lambda dump: dump.at.us if dump.at is not None else _SORTS_LAST)
+    return sorted(dumps, key=lambda dump: dump.at.us if dump.at is not None else FOREVER_US)
 
 
 def _apply_dump(window: Interval, dump: Snapshot) -> Interval:

@@ -14,7 +14,6 @@ from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
-    FOREVER_US,
     Episode,
     NodeEpisodes,
     boot_end_after,
@@ -26,7 +25,7 @@ from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.model import Event, Interval
 from pveforensics.reasons import find_last_error, find_reason_around
 from pveforensics.resources import read_table
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 UNITS = read_table(__file__, "units.toml")
 OWN = frozenset(UNITS["own"].split())

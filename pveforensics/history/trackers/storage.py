@@ -14,7 +14,6 @@ from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.disks import is_checksum_error
 from pveforensics.history.trackers.episodes import (
-    FOREVER_US,
     Episode,
     NodeEpisodes,
     events_of_kinds,
@@ -31,7 +30,7 @@ from pveforensics.history.trackers.storage_signs import (
     read_storage_sign,
 )
 from pveforensics.model import Event, Evidence, Interval, join_names
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
 """pvestatd repeats its error every 10 s while a storage is offline, so a silence this long shows a recovery."""
@@ -199,7 +198,7 @@ def _resolve_multipath_sessions(view: TimelineIndex, node: str, troubles: list[I
     for each in troubles:
         # multipathd logs the number of remaining paths within two minutes of the loss.
         # An undated loss gets a time beyond every log, so it matches no such line.
-        start_us = each.start.us if each.start is not None else 1 << 62
+        start_us = each.start.us if each.start is not None else FOREVER_US
         after = view.events_between(node, start_us, start_us + 2 * MINUTE, "storage.paths_remaining")
         if each.state != "offline" or each.fields["kind"] not in ("iscsi", "fc") or not after:
             found.append(each)

@@ -24,7 +24,7 @@ from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, TimeBasis
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, TimeBasis
 
 NO_FAILURE = (
     "OK",
@@ -361,7 +361,7 @@ def _error_of_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:
     first = (
         0
         if task.start is None
-        else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else 1 << 62)
+        else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else FOREVER_US)
     )
     # The candidates are the first message after the start of the task and the last message, which may be undated.
     for event in (*lines[first : first + 1], *lines[-1:]):
@@ -413,8 +413,6 @@ _REFUSALS = (
 )
 _PROCESS = re.compile(r"\[(\d{1,10})\]: ")
 
-NEVER_US = 1 << 62
-
 LONGEST_TASK_US = 24 * HOUR
 
 _BACKUP_WAITS_US = 3 * HOUR
@@ -424,10 +422,10 @@ _BACKUP_WAITS_US = 3 * HOUR
 def when_overtaken(view: TimelineIndex, node: str, start_us: int) -> int:
     """Return the latest time at which a backup that started at `start_us` can still have been running.
 
-    A node runs one backup at a time, so a much later job shows that it was over. Without one, the result is `NEVER_US`.
+    A node runs one backup at a time, so a much later job shows that it was over. Otherwise, this is `FOREVER_US`.
     """
-    later = view.events_between(node, start_us + _BACKUP_WAITS_US, NEVER_US, "backup.job_start")
-    return later[0][0].us - 1 if later else NEVER_US
+    later = view.events_between(node, start_us + _BACKUP_WAITS_US, FOREVER_US, "backup.job_start")
+    return later[0][0].us - 1 if later else FOREVER_US
 
 
 def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
@@ -491,7 +489,7 @@ def _lock_holder(view: TimelineIndex, node: str, vmid: str, lock: str, at: Insta
         return "untold"
     for other in view.nodes:
         spans = _task_spans(view, other, vmid, lock)
-        first, last = bisect_left(spans, (at.us - LONGEST_TASK_US, 0)), bisect_right(spans, (at.us, NEVER_US))
+        first, last = bisect_left(spans, (at.us - LONGEST_TASK_US, 0)), bisect_right(spans, (at.us, FOREVER_US))
         if any(at.us < end for _, end in spans[first:last]):
             return "yes"
     # To rule out a holder, the log must be complete since the boot, or for as long as a task can run.
@@ -522,7 +520,7 @@ def _task_spans(view: TimelineIndex, node: str, vmid: str, lock: str) -> list[tu
             spans.append((running.pop(key), moment.us))
     # A task without a logged end keeps its lock, except that a much later backup job shows that a backup was over.
     is_backup = lock in ("", "backup")
-    spans += [(since, when_overtaken(view, node, since) if is_backup else NEVER_US) for since in running.values()]
+    spans += [(since, when_overtaken(view, node, since) if is_backup else FOREVER_US) for since in running.values()]
     ends = view.ends_of_boots(node)
     return sorted(
         (since, min(end, boot_end.us if (boot_end := ends.after(since - 1)) else end)) for since, end in spans
