@@ -5,6 +5,7 @@ The sources are the kernel, the storage services, pvestatd and command output su
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 from itertools import filterfalse, islice
 
 from msgspec.structs import replace
@@ -73,7 +74,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
     found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
-        found = [_confirm_degraded_pool(each, sign, lines) for each in found]
+        found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
         fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     # An undated sign adds nothing if the same problem is known with its time.
@@ -86,7 +87,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     return (each for each in distinct if each.start is not None or (each.subject, each.state) not in dated)
 
 
-def _confirm_degraded_pool(trouble: Interval, sign: StorageSign, lines: tuple[Evidence, ...]) -> Interval:
+def _confirm_degraded_pool(sign: StorageSign, lines: tuple[Evidence, ...], trouble: Interval) -> Interval:
     """Turn an unrepaired device fault from zed into a degraded pool if `zpool status` (`sign`) shows that state."""
     if trouble.fields["how"] != "device_event" or is_repaired_pool(trouble):
         return trouble
