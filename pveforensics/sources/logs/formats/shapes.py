@@ -33,9 +33,10 @@ _COROSYNC_BARE = (
     rf"(?:\[(?P<pid>\d{{1,10}})\] )?(?:(?P<host>{_HOST}) +)??(?P<prog>)(?:{_LEVEL} *)?(?P<msg>{_SUBSYSTEM}.*)"
 )
 _PACEMAKER = rf" \[(?P<pid>\d{{1,10}})\] (?P<host>{_HOST}) +(?P<prog>[\w-]+): *(?P<msg>.*)"
+# rsyslog keeps the space that followed the tag, so up to two spaces precede the message.
 _5424 = (
     rf"(?:<\d{{1,3}}>)?(?:1 )?(?P<stamp>{stamps.ISO}) (?P<host>\S+) (?P<prog>[^\s:\[\]]+) (?P<pid>\d+|-) \S+ "
-    r"(?:-|(?:\[[^\]]*\])+)(?= |$) ?(?P<msg>.*)"
+    r"(?:-|(?:\[[^\]]*\])+)(?= |$) {0,2}(?P<msg>.*)"
 )
 _KERNEL = r"(?P<host>) ?(?:(?P<prog>[a-z][\w-]+)\[(?P<pid>\d+)\]: )?(?P<msg>.*)"
 # The entire line is the message, because the guest and the request appear before or around the timestamp.

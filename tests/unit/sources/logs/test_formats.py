@@ -31,7 +31,7 @@ SAMPLES = {
         "alpha",
         "pmxcfs",
         "38",
-        " [main]",
+        "[main]",
     ),
     "short-precise": (
         "Mar 14 02:13:07.482913 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up",
