@@ -221,12 +221,15 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
 
 
 def _first_actions(document: schema.Document) -> dict[str, str]:
-    """Map finding ids to the first step that the report recommends. Steps with a caution need the report around them."""
+    """Map finding ids to the first recommended step. A step with a caution is left out, since only its report warns."""
     advised = [(finding_id, step.remedy) for step in document.steps for finding_id in step.findings]
     own = [(finding.id, remedy) for finding in document.findings for remedy in finding.remedies]
+    states = {finding.id for finding in document.findings if finding.kind == FindingKind.STATE}
     actions: dict[str, str] = {}
     for finding_id, remedy in (*advised, *own):
-        if remedy.step != "hold":  # A prohibition is not a step to take.
+        # A state needs no diagnosis, so its repair comes first.
+        is_diagnosis_of_state = finding_id in states and remedy.step == "look"
+        if remedy.step != "hold" and not is_diagnosis_of_state:
             actions.setdefault(finding_id, "" if remedy.caution else remedy.text)
     return actions
 

@@ -31,7 +31,7 @@ VISITS = {
     "birch/may.tgz": Visit(machines="second", day="2026-05-01", without=("gamma",)),
 }
 ANSWERS = {
-    "Which faults recur at a customer?": [("prod", "nic-trouble", "card:eno1@beta", 2, datetime.date(2026, 6, 1))],
+    "Which faults recur at a customer?": [("prod", "card-hung", "card:eno1@beta", 2, datetime.date(2026, 6, 1))],
     "Who has a configuration risk, and how old is that information?": [
         ("birch", "prod", "one-corosync-link", datetime.date(2026, 5, 1))
     ],
@@ -81,7 +81,7 @@ def test_each_documented_query_gives_the_right_answer(document, title):
 def test_the_document_agrees_with_the_queries(document):
     customers = {cluster.cluster_id: cluster.customer for cluster in document.clusters}
     assert [(customers[each.cluster_id], each.rule, each.occurrences) for each in document.recurrences] == [
-        ("acme", "nic-trouble", 2)
+        ("acme", "card-hung", 2)
     ]
     assert [(customers[each.cluster_id], each.rule) for each in document.risks] == [("birch", "one-corosync-link")]
     assert (document.totals.clusters, document.totals.clusters_sharing_names) == (2, 2)
@@ -104,7 +104,7 @@ def test_pandas_and_polars_open_the_tables(document):
     exec(code_of("With pandas or Polars", "python"), names)  # noqa: S102 - The example is our own.
     assert sorted(names["cases"]["path"]) == sorted([*VISITS, "birch/empty.tgz"])
     assert str(names["cases"]["log_end"].dtype) == "datetime64[ms, UTC]"
-    assert names["findings"].filter(rule="nic-trouble")["nodes"].to_list() == [["beta"], ["beta"]]
+    assert names["findings"].filter(rule="card-hung")["nodes"].to_list() == [["beta"], ["beta"]]
 
 
 @pytest.mark.parametrize("name", TABLE_SCHEMAS)
