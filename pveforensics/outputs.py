@@ -69,7 +69,7 @@ class OutputSet:
 
         `follow` is False for a default name. A symbolic link with that name is replaced, and its target is kept.
         """
-        with _naming_failures(path):
+        with naming_failures(path):
             output = self._stage(path, follow=follow)
             self._staged.append(output)
             yield output.file
@@ -98,10 +98,10 @@ class OutputSet:
         files = [output for output in self._staged if output.temporary]
         for output in files:
             # Some file systems report a full disk only now, and no file may be in place by then.
-            with _naming_failures(output.path):
+            with naming_failures(output.path):
                 os.fsync(output.file.fileno())
         for output in files:
-            with _naming_failures(output.path):
+            with naming_failures(output.path):
                 # Somebody may have saved an edit while the analysis ran.
                 _protect_edits(output.path, output.target, is_for_postmortem=_is_postmortem(output))
                 output.file.close()
@@ -154,7 +154,7 @@ def check_outputs(paths: Sequence[str | None], inputs: Sequence[str], default: s
     for path, follow in wanted:
         if not path:
             continue
-        with _naming_failures(path):
+        with naming_failures(path):
             if not _is_pipe_or_device(path, follow=follow):
                 taken[_check_file(path, taken, follow=follow)] = path
 
@@ -162,7 +162,7 @@ def check_outputs(paths: Sequence[str | None], inputs: Sequence[str], default: s
 def check_postmortem_output(path: str | None) -> None:
     """Raise UsageError before the analysis if a post-mortem would replace something that a person wrote."""
     if path and path != STDOUT:
-        with _naming_failures(path):
+        with naming_failures(path):
             _protect_edits(path, Path(os.path.realpath(path)), is_for_postmortem=True)
 
 
@@ -237,7 +237,7 @@ def _is_evidence(target: Path, inputs: Iterable[Path]) -> bool:
 
 def _rename(output: StagedOutput) -> None:
     if output.temporary and output.target:
-        with _naming_failures(output.path):
+        with naming_failures(output.path):
             output.temporary.replace(output.target)
         note_published()
 
@@ -249,12 +249,12 @@ def _feed_stream(output: StagedOutput) -> None:
         shutil.copyfileobj(output.file, sys.stdout.buffer)
         sys.stdout.buffer.flush()
         return
-    with _naming_failures(output.path), Path(output.path).open("wb") as stream:
+    with naming_failures(output.path), Path(output.path).open("wb") as stream:
         shutil.copyfileobj(output.file, stream)
 
 
 @contextmanager
-def _naming_failures(path: str) -> Iterator[None]:
+def naming_failures(path: str) -> Iterator[None]:
     """Turn an error of the operating system into one line that names the output."""
     try:
         yield

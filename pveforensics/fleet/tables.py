@@ -9,12 +9,11 @@ import pyarrow as pa
 from msgspec.structs import asdict
 from pyarrow import parquet
 
-from pveforensics.errors import UsageError
 from pveforensics.fleet.occurrences import ClusterCase, ClusterRecord
 from pveforensics.fleet.rows import FileRow
 from pveforensics.fleet.table_schemas import SCHEMA_VERSION, TABLE_SCHEMAS, TIME_COLUMNS
 from pveforensics.interrupts import cleaning_up, holding_stops
-from pveforensics.outputs import write_outputs
+from pveforensics.outputs import naming_failures, write_outputs
 from pveforensics.version import __version__
 
 TABLES_DIRECTORY = "lake"
@@ -95,25 +94,17 @@ def replace_tables(directory: Path, run_key: str) -> Iterator[TableWriter]:
             shutil.rmtree(path, ignore_errors=True)
 
     with cleaning_up(remove_temporaries):
-        with _naming_failures(target):
+        with naming_failures(str(target)):
             remove_temporaries()
             for path in (staged, *(staged / name for name in TABLE_SCHEMAS)):
                 path.mkdir(mode=0o700, parents=True)
         writer = TableWriter(staged, run_key)
         yield writer
         writer.finish()
-        with _naming_failures(target), holding_stops():
+        with naming_failures(str(target)), holding_stops():
             if target.is_dir():
                 target.rename(previous)
             staged.rename(target)
-
-
-@contextmanager
-def _naming_failures(target: Path) -> Iterator[None]:
-    try:
-        yield
-    except OSError as error:
-        raise UsageError(f"Cannot write {target}: {error.strerror or error}") from error
 
 
 def _records_of_case(case: ClusterCase, occurrence_ids: Mapping[tuple[str, str], str]) -> dict[str, list[_Record]]:

@@ -74,7 +74,8 @@ def document(written, monkeypatch):
 
 
 @pytest.mark.parametrize("title", [title for title, text in SECTIONS.items() if "```sql" in text])
-def test_each_documented_query_gives_the_right_answer(document, title):
+@pytest.mark.usefixtures("document")
+def test_each_documented_query_gives_the_right_answer(title):
     assert query(code_of(title, "sql")) == ANSWERS[title]
 
 
@@ -93,15 +94,17 @@ def test_a_fencing_incident_counts_once(document):
     assert query("SELECT sum(unclean_boots) FROM 'lake/nodes/*.parquet'") == [(1,)]
 
 
-def test_a_node_that_sent_nothing_has_a_row(document):
+@pytest.mark.usefixtures("document")
+def test_a_node_that_sent_nothing_has_a_row():
     visit = VISITS["birch/may.tgz"]
     rows = query("SELECT node, in_bundle, machine_id FROM 'lake/nodes/*.parquet' WHERE case_id = 'birch/may.tgz'")
     assert rows == [*((node, True, machine_id(visit, node)) for node in ("alpha", "beta")), ("gamma", False, None)]
 
 
-def test_pandas_and_polars_open_the_tables(document):
+@pytest.mark.usefixtures("document")
+def test_pandas_and_polars_open_the_tables():
     names = {}
-    exec(code_of("With pandas or Polars", "python"), names)  # noqa: S102 - The example is our own.
+    exec(code_of("With pandas or Polars", "python"), names)
     assert sorted(names["cases"]["path"]) == sorted([*VISITS, "birch/empty.tgz"])
     assert str(names["cases"]["log_end"].dtype) == "datetime64[ms, UTC]"
     assert names["findings"].filter(rule="card-hung")["nodes"].to_list() == [["beta"], ["beta"]]
