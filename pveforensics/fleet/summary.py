@@ -162,19 +162,21 @@ def _in_order_of_urgency(
 ) -> list[FleetCluster]:
     """Sort the clusters by their recent ongoing failures, then recent faults, then lasting or recurring faults.
 
-    Stale clusters come last.
+    A fault that recurs counts as recent for `STALE_DAYS`. Stale clusters come last.
     """
-    recent_from = rfc3339(max(0, now_us - RECENT_DAYS * DAY))
+    recent_from, active_from = (rfc3339(max(0, now_us - days * DAY)) for days in (RECENT_DAYS, STALE_DAYS))
     recurring = group_by_key((each.cluster_id, each) for each in recurrences)
     at_risk = group_by_key((each.cluster_id, each) for each in risks)
 
     def urgency(cluster: FleetCluster) -> tuple[int, ...]:
         repeated = recurring[cluster.cluster_id]
         worst = _worst_level([*cluster.ongoing, *repeated])
+        recent = [fault for fault in cluster.faults if (fault.start or "") >= recent_from]
+        active = [each for each in repeated if (each.last or "") >= active_from]
         return (
             not cluster.stale,
             _worst_level(cluster.ongoing) if _is_recent(cluster) else 0,
-            _worst_level([fault for fault in cluster.faults if (fault.start or "") >= recent_from]),
+            _worst_level([*recent, *active]),
             worst,
             sum(each.occurrences for each in repeated if _worst_level([each]) == worst),
             Criticality(cluster.severity).rank,

@@ -1,12 +1,12 @@
 """Says whom to contact first, and why."""
 
 import itertools
-from collections.abc import Sequence
+from collections.abc import Iterator
 
 from msgspec import Struct
 
 from pveforensics.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
-from pveforensics.report.fleet.content import FleetContent, faults_before, mark_possible, severity_rank, version_name
+from pveforensics.report.fleet.content import FleetContent, is_within, mark_possible, severity_rank, version_name
 from pveforensics.wording import count_words
 
 _MOST_CONTACTS = 4
@@ -37,41 +37,35 @@ def first_contacts(content: FleetContent) -> list[Contact]:
 
 
 def contact_for(content: FleetContent, cluster: FleetCluster) -> Contact | None:
-    """Return the strongest reason to contact the owner of a cluster, or None if there is none.
-
-    As in the order of the clusters, a recent ongoing failure comes first, then a recent fault, then whatever lasts or
-    recurs. A single fault counts only if it is not much older than the newest logs.
-    """
-    ongoing = [_ongoing_failure(content, cluster, fault) for fault in cluster.ongoing[:1]]
-    is_recent = cluster.age_days is not None and cluster.age_days <= content.totals.recent_days
-    if ongoing and is_recent:
-        return ongoing[0]
-    recurrences = sorted(content.recurrences.get(cluster.cluster_id, []), key=lambda each: -each.occurrences)
-    if recent := content.recent_faults(cluster):
-        return _most_severe(_recent_reasons(content, cluster, recent, recurrences))
-    if ongoing or recurrences:
-        return _most_severe([*ongoing, *(_recurring_fault(content, cluster, each) for each in recurrences)])
-    faults = faults_before(cluster, cluster.as_of, content.totals.stale_days)
-    risks = [_risk(content, cluster, risk) for risk in content.risks.get(cluster.cluster_id, [])]
-    return _most_severe([*(_past_fault(content, cluster, fault) for fault in reversed(faults)), *risks])
-
-
-def _most_severe(reasons: Sequence[Contact]) -> Contact | None:
-    """Return the first of the most severe reasons."""
+    """Return the strongest reason to contact the owner of a cluster, or None if there is none."""
+    reasons = next(filter(None, _reasons_by_urgency(content, cluster)), [])
     return max(reasons, key=lambda reason: severity_rank(reason.criticality), default=None)
 
 
-def _recent_reasons(
-    content: FleetContent, cluster: FleetCluster, recent: Sequence[FleetFault], recurrences: Sequence[FleetRecurrence]
-) -> list[Contact]:
-    """Return a reason for each recent fault, with those that recur first."""
-    keys = {(fault.rule, fault.subject) for fault in recent}
-    repeated = [_recurring_fault(content, cluster, each) for each in recurrences if (each.rule, each.subject) in keys]
-    return [*repeated, *(_past_fault(content, cluster, fault) for fault in recent)]
+def _reasons_by_urgency(content: FleetContent, cluster: FleetCluster) -> Iterator[list[Contact]]:
+    """Yield groups of reasons in the order by which the document sorts its clusters."""
+    now, totals = content.document.generator.now, content.totals
+    ongoing = [_ongoing_failure(content, cluster, fault) for fault in cluster.ongoing[:1]]
+    if cluster.age_days is not None and cluster.age_days <= totals.recent_days:
+        yield ongoing
+
+    recurrences = sorted(content.recurrences.get(cluster.cluster_id, []), key=lambda each: -each.occurrences)
+    active = [each for each in recurrences if is_within(each.last, totals.stale_days, now)]
+    recent = [_past_fault(content, cluster, fault) for fault in content.recent_faults(cluster)]
+    yield [_recurring_fault(content, cluster, each) for each in active] + recent
+    yield ongoing + [_recurring_fault(content, cluster, each) for each in recurrences]
+    yield _minor_reasons(content, cluster)
+
+
+def _minor_reasons(content: FleetContent, cluster: FleetCluster) -> list[Contact]:
+    """Return the single faults that are not much older than the newest logs, and the configuration risks."""
+    faults = [each for each in cluster.faults if is_within(each.start, content.totals.stale_days, cluster.as_of)]
+    risks = [_risk(content, cluster, risk) for risk in content.risks.get(cluster.cluster_id, [])]
+    return [_past_fault(content, cluster, fault) for fault in reversed(faults)] + risks
 
 
 def _ongoing_failure(content: FleetContent, cluster: FleetCluster, fault: FleetFault) -> Contact:
-    detail = f"This was ongoing when the logs ended on {content.date_and_age(cluster.as_of, cluster.age_days)}."
+    detail = f"This was ongoing when the logs ended on {content.date_and_age(cluster.as_of)}."
     action = content.sentence(fault.action, fault.start)
     return Contact(content.describe_fault(fault), detail, action, fault.criticality, cluster)
 
@@ -92,7 +86,7 @@ def _past_fault(content: FleetContent, cluster: FleetCluster, fault: FleetFault)
 
 def _risk(content: FleetContent, cluster: FleetCluster, risk: FleetRisk) -> Contact:
     reason = content.sentence(risk.title or content.rule_title(risk.rule))
-    detail = f"This is a configuration risk as of {content.date_and_age(risk.as_of, risk.age_days)}."
+    detail = f"This is a configuration risk as of {content.date_and_age(risk.as_of)}."
     return Contact(reason, detail, content.sentence(risk.action), risk.criticality, cluster)
 
 

@@ -63,9 +63,10 @@ class FleetContent:
 
     def recent_faults(self, cluster: FleetCluster) -> list[FleetFault]:
         """Return the last occurrence of each fault of the last days, the most severe first."""
-        faults = faults_before(cluster, self.document.generator.now, self.totals.recent_days)
-        latest = {(fault.rule, fault.subject): fault for fault in faults}
-        return sorted(latest.values(), key=lambda each: (severity_rank(each.criticality), each.start), reverse=True)
+        now, days = self.document.generator.now, self.totals.recent_days
+        latest = {(each.rule, each.subject): each for each in cluster.faults if is_within(each.start, days, now)}
+        newest_first = sorted(latest.values(), key=lambda fault: fault.start or "", reverse=True)
+        return sorted(newest_first, key=lambda fault: -severity_rank(fault.criticality))
 
     def rule_title(self, rule: str) -> str:
         """Return the general name of a rule."""
@@ -77,11 +78,11 @@ class FleetContent:
         us = time_us(time)
         return "an unknown date" if us is None else self.clock.date(us)
 
-    def date_and_age(self, time: str | None, age_days: int | None) -> str:
-        """Return `25 Nov (6 days ago)`."""
-        if age_days is None or age_days < 1:
-            return self.date(time)
-        return f"{self.date(time)} ({count_words(age_days, 'day')} ago)"
+    def date_and_age(self, time: str | None) -> str:
+        """Return `25 Nov (6 days ago)`. Calendar days are counted, so that equal dates have equal ages."""
+        us, now = time_us(time), self.clock.day
+        days = 0 if us is None or now is None else now // DAY - us // DAY
+        return f"{self.date(time)} ({count_words(days, 'day')} ago)" if days > 0 else self.date(time)
 
     def sentence(self, text: str, near: str | None = None) -> str:
         """Return a title or an action of a case as a plain sentence of limited length."""
@@ -93,12 +94,10 @@ class FleetContent:
         return self.sentence(title + mark_possible(is_possible=fault.confidence < _LIKELY_FROM), fault.start)
 
 
-def faults_before(cluster: FleetCluster, time: str | None, days: int) -> list[FleetFault]:
-    """Return the faults that began no more than `days` before a time, in order of time."""
-    end = time_us(time)
-    if end is None:
-        return []
-    return [fault for fault in cluster.faults if (time_us(fault.start) or 0) >= end - days * DAY]
+def is_within(time: str | None, days: int, end: str | None) -> bool:
+    """Return whether a time is known to be no more than `days` before `end`."""
+    us, end_us = time_us(time), time_us(end)
+    return us is not None and end_us is not None and us >= end_us - days * DAY
 
 
 def mark_possible(*, is_possible: bool) -> str:

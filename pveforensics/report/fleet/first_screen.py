@@ -92,7 +92,9 @@ def recent_activity(content: FleetContent) -> FleetStatement:
         return FleetStatement("No fault was found that began in this period.", f"This applies to the {covered}.", topic)
     rule = max(sorted(clusters), key=lambda each: (ranks[each], clusters[each]))
     share = "the" if totals.recent_clusters == 1 else f"{clusters[rule]:,} of the"
-    answer = f"The most severe fault was “{content.rule_title(rule)}”."
+    is_tie = list(ranks.values()).count(ranks[rule]) > 1
+    subject = "One of the most severe faults" if is_tie else "The most severe fault"
+    answer = f"{subject} was “{content.rule_title(rule)}”."
     return FleetStatement(answer, f"It was found in {share} {covered}.", topic, "recent")
 
 
@@ -106,9 +108,9 @@ def key_facts(content: FleetContent) -> list[FleetStatement]:
 def _recurrences(content: FleetContent) -> FleetStatement:
     topic, rules = "Recurring faults", content.document.recurring_rules
     if rules:
-        most_common = max(rules, key=lambda each: each.clusters)
+        worst = max(rules, key=lambda each: (severity_rank(each.criticality), each.clusters))
         answer = f"{_share(content, content.totals.clusters_with_recurrences)} had at least one."
-        detail = f"The most widespread is “{content.rule_title(most_common.rule)}”."
+        detail = f"“{content.rule_title(worst.rule)}” recurs in {count_words(worst.clusters, 'cluster')}."
         return FleetStatement(answer, detail, topic, "recurring")
     if all(cluster.cases < 2 for cluster in content.document.clusters):
         return FleetStatement("Unknown.", "It takes two bundles of one cluster to show a recurrence.", topic)

@@ -72,6 +72,12 @@ def test_a_recent_severe_fault_is_the_reason_even_if_a_milder_one_recurs():
     assert "watchdog. (26 Nov, new) Storage nas did not respond. (25 Nov)" in text
 
 
+def test_a_severe_fault_that_still_recurs_outranks_a_milder_recent_one():
+    fenced = cluster(1, cases=3, faults=[fault(200), fault(41)])
+    text = page_text(fleet([replace(fenced, faults=[*fenced.faults, NAS])], [recurrence_in(fenced)]))
+    assert "prod: pve2 was reset by its watchdog. This happened on 21 Oct and was the latest of 2" in text
+
+
 def test_a_single_fault_long_before_the_newest_logs_is_no_reason_to_call():
     assert "no reason to contact a customer" in page_text(fleet([cluster(1, cases=2, faults=[fault(200)])]))
 
