@@ -51,6 +51,15 @@ def assign_clusters(cases: Mapping[str, ClusterIdentity]) -> dict[str, ClusterMe
     cloned = {machine_id for identity in cases.values() for machine_id in identity.cloned_ids}
     identities = {case_id: identity.without_ids(cloned) for case_id, identity in cases.items()}
     distinct = [identity for identity in dict.fromkeys(identities.values()) if identity.lookup_keys()]
+    memberships = _group_identities(distinct)
+    return {
+        case_id: memberships.get(identity) or ClusterMembership(content_id("c", case_id), UNIDENTIFIED)
+        for case_id, identity in identities.items()
+    }
+
+
+def _group_identities(distinct: Sequence[ClusterIdentity]) -> dict[ClusterIdentity, ClusterMembership]:
+    """Return the cluster of each identity. The identities must be in order of time."""
     groups = _IdentityGroups(distinct)
     _join_by_machine_ids(groups, distinct)
     machine_roots = {identity: groups.root(identity) for identity in distinct}
@@ -63,10 +72,7 @@ def assign_clusters(cases: Mapping[str, ClusterIdentity]) -> dict[str, ClusterMe
         for identity in members:
             sure = SURE_BY_MACHINE_IDS if is_proven and identity.machine_ids else SURE_BY_CONFIGURATION
             memberships[identity] = ClusterMembership(cluster_id, sure)
-    return {
-        case_id: memberships.get(identity) or ClusterMembership(content_id("c", case_id), UNIDENTIFIED)
-        for case_id, identity in identities.items()
-    }
+    return memberships
 
 
 def _join_by_machine_ids(groups: _IdentityGroups, identities: Sequence[ClusterIdentity]) -> None:
