@@ -5,13 +5,13 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.compare.schema import STATUSES, Comparison, Difference, Observation, Period, Row
+from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
+from pveforensics.compare.schema import STATUSES, Comparison, Difference, LostSight, Observation, Period, Row
 from pveforensics.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import Action, action_of
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
-from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_nodes
 
 _STATUS_WORDS = {
@@ -65,6 +65,7 @@ class ComparisonContent:
         self.calendar = ReportClock(document.summary.clock, time_us(new.end), span)
         self.old_label = old.label or "Old"
         self.new_label = new.label or "New"
+        self.problems = [row for row in document.rows if row.criticality != "info" and not row.accepted]
         self.rows_by_id = {row.id: row for row in document.rows}
 
     @property
@@ -73,14 +74,14 @@ class ComparisonContent:
         document = self.document
         if not document.same_cluster.same:
             return "Not the same cluster"
-        rows = [row for row in document.rows if row.criticality != "info" and not row.accepted]
+        rows = self.problems
         statuses = {row.status for row in rows}
-        has_improved = bool(statuses & {"repaired", "quiet"})
-        if statuses & {"new", "worse"}:
-            return "Mixed" if has_improved else "Worse"
+        gain, loss = _highest_rank(rows, "repaired", "quiet"), _highest_rank(rows, "new", "worse")
+        if loss:
+            return "Worse" if loss > gain else "Mixed"
         has_gaps = "cannot_tell" in statuses or not (document.old.complete and document.new.complete)
         may_be_worse = any(row.status == "cannot_tell" and row.new.outcome == "found" for row in rows)
-        if may_be_worse or not has_improved:
+        if may_be_worse or not gain:
             return "Unknown" if has_gaps else "Unchanged"
         # An event that was not seen again may have happened outside the logs.
         return "Better" if "repaired" in statuses and not has_gaps else "Possibly better"
@@ -88,8 +89,16 @@ class ComparisonContent:
     @property
     def tally(self) -> str:
         """The counts of the rows as a sentence, such as `6 findings (1 new, 5 unchanged)`."""
-        rows = self.document.rows
-        return f"{describe_rows(rows, 'finding')}." if rows else "No findings to compare."
+        minor = len(self.document.rows) - len(self.problems)
+        parts = [describe_rows(self.problems, "finding")] if self.problems else []
+        if minor:
+            parts.append(count_words(minor, f"{self._kind_of_minor_rows} finding"))
+        return f"{' and '.join(parts)}." if parts else "No findings to compare."
+
+    @property
+    def _kind_of_minor_rows(self) -> str:
+        has_accepted = any(row.accepted for row in self.document.rows)
+        return "informational or accepted" if has_accepted else "informational"
 
     @property
     def dates(self) -> str:
@@ -111,10 +120,7 @@ class ComparisonContent:
         seconds = self.document.gap_s
         if not seconds:
             return ""
-        if seconds < 0:
-            return f"{duration_words(-seconds)} overlap"
-        days = round(seconds / 86_400)
-        return f"{count_words(days, 'day') if days > 1 else duration_words(seconds)} without logs"
+        return f"{length_words(abs(seconds))} {'of overlap' if seconds < 0 else 'without logs'}"
 
     @property
     def end_of_logs(self) -> int | None:
@@ -122,19 +128,25 @@ class ComparisonContent:
         return time_us(self.document.at_end.at or self.document.new.end)
 
     @property
+    def status_at_end(self) -> str:
+        """The status at the end of the new logs, after the problem to which it refers."""
+        document = self.document
+        return " ".join(filter(None, (document.at_end_problem, document.at_end.statement, document.at_end.detail)))
+
+    @property
     def actions(self) -> list[RowAction]:
-        """The recommended steps, the immediate ones first."""
-        actions = []
-        for action in sorted(self.document.actions, key=lambda action: not action.immediate):
-            row = next(iter(self.look_up(action.rows)), None)
-            step = action_of(action.remedy, near_row(row) if row else None, is_immediate=action.immediate)
-            actions.append(RowAction(step, row))
-        return actions
+        """The recommended steps: first the immediate ones, then those for what is new or worse."""
+        return [action for action in self._advice() if not action.step.is_caution]
+
+    @property
+    def cautions(self) -> list[RowAction]:
+        """What not to do, in the same order."""
+        return [action for action in self._advice() if action.step.is_caution]
 
     @property
     def without_actions(self) -> str:
         """What to say if there is no recommended step."""
-        rows = self.document.rows
+        rows = self.problems
         if any(row.status == "cannot_tell" for row in rows) or not self.document.new.complete:
             return "No action can be recommended until the missing evidence is available."
         if any(row.new.outcome == "found" for row in rows):
@@ -145,7 +157,8 @@ class ComparisonContent:
     def changes(self) -> list[ChangeLine]:
         """The changes, with one line for those that differ only in their node and time."""
         groups = group_by_key(((each.what, each.old, each.new), each) for each in self.document.changes)
-        return [self._change_line(group) for group in groups.values()]
+        lines = (self._change_line(group) for group in groups.values())
+        return [line for of_item in group_by_key((line.what, line) for line in lines).values() for line in of_item]
 
     def look_up(self, ids: Sequence[str]) -> list[Row]:
         """Return the rows with these ids."""
@@ -159,6 +172,14 @@ class ComparisonContent:
     def times_of(self, period: Period) -> str:
         """Return the period that the logs cover, to the minute."""
         return " to ".join(map(self.calendar.with_utc, known_times(period.start, period.end))) or "No logs"
+
+    def _advice(self) -> list[RowAction]:
+        advice = []
+        for action in self.document.actions:
+            row = next(iter(self.look_up(action.rows)), None)
+            step = action_of(action.remedy, near_row(row) if row else None, is_immediate=action.immediate)
+            advice.append(RowAction(step, row))
+        return sorted(advice, key=lambda each: (not each.step.is_immediate, not (each.row and is_alarming(each.row))))
 
     def _change_line(self, changes: Sequence[Difference]) -> ChangeLine:
         first = changes[0]
@@ -174,6 +195,11 @@ class ComparisonContent:
             return ""
         when = " to ".join(dict.fromkeys(map(self.calendar.with_utc, (times[0], times[-1]))))
         return when if len(times) == len(changes) else f"{when}, unknown on some nodes"
+
+
+def _highest_rank(rows: Sequence[Row], *statuses: str) -> int:
+    """Return the rank of the highest severity among the rows with these statuses, or 0 if there are none."""
+    return max((SEVERITY_RANKS.get(row.criticality, 1) for row in rows if row.status in statuses), default=0)
 
 
 def topic_label(topic: str) -> str:
@@ -211,6 +237,11 @@ def explain_row(row: Row) -> str:
     """Return why a row has its status, what would settle it, and why the user accepts it."""
     acceptance = f"Accepted: {row.accepted.reason}" if row.accepted else ""
     return " ".join(as_sentence(text) for text in (row.why, row.collect, acceptance) if text)
+
+
+def describe_gap(gap: LostSight) -> str:
+    """Return what the new bundle no longer covers, and why."""
+    return f"{gap.what}: {as_sentence(gap.why)}" if gap.why else gap.what
 
 
 def describe_rows(rows: Sequence[Row], noun: str) -> str:

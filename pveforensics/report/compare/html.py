@@ -20,6 +20,7 @@ class ComparisonLimits(Struct, frozen=True):
     """How many items each list of the page shows. The page says how many more the JSON report has."""
 
     first_actions: int = 3
+    first_cautions: int = 1
     actions: int = 100
     links_per_fact: int = 2
     open_rows: int = 10  # More rows would not fit four screens of a phone.

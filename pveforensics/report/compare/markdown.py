@@ -6,6 +6,7 @@ from pveforensics.compare.schema import Comparison, Row
 from pveforensics.report.compare.content import (
     ChangeLine,
     ComparisonContent,
+    describe_gap,
     describe_rows,
     explain_row,
     is_alarming,
@@ -42,13 +43,13 @@ class _ComparisonWriter:
         self.labels = (self._cell(content.old_label), self._cell(content.new_label))
 
     def headline(self) -> Iterator[str]:
-        content, summary, at_end = self.content, self.document.summary, self.document.at_end
+        content, summary = self.content, self.document.summary
         if summary.headline:
             yield MARKDOWN.bold(self._prose(as_sentence(summary.headline)))
         yield self._prose(content.subject)
         answers = [("Overall result", f"{content.verdict}. {content.tally}")]
-        if at_end.statement:
-            answers.append(("At the end of the newer logs", f"{at_end.statement} {at_end.detail}"))
+        if content.status_at_end:
+            answers.append(("Status at end of new logs", content.status_at_end))
         answers += [(topic_label(fact.topic), f"{fact.answer} {fact.detail}") for fact in summary.facts]
         answers += [("Note", as_sentence(note)) for note in self.document.notes]
         yield "\n".join(
@@ -57,18 +58,21 @@ class _ComparisonWriter:
         )
 
     def actions(self) -> Iterator[str]:
-        actions = self.content.actions
-        if not actions:
+        actions, cautions = self.content.actions, self.content.cautions
+        if not actions and not cautions:
             return
         yield MARKDOWN.heading("Recommended actions")
         for number, action in enumerate(actions[:_MOST_ACTIONS], 1):
             step = action.step
-            lines = [MARKDOWN.bold(self._prose(f"{'Caution: ' if step.is_caution else ''}{step.text}", step.near))]
+            lines = [MARKDOWN.bold(self._prose(step.text, step.near))]
             where = self._prose(f"On {step.node}:") + " " if step.node else ""
             lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in step.command.splitlines()]
             lines += [f" - {self._prose(text, step.near)}" for text in (step.caution, step.expected) if text]
             yield MARKDOWN.numbered(number, lines)
         yield from describe_excess(actions, _MOST_ACTIONS, "action")
+        for step in (caution.step for caution in cautions[:_MOST_ACTIONS]):
+            yield f"{MARKDOWN.bold('Caution:')} {self._prose(f'{step.text} {step.caution}', step.near)}"
+        yield from describe_excess(cautions, _MOST_ACTIONS, "caution")
 
     def findings(self) -> Iterator[str]:
         rows = self.document.rows
@@ -96,7 +100,7 @@ class _ComparisonWriter:
             return
         yield MARKDOWN.heading("No longer covered")
         yield "\n".join(
-            f"- {self._prose(f'{as_sentence(gap.what)} {as_sentence(gap.why)}')}" for gap in gaps[:_MOST_ITEMS]
+            f"- {self._prose(describe_gap(gap))}" for gap in gaps[:_MOST_ITEMS]
         )
         yield from describe_excess(gaps, _MOST_ITEMS, "item")
 

@@ -6,6 +6,7 @@ from pveforensics.case.schema import Evidence
 from pveforensics.compare.schema import Comparison, Row
 from pveforensics.report.compare.content import (
     ComparisonContent,
+    describe_gap,
     describe_rows,
     explain_row,
     is_alarming,
@@ -26,6 +27,7 @@ _TOPICS_WITHOUT_SECTION = ("confidence", "missing_evidence")
 # These limits apply without -v.
 _MOST_ROWS = 12
 _MOST_ACTIONS = 3
+_MOST_CAUTIONS = 2
 _MOST_CHANGES = 8
 _MOST_GAPS = 4
 
@@ -51,12 +53,11 @@ class _ComparisonScreen(TextScreen):
             yield self._paint(line, BOLD)
 
     def overview(self) -> Iterator[str]:
-        content, at_end = self.content, self.document.at_end
+        content = self.content
         yield from self._wrap(content.subject)
         yield from self._wrap(f"{content.verdict}. {content.tally}", "Overall result: ")
-        if at_end.statement:
-            status = f"At the end of the newer logs: {at_end.statement} {at_end.detail}"
-            yield from self._wrap(status, near=content.end_of_logs)
+        if content.status_at_end:
+            yield from self._wrap(f"Status at end of new logs: {content.status_at_end}", near=content.end_of_logs)
         for note in self.document.notes:
             yield from self._wrap(as_sentence(note), "Note: ")
 
@@ -84,19 +85,21 @@ class _ComparisonScreen(TextScreen):
         yield from self._more(len(changes) - len(shown), "change")
 
     def actions(self) -> Iterator[str]:
-        actions = self.content.actions
-        if not actions:
+        actions, cautions = self.content.actions, self.content.cautions
+        if not actions and not cautions:
             return
         yield "RECOMMENDED ACTIONS"
         shown = actions[: self._limit(_MOST_ACTIONS)]
         for number, action in enumerate(shown, 1):
             step, label = action.step, f"{number:<2} "
-            yield from self._wrap(
-                f"{'Caution: ' if step.is_caution else ''}{step.text} {step.caution}", label, step.near
-            )
+            yield from self._wrap(f"{step.text} {step.caution}", label, step.near)
             yield from command_lines(step.node, step.command.splitlines())
             yield from self._wrap(step.expected, " " * len(label), step.near)
         yield from self._more(len(actions) - len(shown), "action")
+        most_cautions = self._limit(_MOST_CAUTIONS)
+        for step in (caution.step for caution in cautions[:most_cautions]):
+            yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
+        yield from self._more(len(cautions[most_cautions:]), "caution")
 
     def limits(self) -> Iterator[str]:
         facts = [fact for fact in self.document.summary.facts if fact.topic in _TOPICS_WITHOUT_SECTION]
@@ -107,7 +110,7 @@ class _ComparisonScreen(TextScreen):
         if shown:
             yield "No longer covered:"
         for gap in shown:
-            yield from self._wrap(f"{as_sentence(gap.what)} {as_sentence(gap.why)}", _BULLET)
+            yield from self._wrap(describe_gap(gap), _BULLET)
         yield from self._more(len(gaps) - len(shown), "item")
 
     def _row(self, row: Row) -> Iterator[str]:

@@ -37,6 +37,7 @@ OUTPUTS = pytest.mark.parametrize("render", [flat_terminal, compare_markdown, vi
         ([row("still_there")], "Unchanged"),
         ([row("new")], "Worse"),
         ([row("worse"), row("repaired")], "Mixed"),
+        ([row("new", criticality="catastrophic"), row("quiet")], "Worse"),
         ([row("repaired"), row("still_there")], "Better"),
         ([row("quiet")], "Possibly better"),
         ([row("repaired"), row("cannot_tell")], "Possibly better"),
@@ -67,6 +68,20 @@ def test_results_actions_changes_and_evidence_are_shown_in_words(render):
 @OUTPUTS
 def test_a_time_gets_the_date_and_offset_of_its_own_bundle(render):
     assert "on 11 Feb 2026 at 09:00:00" in render(comparison([row("quiet", "north was fenced at 08:00:00 UTC")]))
+
+
+def test_informational_findings_are_counted_apart():
+    content = ComparisonContent(comparison([row("new"), row("cannot_tell", criticality="info")]))
+    assert content.tally == "1 finding (1 new) and 1 informational finding."
+
+
+@OUTPUTS
+def test_the_status_at_the_end_names_its_problem_and_cautions_displace_no_action(render):
+    remedies = [Remedy(step="hold", text="Do not reboot")] * 3 + [Remedy(text="Free up space")]
+    doc = comparison(actions=[schema.Action(remedy=each) for each in remedies], at_end_problem="A disk failed.")
+    text = render(doc)
+    assert text.index("A disk failed.") < text.index("All 3 nodes are online.")
+    assert text.index("Free up space.") < text.index("Do not reboot.")
 
 
 def test_the_time_of_a_change_is_not_claimed_for_nodes_without_one():
