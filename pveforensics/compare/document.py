@@ -52,6 +52,7 @@ def make_comparison(
         gap_s=round((new.start.us - old.end.us) / SECOND, 3) if old.end and new.start else None,
         same_cluster=match,
         at_end=new.document.at_end,
+        at_end_problem=_problem_with_unknown_end(new),
         actions=_actions(new, rows),
         rows=rows,
         changes=changes,
@@ -115,6 +116,13 @@ def _actions(new: ComparedReport, rows: Sequence[Row]) -> list[Action]:
         if addressed:
             actions.append(Action(rows=list(addressed), remedy=step.remedy, immediate=step.immediate))
     return actions
+
+
+def _problem_with_unknown_end(new: ComparedReport) -> str:
+    """Return the problem to which a status such as "A recovery could not be confirmed" refers."""
+    summary = new.document.summary
+    leading = next((finding for finding in new.document.findings if finding.id in summary.findings[:1]), None)
+    return f"{leading.claim}." if leading and summary.status == "unknown" else ""
 
 
 def _notes(old: ComparedReport, new: ComparedReport, *, is_swapped: bool) -> Iterator[str]:

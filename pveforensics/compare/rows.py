@@ -39,7 +39,18 @@ def compare_findings(old: ComparedReport, new: ComparedReport) -> list[Row]:
 def _urgency(row: Row) -> tuple[object, ...]:
     is_minor = row.accepted is not None or row.criticality == "info"
     rank = SEVERITY_RANKS.get(row.criticality, 0)
-    return is_minor, STATUSES.index(row.status), not row.head, -rank, row.rule, row.subject, row.nodes
+    # A finding that may be new needs attention before those that are known to be unchanged.
+    is_lasting_or_gone = row.status == "still_there" or row.new.outcome != "found"
+    return (
+        is_minor,
+        is_lasting_or_gone,
+        STATUSES.index(row.status),
+        not row.head,
+        -rank,
+        row.rule,
+        row.subject,
+        row.nodes,
+    )
 
 
 class _PairJudge:

@@ -156,7 +156,8 @@ class Comparison(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The whole document.
 
     `swapped` is True if the inputs were given in the wrong order. `gap_s` is the time between their logs, and is
-    negative if they overlap. `at_end` is that of the new report. `unchanged` names what is the same in both.
+    negative if they overlap. `at_end` is that of the new report. If it says that a recovery is unknown,
+    `at_end_problem` names the problem. `unchanged` names what is the same in both.
     """
 
     schema: str = SCHEMA
@@ -168,6 +169,7 @@ class Comparison(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     gap_s: float | None = None
     same_cluster: ClusterMatch = ClusterMatch()
     at_end: AtEnd = AtEnd()
+    at_end_problem: str = ""
     actions: list[Action] = []
     rows: list[Row] = []
     changes: list[Difference] = []

@@ -8,16 +8,26 @@ from pveforensics.model import Phrase, WallClock, join_names
 from pveforensics.wording import count_words
 
 _POSSIBLE_BELOW = 0.75
+_MOST_HEADLINE_WORDS = 30
+_HEADLINE_LABELS = {
+    "new": "New",
+    "worse": "Worse",
+    "still_there": "Still present",
+    "cannot_tell": "Could not be rechecked",
+    "quiet": "Not seen again",
+    "repaired": "Resolved",
+}
 
 
 def summarize(comparison: Comparison, clock: WallClock) -> Summary:
     """Return the summary of a comparison whose other parts are complete."""
     rows = comparison.rows
-    parts = _headline([row for row in rows if _is_problem(row)])
+    problems = [row for row in rows if is_problem(row)]
+    parts = _headline(problems)
     levels = (row.criticality for row in regressions(rows))
     facts = [
-        _resolved(rows),
-        _new_or_worse(rows),
+        _resolved(problems),
+        _new_or_worse(problems),
         _changes(comparison),
         _confidence(comparison),
         _missing_evidence(comparison),
@@ -37,7 +47,8 @@ def regressions(rows: Sequence[Row]) -> list[Row]:
     return [row for row in _with_status(rows, "new", "worse") if row.accepted is None]
 
 
-def _is_problem(row: Row) -> bool:
+def is_problem(row: Row) -> bool:
+    """Return whether a row counts for the first screen. Informational and accepted findings do not."""
     return row.accepted is None and row.criticality != "info"
 
 
@@ -50,27 +61,36 @@ def _count_sentence(rows: Sequence[Row], singular: str, plural: str) -> str:
 
 
 def _headline(rows: Sequence[Row]) -> list[Phrase]:
-    """Name the most severe finding that needs attention, and count the others by status."""
+    """Name the finding that most needs attention and, if it fits, the next most important news."""
     unknown = _with_status(rows, "cannot_tell")
     present = [row for row in unknown if row.new.outcome == "found"]
-    groups = [
-        (_with_status(rows, "new"), "is new", "are new"),
-        (_with_status(rows, "worse"), "is worse", "are worse"),
-        (present, "is present and may be new", "are present and may be new"),
-        (_with_status(rows, "still_there"), "is still present", "are still present"),
-        ([row for row in unknown if row.new.outcome != "found"], "could not be rechecked", "could not be rechecked"),
-        (_with_status(rows, "repaired"), "is resolved", "are resolved"),
-        (_with_status(rows, "quiet"), "was not seen again", "were not seen again"),
-    ]
-    counts = " ".join(_count_sentence(*group) for group in groups if group[0])
-    candidates = [*regressions(rows), *present] or _with_status(rows, "still_there")
-    if not candidates:
-        return [Phrase(counts or "Neither bundle has a finding that needs attention.", strong=True)]
-    lead = max(candidates, key=lambda row: (row.head, SEVERITY_RANKS.get(row.criticality, 0)))
-    label = {"new": "New", "worse": "Worse", "still_there": "Still present"}.get(lead.status, "Possibly new")
-    doubt = " (possible)" if lead.confidence < _POSSIBLE_BELOW else ""
-    parts = [Phrase(f"{label}{doubt}: "), Phrase(f"{lead.title.rstrip('. ')}.", strong=True)]
-    return [*parts, Phrase(f" In total, {counts}")] if len(rows) > 1 else parts
+    alarming = _by_weight([*regressions(rows), *present])
+    lasting = _by_weight(_with_status(rows, "still_there") or unknown)
+    improved = _by_weight(_with_status(rows, "repaired", "quiet"))
+    further = [row for row in alarming[1:] if row.head]
+    named = [*(alarming or lasting)[:1], *further, *improved]
+    if not named:
+        return [Phrase("Neither bundle has a finding that needs attention.", strong=True)]
+    label, title = _label_of(named[0]), _title_of(named[0])
+    parts = [Phrase(f"{label}: "), Phrase(title, strong=True)]
+    second = f" {_label_of(named[1])}: {_title_of(named[1])}" if named[1:] else ""
+    fits = len(f"{label} {title}{second}".split()) <= _MOST_HEADLINE_WORDS
+    return [*parts, Phrase(second)] if second and fits else parts
+
+
+def _by_weight(rows: Sequence[Row]) -> list[Row]:
+    return sorted(rows, key=lambda row: (not row.head, -SEVERITY_RANKS.get(row.criticality, 0)))
+
+
+def _label_of(row: Row) -> str:
+    label = _HEADLINE_LABELS[row.status]
+    if row.status == "cannot_tell" and row.new.outcome == "found":
+        label = "Possibly new"
+    return f"{label} (possible)" if row.confidence < _POSSIBLE_BELOW else label
+
+
+def _title_of(row: Row) -> str:
+    return f"{row.title.rstrip('. ')}."
 
 
 def _ids(rows: Sequence[Row]) -> list[str]:
@@ -93,7 +113,8 @@ def _new_or_worse(rows: Sequence[Row]) -> Fact:
     answer = " ".join(_count_sentence(*group) for group in groups if group[0])
     undecided = [row for row in _with_status(rows, "cannot_tell") if row.new.outcome == "found"]
     detail = _count_sentence(undecided, "is present and may be new", "are present and may be new") if undecided else ""
-    return Fact(topic="new_or_worse", answer=answer or "None found.", detail=detail, rows=_ids(counted))
+    shown = _by_weight([*counted, *undecided])
+    return Fact(topic="new_or_worse", answer=answer or "None found.", detail=detail, rows=_ids(shown))
 
 
 def _changes(comparison: Comparison) -> Fact:
@@ -122,7 +143,7 @@ def _confidence(comparison: Comparison) -> Fact:
 
 
 def _missing_evidence(comparison: Comparison) -> Fact:
-    unknown = _with_status(comparison.rows, "cannot_tell")
+    unknown = [row for row in _with_status(comparison.rows, "cannot_tell") if is_problem(row)]
     sentences = []
     if comparison.gap_s is not None and comparison.gap_s > 0:
         sentences.append(f"There are no logs for the {length_words(comparison.gap_s)} between the bundles.")

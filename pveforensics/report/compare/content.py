@@ -7,6 +7,7 @@ from msgspec import Struct
 
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Difference, LostSight, Observation, Period, Row
+from pveforensics.compare.summary import is_problem
 from pveforensics.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import Action, action_of
@@ -65,7 +66,7 @@ class ComparisonContent:
         self.calendar = ReportClock(document.summary.clock, time_us(new.end), span)
         self.old_label = old.label or "Old"
         self.new_label = new.label or "New"
-        self.problems = [row for row in document.rows if row.criticality != "info" and not row.accepted]
+        self.problems = [row for row in document.rows if is_problem(row)]
         self.rows_by_id = {row.id: row for row in document.rows}
 
     @property
@@ -208,8 +209,8 @@ def topic_label(topic: str) -> str:
 
 
 def is_alarming(row: Row) -> bool:
-    """Return whether a row is new or worse, and the user has not accepted it."""
-    return row.status in ("new", "worse") and not row.accepted
+    """Return whether a row is new or worse, and neither informational nor accepted."""
+    return row.status in ("new", "worse") and is_problem(row)
 
 
 def near_observation(observation: Observation) -> int | None:

@@ -99,9 +99,7 @@ class _ComparisonWriter:
         if not gaps:
             return
         yield MARKDOWN.heading("No longer covered")
-        yield "\n".join(
-            f"- {self._prose(describe_gap(gap))}" for gap in gaps[:_MOST_ITEMS]
-        )
+        yield "\n".join(f"- {self._prose(describe_gap(gap))}" for gap in gaps[:_MOST_ITEMS])
         yield from describe_excess(gaps, _MOST_ITEMS, "item")
 
     def evidence(self) -> Iterator[str]:

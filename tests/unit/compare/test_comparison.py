@@ -83,7 +83,7 @@ def test_a_finding_is_new_only_where_the_old_bundle_could_show_it(compare):
     assert statuses(compare(HEALTHY, new), *rules) == ["new"] * 3
     blind = compare(HEALTHY._replace(without=("beta",)), new)
     assert statuses(blind, *rules) == ["cannot_tell"] * 3
-    assert "may be new" in blind.summary.headline
+    assert blind.summary.headline.startswith("Possibly new: ")
 
 
 def test_worse_depends_on_the_length_of_the_logs(compare):
