@@ -67,19 +67,29 @@ def _headline(rows: Sequence[Row]) -> list[Phrase]:
     alarming = _by_weight([*regressions(rows), *present])
     lasting = _by_weight(_with_status(rows, "still_there") or unknown)
     improved = _by_weight(_with_status(rows, "repaired", "quiet"))
+    if alarming:
+        # That a near miss did not recur is no good news next to the failure itself.
+        improved = [row for row in improved if _rank(row) >= _rank(alarming[0])]
     further = [row for row in alarming[1:] if row.head]
     named = [*(alarming or lasting)[:1], *further, *improved]
     if not named:
         return [Phrase("Neither bundle has a finding that needs attention.", strong=True)]
     label, title = _label_of(named[0]), _title_of(named[0])
     parts = [Phrase(f"{label}: "), Phrase(title, strong=True)]
-    second = f" {_label_of(named[1])}: {_title_of(named[1])}" if named[1:] else ""
+    if len(named) == 1:
+        return parts
+    next_label = _label_of(named[1])
+    second = f" {f'Also {label.lower()}' if next_label == label else next_label}: {_title_of(named[1])}"
     fits = len(f"{label} {title}{second}".split()) <= _MOST_HEADLINE_WORDS
-    return [*parts, Phrase(second)] if second and fits else parts
+    return [*parts, Phrase(second)] if fits else parts
 
 
 def _by_weight(rows: Sequence[Row]) -> list[Row]:
-    return sorted(rows, key=lambda row: (not row.head, -SEVERITY_RANKS.get(row.criticality, 0)))
+    return sorted(rows, key=lambda row: (not row.head, -_rank(row)))
+
+
+def _rank(row: Row) -> int:
+    return SEVERITY_RANKS.get(row.criticality, 0)
 
 
 def _label_of(row: Row) -> str:
@@ -137,7 +147,7 @@ def _confidence(comparison: Comparison) -> Fact:
     answer = (
         "Machine IDs confirm that this is the same cluster." if match.sure == 1 else "This is likely the same cluster."
     )
-    quiet = _with_status(comparison.rows, "quiet")
+    quiet = [row for row in _with_status(comparison.rows, "quiet") if is_problem(row)]
     detail = f"The new logs cover {length_words(comparison.new.log_s)}, so an event that was not seen can still recur."
     return Fact(topic="confidence", answer=answer, detail=detail if quiet else "", rows=_ids(quiet))
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.case.schema import AtEnd, Evidence, Remedy, Span
 from pveforensics.compare import schema
 from pveforensics.compare.identity import ClusterMatch
+from pveforensics.compare.summary import summarize
 from pveforensics.model import Acceptance, BundleInfo, WallClock
 from pveforensics.report.compare.content import ComparisonContent
 from pveforensics.report.compare.html import compare_html
@@ -70,6 +71,21 @@ def test_a_time_gets_the_date_and_offset_of_its_own_bundle(render):
     assert "on 11 Feb 2026 at 09:00:00" in render(comparison([row("quiet", "north was fenced at 08:00:00 UTC")]))
 
 
+@pytest.mark.parametrize(
+    ("rows", "headline"),
+    [
+        ([row("new", "A"), row("new", "B")], "New: A. Also new: B."),
+        ([row("still_there", "A"), row("repaired", "B")], "Still present: A. Resolved: B."),
+        ([row("new", "A", criticality="high"), row("quiet", "B")], "New: A."),
+        ([row("worse", "A"), row("repaired", "B " * 30)], "Worse: A."),
+        ([row("cannot_tell", "A")], "Could not be rechecked: A."),
+    ],
+)
+def test_the_headline_names_at_most_two_findings(rows, headline):
+    confirmed = [replace(each, confidence=1.0) for each in rows]
+    assert summarize(comparison(confirmed), WallClock()).headline == headline
+
+
 def test_informational_findings_are_counted_apart():
     content = ComparisonContent(comparison([row("new"), row("cannot_tell", criticality="info")]))
     assert content.tally == "1 finding (1 new) and 1 informational finding."
@@ -115,7 +131,7 @@ def test_an_empty_comparison_is_rendered(render):
 def test_long_lists_say_what_they_leave_out():
     doc = crowded(360)
     page = visible_page(doc)
-    assert "350 more findings (50 new, 60 worse," in page
+    assert "352 more findings (52 new, 60 worse," in page
     assert "has 60 more findings." in page
     assert "has 330 more findings (30 new," in compare_markdown(doc)
     assert "Use -v to show 348 more findings" in compare_terminal(doc)
