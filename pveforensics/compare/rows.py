@@ -60,7 +60,8 @@ class _PairJudge:
         self.old = old
         self.new = new
         self.rule = pair.findings[0].rule
-        self.is_state = any(finding.kind == "state" for finding in pair.findings)
+        # Missing evidence is a property of a bundle, and not an event that its logs would have shown.
+        self.is_state = any(finding.kind == "state" or finding.class_ == "evidence_gap" for finding in pair.findings)
         self.witnesses = find_witnesses(pair.old, old) if pair.old else find_witnesses(pair.new, new)
         self.old_end = self._find_old_end()
         later = [finding for finding in pair.new if self.is_state or self._is_after_old_logs(finding)]
