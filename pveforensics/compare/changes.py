@@ -33,7 +33,8 @@ def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Differe
         items += _node_items(old.nodes[name], new.nodes[name])
         items += _version_items(old.nodes[name], new.nodes[name], new, logged)
     known = [item for item in items if item.old and item.new]
-    differences = [*_membership_changes(old, new), *(item for item in known if item.old != item.new)]
+    by_item = group_by_key((item.what, item) for item in known if item.old != item.new)
+    differences = [*_membership_changes(old, new), *(item for on_nodes in by_item.values() for item in on_nodes)]
     changed = {item.what for item in differences}
     unchanged = list(dict.fromkeys(item.what for item in known if item.what not in changed))
     dated = {(item.node, item.at, item.new) for item in differences if item.at}
