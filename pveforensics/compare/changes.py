@@ -37,13 +37,17 @@ def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Differe
     differences = [*_membership_changes(old, new), *(item for on_nodes in by_item.values() for item in on_nodes)]
     changed = {item.what for item in differences}
     unchanged = list(dict.fromkeys(item.what for item in known if item.what not in changed))
+    return [*differences, *_other_logged_changes(logged, differences, new)], unchanged
+
+
+def _other_logged_changes(logged: list[Change], differences: list[Difference], new: ComparedReport) -> list[Difference]:
+    """Return the logged changes, except for those that already date a difference."""
     dated = {(item.node, item.at, item.new) for item in differences if item.at}
-    differences += (
+    return [
         Difference(what=each.what, node=each.node, at=each.at, kind="logged", evidence=new.lines(each.evidence[:1]))
         for each in logged
         if (each.node, each.at, each.new) not in dated
-    )
-    return differences, unchanged
+    ]
 
 
 def _logged_after(old: ComparedReport, new: ComparedReport) -> list[Change]:

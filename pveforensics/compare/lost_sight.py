@@ -1,6 +1,7 @@
 """What the old report could see and the new one cannot, and which checks ran on both."""
 
 import posixpath
+from collections.abc import Iterator
 
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.schema import Checks, LostSight
@@ -18,6 +19,12 @@ def find_lost_sight(old: ComparedReport, new: ComparedReport) -> list[LostSight]
         for node in sort_names(old.nodes_in_bundle - new.nodes_in_bundle)
         if node in members or not members
     ]
+    damaged = (LostSight(what=entry.path, why=entry.reason) for entry in new.document.not_read if entry.damage)
+    return [*lost, *_lost_files(old, new), *damaged]
+
+
+def _lost_files(old: ComparedReport, new: ComparedReport) -> Iterator[LostSight]:
+    """Yield the files that the new bundle lacks although it has their nodes, with one entry for each set of nodes."""
     missing = (
         (posixpath.basename(source.path), "" if is_shared(source) else source.node)
         for source in old.intact_sources
@@ -29,9 +36,7 @@ def find_lost_sight(old: ComparedReport, new: ComparedReport) -> list[LostSight]
     for owner, names in sorted(names_by_owner.items()):
         files = join_names(sort_names(names))
         why = f"The new bundle has no complete counterpart to {'this file' if len(names) == 1 else 'these files'}."
-        lost.append(LostSight(what=f"{files} of {owner}" if owner else files, why=why))
-    lost += (LostSight(what=entry.path, why=entry.reason) for entry in new.document.not_read if entry.damage)
-    return lost
+        yield LostSight(what=f"{files} of {owner}" if owner else files, why=why)
 
 
 def compare_checks(old: ComparedReport, new: ComparedReport) -> Checks:

@@ -80,14 +80,18 @@ def _is_part_of_other(one: FindingPair, other: FindingPair) -> bool:
         return False
     if one.old and one.new and other.old and other.new:
         return False
-    subjects = {finding.subject for finding in one.findings}
-    other_subjects = {finding.subject for finding in other.findings}
-    if not any(_includes(a, b) or _includes(b, a) for a in subjects for b in other_subjects):
+    if not _have_nested_subjects(one, other):
         return False
     objects, other_objects = _objects_of(one), _objects_of(other)
     if objects and other_objects:
         return not objects.isdisjoint(other_objects)
     return _share_node(one, other)
+
+
+def _have_nested_subjects(one: FindingPair, other: FindingPair) -> bool:
+    subjects = {finding.subject for finding in one.findings}
+    other_subjects = {finding.subject for finding in other.findings}
+    return any(_includes(a, b) or _includes(b, a) for a in subjects for b in other_subjects)
 
 
 def _includes(wide: str, narrow: str) -> bool:

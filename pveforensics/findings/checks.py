@@ -173,8 +173,7 @@ def qualify_checks(
     ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
     denied = _find_checks_of_stated_errors(findings, by_id)
     checks = list(checks)
-    by_rule = group_by_key((check.rule, check) for check in checks)
-    searched = {rule_id: _searched_nodes(own, facts.nodes) for rule_id, own in by_rule.items()}
+    searched = _searched_by_rule(checks, facts.nodes)
     rows = []
     for check in checks:
         rule = by_id[check.rule]
@@ -193,6 +192,11 @@ def qualify_checks(
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {answer.title}")
         rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
     return tuple(dict.fromkeys(rows))
+
+
+def _searched_by_rule(checks: Iterable[Check], nodes: Sequence[str]) -> dict[str, tuple[str, ...]]:
+    by_rule = group_by_key((check.rule, check) for check in checks)
+    return {rule_id: _searched_nodes(own, nodes) for rule_id, own in by_rule.items()}
 
 
 def _find_checks_of_stated_errors(findings: Sequence[Finding], rules: Mapping[str, Rule]) -> dict[str, Finding]:
