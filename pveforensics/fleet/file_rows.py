@@ -40,8 +40,8 @@ def _make_row(entry: LedgerEntry, original: LedgerEntry | None) -> FileRow:
         return replace(row, status="duplicate", reason=reason, duplicate_of=original.result.case_id)
     elif result.status == "duplicate":
         # Nothing counts twice if the first copy was not analyzed either.
-        reason = original.result.reason if original else "same content as a file that could not be read"
-        return replace(row, reason=reason or "")
+        first_reason = original.result.reason if original else None
+        return replace(row, reason=first_reason or "same content as a file that could not be read")
     return replace(row, reason=result.reason or "", seconds=round(result.seconds, 3))
 
 
