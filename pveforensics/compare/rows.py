@@ -17,6 +17,7 @@ from pveforensics.wording import list_nodes, sort_names
 _SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, because each aligns the clocks anew.
 _WORSE_RATE = 2 * 0.95  # Logs of "3 days" never have exactly the same length, so twice as often has a tolerance.
 _WORSE_BY_AT_LEAST = 2
+_MISSING_LOG_RULE = "node-without-log"  # This is a state of the bundle, not an event that its logs would show.
 _LINES_PER_SIDE = 3
 
 
@@ -60,8 +61,7 @@ class _PairJudge:
         self.old = old
         self.new = new
         self.rule = pair.findings[0].rule
-        # Missing evidence is a property of a bundle, and not an event that its logs would have shown.
-        self.is_state = any(finding.kind == "state" or finding.class_ == "evidence_gap" for finding in pair.findings)
+        self.is_state = self.rule == _MISSING_LOG_RULE or any(finding.kind == "state" for finding in pair.findings)
         self.witnesses = find_witnesses(pair.old, old) if pair.old else find_witnesses(pair.new, new)
         self.old_end = self._find_old_end()
         later = [finding for finding in pair.new if self.is_state or self._is_after_old_logs(finding)]
