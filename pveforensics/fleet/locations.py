@@ -5,7 +5,7 @@ import re
 from importlib.util import find_spec
 
 from pveforensics.errors import UsageError
-from pveforensics.fleet.storage import LocalStorage, Storage
+from pveforensics.fleet.storage import FleetStorage, LocalStorage
 
 CHAIN = "::"
 """In fsspec, it separates a path in an archive from the location of the archive: `zip://acme/a.tgz::/srv/all.zip`."""
@@ -56,7 +56,7 @@ def fsspec_url(location: str) -> str:
     return f"{protocol}://{path.rstrip('/')}{CHAIN}{fsspec_url(archive)}" if is_in_archive else location
 
 
-def storage_for(location: str) -> Storage:
+def storage_for(location: str) -> FleetStorage:
     """Return the storage of a location. Raises UsageError if it needs a library that is not installed."""
     if not is_remote(location):
         return LocalStorage()

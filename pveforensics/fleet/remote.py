@@ -1,4 +1,4 @@
-"""Storage at any URL that fsspec can open, such as `s3://bucket/directory`.
+"""FleetStorage at any URL that fsspec can open, such as `s3://bucket/directory`.
 
 Drivers take their keys and passwords from their own configuration. No message of a driver is shown unmasked.
 """
@@ -36,7 +36,7 @@ _DRIVERS |= {"http": "aiohttp", "https": "aiohttp", "sftp": "paramiko", "ssh": "
 
 
 class RemoteStorage:
-    """A `Storage` for URLs. `require_drivers` must have accepted them."""
+    """A `FleetStorage` for URLs. `require_drivers` must have accepted them."""
 
     def list_files(self, location: str, skip: str | None = None) -> Iterator[StoredFile]:
         """Yield the files with the sizes and times that the listing has."""

@@ -28,7 +28,7 @@ class StoredFile(Struct, frozen=True):
     error: str | None = None
 
 
-class Storage(Protocol):
+class FleetStorage(Protocol):
     """A file system. `locations.storage_for` returns the one that serves a location."""
 
     def list_files(self, location: str, skip: str | None = None) -> Iterator[StoredFile]:

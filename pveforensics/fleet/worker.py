@@ -18,7 +18,9 @@ from pveforensics.errors import PveForensicsError
 STARTED = "started"
 """The modules of the function are imported, so the time limit of the call begins."""
 
-_MOST_CALLS = 1000
+_MOST_CALLS = 200
+"""Caches grow a little with each bundle. Replacing a worker costs about as much as four small bundles."""
+
 _MOST_GROWTH = 256 << 20
 """Python rarely returns memory, so a worker whose peak has grown by more bytes than this is replaced."""
 

@@ -1,4 +1,4 @@
-"""Storage at fsspec URLs. Nothing here opens a network connection."""
+"""FleetStorage at fsspec URLs. Nothing here opens a network connection."""
 
 import errno
 import sys
