@@ -26,15 +26,9 @@ KINDS = (
     "storage.zed_event",
     "zfs_deadman",
 )
-REMOTE = (
-    "storage.iscsi_down",
-    "storage.iscsi_lost",
-    "storage.path_failed",
-    "storage.all_paths_down",
-    "storage.nfs_down",
-    "storage.ceph_down",
-)
-"""While a network storage is unreachable, its disks log the same errors as failing local disks."""
+SAN_OUTAGES = ("storage.iscsi_down", "storage.iscsi_lost", "storage.path_failed", "storage.all_paths_down")
+REMOTE = (*SAN_OUTAGES, "storage.nfs_down", "storage.ceph_down")
+"""While a network storage is unreachable, its disks log the same generic I/O errors as failing local disks."""
 
 NEAR_US = 10 * MINUTE
 
@@ -218,10 +212,16 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
 
     Three fields qualify a period. `lost` is set if the disk only disappeared, with no disk error on the node in the ten
     minutes before, as when it is unplugged. `remote` is set if a network storage or RAID volume went offline around
-    that time, which may explain the errors. `together` is set if a USB hub lost several devices just before.
+    that time, which may explain the errors, and the disk reported no fault of its own. `together` is set if a USB hub
+    lost several devices just before.
     """
     episodes = NodeEpisodes(view, node, HOUR)
-    remote_outages = _remote_outages(view, node)
+    offline_volumes = _offline_volumes(view, node)
+    remote_outages = SortedTimes.build((*offline_volumes, *view.times_of(node, *REMOTE).at))
+    san_outages = SortedTimes.build((*offline_volumes, *view.times_of(node, *SAN_OUTAGES).at))
+    # The outages that can explain each kind of report. A SAN or RAID controller sends sense data for its volumes.
+    explaining_outages = {"defect": SortedTimes.build(offline_volumes), "sense": san_outages}
+    with_own_fault = []
     hub_losses = SortedTimes.build(at for losses in losses_by_hub(view, node).values() for at, _ in losses)
     last_error_us = 0
     for dev, event in _failure_events(view, node):
@@ -237,6 +237,8 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
         if _has_time_near(remote_outages, at, before_us=NEAR_US, after_us=NEAR_US):
             fields["remote"] = "yes"
+        if _is_own_fault(event, explaining_outages):
+            with_own_fault.append(fields)
         # An unplugged disk disappears without errors, whereas the kernel detaches a failing one after its errors.
         is_detached = _is_detachment(event)
         if at is not None and not is_detached:
@@ -244,7 +246,18 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
         if not is_detached or (at is not None and at.us - last_error_us <= NEAR_US):
             fields["lost"] = ""
         fields["pool"] = fields["pool"] or event.fields.get("pool", "")
+    # One report of the disk settles the whole period, because generic I/O errors accompany it.
+    for fields in with_own_fault:
+        fields["remote"] = ""
     return episodes.close()
+
+
+def _is_own_fault(event: Event, explaining_outages: Mapping[str, SortedTimes]) -> bool:
+    """Return whether the disk itself reported the error, and no outage that can cause such a report was near."""
+    report = meaning_of("disk_report", event.fields.get("what", ""))
+    if not report:
+        return False
+    return not _has_time_near(explaining_outages[report], event.at, before_us=NEAR_US, after_us=NEAR_US)
 
 
 def _failure_events(view: TimelineIndex, node: str) -> Iterator[tuple[str, Event]]:
@@ -269,11 +282,10 @@ def _names_by_address(view: TimelineIndex, node: str) -> dict[str, str]:
     return {fields["addr"]: fields["dev"] for fields in messages if fields.get("addr") and fields.get("dev")}
 
 
-def _remote_outages(view: TimelineIndex, node: str) -> SortedTimes:
-    """Return when a network storage or a RAID volume went offline. Both appear as disks but are not physical ones."""
+def _offline_volumes(view: TimelineIndex, node: str) -> list[Instant]:
+    """Return when a RAID volume went offline. It appears as a disk but is not a physical one."""
     raid_events = view.dated_events(node, "storage.raid_degraded")
-    offline_volumes = (at for at, event in raid_events if event.fields.get("what") == "OFFLINE")
-    return SortedTimes.build((*offline_volumes, *view.times_of(node, *REMOTE).at))
+    return [at for at, event in raid_events if event.fields.get("what") == "OFFLINE"]
 
 
 def _planned_removals(view: TimelineIndex, node: str) -> SortedTimes:

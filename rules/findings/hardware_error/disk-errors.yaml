@@ -93,6 +93,27 @@ examples:
         Mar 14 02:13:07 alpha kernel: I/O error, dev sdb, sector 2048 op 0x1:(WRITE) flags 0x0 phys_seg 1 prio class 2
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
+  - name: medium errors during an NFS outage
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:10:00 alpha kernel: nfs: server 192.0.2.9 not responding, still trying
+        Mar 14 02:13:00 alpha kernel: critical medium error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2
+        Mar 14 02:13:01 alpha kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2
+        Mar 14 02:20:00 alpha kernel: nfs: server 192.0.2.9 OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha]}}
+  - name: devices that the NAS may back, during an NFS outage
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:10:00 alpha kernel: nfs: server 192.0.2.9 not responding, still trying
+        Mar 14 02:13:00 alpha kernel: I/O error, dev loop0, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2
+        Mar 14 02:13:01 alpha kernel: I/O error, dev nbd0, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2
+        Mar 14 02:13:02 alpha kernel: I/O error, dev sdb, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2
+        Mar 14 02:20:00 alpha kernel: nfs: server 192.0.2.9 OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
   - name: the log of one other daemon
     lines:
       alpha: |

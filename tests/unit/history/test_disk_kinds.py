@@ -150,6 +150,28 @@ def test_two_disks_are_two_findings():
     assert len(titles) == 2
 
 
+NFS_DOWN = "kernel: nfs: server 192.0.2.9 not responding, still trying"
+ISCSI_DOWN = "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 1, last ping 2, now 3"
+MEDIUM_ERROR = "kernel: critical medium error, dev sdb, sector 8192 op 0x0:(READ) flags 0x0"
+HARDWARE_ERROR = "kernel: sd 3:0:0:0: [sdb] tag#7 Sense Key : Hardware Error [current]"
+
+
+@pytest.mark.parametrize(
+    ("outage", "errors", "is_reported"),
+    [
+        (NFS_DOWN, (*failed("sdb"), MEDIUM_ERROR, *failed("sdb")), True),
+        (NFS_DOWN, (HARDWARE_ERROR,), True),
+        (NFS_DOWN, ("kernel: ata5.00: error: { UNC }",), True),
+        (NFS_DOWN, failed("loop0", "nbd0", "sdb"), False),
+        (ISCSI_DOWN, (MEDIUM_ERROR,), True),
+        (ISCSI_DOWN, (HARDWARE_ERROR, *failed("sdb")), False),
+    ],
+)
+def test_a_storage_outage_explains_only_the_errors_that_it_can_cause(outage, errors, is_reported):
+    found = fired({**tree(), **logged((outage, *errors), every=1)})
+    assert ("disk-errors" in found) is is_reported
+
+
 def test_a_port_and_its_disk_are_one_device():
     lines = ("kernel: ata5.00: failed command: READ FPDMA QUEUED", *failed("sdd"))
     (found,) = [each for each in case({**tree(), **logged(lines, every=1)}).findings if each.rule == "disk-errors"]
