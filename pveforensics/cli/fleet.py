@@ -92,6 +92,8 @@ def fleet(
     """
     from pveforensics.table_libraries import require_libraries
 
+    if os.name != "posix":
+        raise UsageError("The fleet command requires Linux or macOS.")
     request = _make_request(locations or (), listing, unit, forget or (), retry=retry)
     require_libraries("The fleet command", "pyarrow")
     from pveforensics.cli.fleet_progress import show_run_progress, warn_during_progress

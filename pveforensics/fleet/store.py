@@ -8,6 +8,7 @@ state/                   The ledger, the list of rendered reports, and the lock.
 import gzip
 import os
 import re
+import sys
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -140,7 +141,8 @@ def open_store(location: str) -> Iterator[OutputStore]:
             _claim_remote_directory(store)
         yield store
         return
-    import fcntl  # noqa: PLC0415 - Windows lacks it, and remote storage does not need it.
+    assert sys.platform != "win32"  # `fleet` refuses to start there.
+    import fcntl  # noqa: PLC0415 - Windows lacks it.
 
     with _naming_failure(location):
         _prepare_directory(Path(location))

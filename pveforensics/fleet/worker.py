@@ -5,7 +5,6 @@ It receives calls through a connection, and answers each with `STARTED` and then
 
 import gc
 import os
-import resource
 import shutil
 import sys
 import tempfile
@@ -14,6 +13,9 @@ from contextlib import suppress
 from multiprocessing.connection import Connection
 
 from pveforensics.errors import PveForensicsError
+
+if sys.platform != "win32":
+    import resource
 
 STARTED = "started"
 """The modules of the function are imported, so the time limit of the call begins."""

@@ -3,7 +3,6 @@
 import errno
 import gc
 import os
-import resource
 import signal
 import sys
 import threading
@@ -16,6 +15,9 @@ from pveforensics.interrupts import ignore_stops
 from pveforensics.serve.disk import is_disk_full
 from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_memory, out_of_space
 from pveforensics.serve.record import AnalysisResult
+
+if sys.platform != "win32":
+    import resource
 
 _GRACE_S = 60
 
@@ -37,6 +39,7 @@ def _exit_with_server() -> None:
 
 
 def _limit_process(order: ChildOrder) -> None:
+    assert sys.platform != "win32"  # `serve` refuses to start there.
     # The server enforces the time limit. The alarm ends a process that hangs in native code after the server died.
     signal.alarm(order.seconds + _GRACE_S)
     for kind, limit in ((resource.RLIMIT_AS, order.memory_bytes), (resource.RLIMIT_CORE, 0)):

@@ -1,15 +1,18 @@
 """The data directory as a whole: its lock, its layout and the access key."""
 
-import fcntl
 import re
 import secrets
 import shutil
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from pveforensics.errors import UsageError
 from pveforensics.serve.disk import replace_file
+
+if sys.platform != "win32":
+    import fcntl
 
 
 @contextmanager

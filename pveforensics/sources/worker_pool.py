@@ -7,6 +7,7 @@ share one pipe, and wait forever if a worker is killed while it sends a result.
 import gc
 import os
 import signal
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -34,6 +35,7 @@ class WorkerPool(Generic[Result]):
 
     def start(self, workers: int) -> None:
         """Fork this many workers, or as many as the system allows."""
+        assert sys.platform != "win32"  # See `runs_in_parallel`.
         parent = os.getpid()
         with suppress(OSError):
             for _ in range(workers):
@@ -57,6 +59,7 @@ class WorkerPool(Generic[Result]):
 
     def stop(self) -> None:
         """Kill all workers. They own nothing that needs to be cleaned up."""
+        assert sys.platform != "win32"
         while self._processes:
             process = self._processes.pop()
             with suppress(ProcessLookupError, ChildProcessError):
