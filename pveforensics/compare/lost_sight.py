@@ -42,13 +42,19 @@ def _lost_files(old: ComparedReport, new: ComparedReport) -> Iterator[LostSight]
 def compare_checks(old: ComparedReport, new: ComparedReport) -> Checks:
     """Return the names of the checks that passed in both reports, and of those with a result in only one."""
     names = {check.rule: check.name or check.rule for report in (old, new) for check in report.document.checks}
-    ran_before, ran_after = (_rules_with(report, Outcome.FOUND, Outcome.CLEAR) for report in (old, new))
+    ran_before, ran_after = _rules_that_ran(old), _rules_that_ran(new)
     passed = _rules_with(old, Outcome.CLEAR) & _rules_with(new, Outcome.CLEAR)
     return Checks(
         passed_in_both=sorted(names[rule] for rule in passed),
         only_old=sorted(names[rule] for rule in ran_before - ran_after),
         only_new=sorted(names[rule] for rule in ran_after - ran_before),
     )
+
+
+def _rules_that_ran(report: ComparedReport) -> set[str]:
+    """Return the rules with a result. This includes those whose pass was withheld, such as for a related finding."""
+    searched = {check.rule for check in report.document.checks if check.searched}
+    return searched | _rules_with(report, Outcome.FOUND, Outcome.CLEAR)
 
 
 def _rules_with(report: ComparedReport, *outcomes: Outcome) -> set[str]:

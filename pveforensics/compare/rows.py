@@ -18,6 +18,7 @@ _SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, beca
 _WORSE_RATE = 2 * 0.95  # Logs of "3 days" never have exactly the same length, so twice as often has a tolerance.
 _WORSE_BY_AT_LEAST = 2
 _MISSING_LOG_RULE = "node-without-log"  # This is a state of the bundle, not an event that its logs would show.
+_NEAR_FENCE_RULE = "watchdog-averted"
 _LINES_PER_SIDE = 3
 
 
@@ -117,6 +118,9 @@ class _PairJudge:
     def _judge_only_old(self) -> RowVerdict:
         if blindness := find_blindness(self.before, self.old, self.new, "new", is_state=self.is_state):
             return _unknown(blindness)
+        if self.rule == _MISSING_LOG_RULE:
+            why = "The new bundle has this log. This says nothing about the health of the node."
+            return RowVerdict("repaired", "Log now included", why)
         if self.is_state:
             return RowVerdict("repaired", "Resolved", "The check ran on the new bundle and no longer finds this.")
         seconds = self._new_log_seconds()
@@ -125,9 +129,19 @@ class _PairJudge:
             why = f"The new bundle has no logs{owner} from after the end of the old logs."
             return _unknown(Blindness(why, "Collect a bundle with later logs."))
         length = length_words(seconds)
+        if fence := self._find_fence_after_near_miss():
+            return RowVerdict("quiet", "Not seen, but the node was fenced", f"This is no improvement: {fence.claim}.")
         why = f"The new logs cover {length} and would have shown it. This does not prove that the cause was fixed."
         why += "".join(f" {check.reason.rstrip('. ')}." for check in self.new.checks[self.rule] if check.searched)
         return RowVerdict("quiet", f"Not seen in {length} of logs", why)
+
+    def _find_fence_after_near_miss(self) -> Finding | None:
+        """Return a later fence of a node that only came close to one in the old logs."""
+        if self.rule != _NEAR_FENCE_RULE:
+            return None
+        nodes = nodes_of(self.before)
+        fences = (each for each in self.new.document.findings if each.class_ == "fencing" and nodes & set(each.nodes))
+        return next(filter(self._is_after_old_logs, fences), None)
 
     def _judge_only_new(self) -> RowVerdict:
         blindness = find_blindness(self.after, self.new, self.old, "old", is_state=self.is_state)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
 from pveforensics.model import Phrase, WallClock, join_names
-from pveforensics.wording import count_words
+from pveforensics.wording import count_words, list_nodes
 
 _POSSIBLE_BELOW = 0.75
 _MOST_HEADLINE_WORDS = 30
@@ -144,12 +144,11 @@ def _confidence(comparison: Comparison) -> Fact:
     match = comparison.same_cluster
     if not match.same:
         return Fact(topic="confidence", answer="The bundles may be from different clusters.", detail=match.why)
-    answer = (
-        "Machine IDs confirm that this is the same cluster." if match.sure == 1 else "This is likely the same cluster."
-    )
+    answer = "This is the same cluster." if match.sure == 1 else "This is likely the same cluster."
     quiet = [row for row in _with_status(comparison.rows, "quiet") if is_problem(row)]
-    detail = f"The new logs cover {length_words(comparison.new.log_s)}, so an event that was not seen can still recur."
-    return Fact(topic="confidence", answer=answer, detail=detail if quiet else "", rows=_ids(quiet))
+    caveat = f"The new logs cover {length_words(comparison.new.log_s)}, so an event that was not seen can still recur."
+    detail = f"{match.why} {caveat}".strip() if quiet else match.why
+    return Fact(topic="confidence", answer=answer, detail=detail, rows=_ids(quiet))
 
 
 def _missing_evidence(comparison: Comparison) -> Fact:
@@ -161,5 +160,10 @@ def _missing_evidence(comparison: Comparison) -> Fact:
         sentences.append(f"The status of {count_words(len(unknown), 'finding')} is unknown.")
     if comparison.lost_sight:
         sentences.append("The new bundle lacks files that the old one has, or some of its files are damaged.")
+    if only_old := comparison.checks.only_old:
+        sentences.append(f"{count_words(len(only_old), 'check')} ran only on the old bundle.")
+    for label, period in (("old", comparison.old), ("new", comparison.new)):
+        if absent := set(period.nodes).difference(period.nodes_in_bundle):
+            sentences.append(f"The {label} bundle has no files from {list_nodes(absent)}.")
     answer, *others = sentences or ["None found."]
     return Fact(topic="missing_evidence", answer=answer, detail=" ".join(others), rows=_ids(unknown))

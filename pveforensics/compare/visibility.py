@@ -78,10 +78,14 @@ def _has_similar_finding(findings: Sequence[Finding], other: ComparedReport, lab
     class_ = findings[0].class_
     classes = BOOT_END_CLASSES if class_ in BOOT_END_CLASSES else {class_}
     nodes, subjects = nodes_of(findings), {finding.subject for finding in findings}
+    is_about_nodes = all(subject.startswith("node:") for subject in subjects)
     for finding in other.document.findings:
         is_same_thing = finding.subject in subjects or (class_ in BOOT_END_CLASSES and nodes & set(finding.nodes))
+        # If all nodes lose each other, one finding replaces those of the individual nodes.
+        includes_nodes = is_about_nodes and finding.kind != "state" and nodes < set(finding.nodes)
+        is_wider = includes_nodes and finding.subject.startswith("cluster:")
         is_similar = finding.class_ in classes and finding.rule != findings[0].rule
-        if is_similar and is_same_thing and finding.criticality != "info":
+        if is_similar and (is_same_thing or is_wider) and finding.criticality != "info":
             return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
     return None
 

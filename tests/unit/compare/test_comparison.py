@@ -118,6 +118,50 @@ def test_messages_without_a_finding_are_not_called_quiet(compare, document_of):
     assert statuses(compare(SICK, replace(new, findings=[], checks=[withheld])), DISK.rule) == ["cannot_tell"]
 
 
+def fact(comparison, topic):
+    return next(f"{each.answer} {each.detail}" for each in comparison.summary.facts if each.topic == topic)
+
+
+def test_missing_evidence_counts_the_checks_that_ran_only_on_the_old_bundle(compare):
+    comparison = compare(SICK, HEALTHY._replace(has_commands=False))
+    assert f"{len(comparison.checks.only_old)} checks ran only on the old" in fact(comparison, "missing_evidence")
+
+
+def test_a_check_that_points_to_a_related_finding_did_run(compare):
+    comparison = compare(Visit(), Visit(day="2026-06-01", faults=(Fault("self-fence", "beta"),)))
+    assert "Flapping corosync links" not in comparison.checks.passed_in_both
+    assert comparison.checks.only_old == []
+
+
+def test_missing_evidence_names_a_node_that_the_old_bundle_lacks(compare):
+    comparison = compare(SICK._replace(without=("beta",)), HEALTHY)
+    assert "The old bundle has no files from beta." in fact(comparison, "missing_evidence")
+    assert [row.result for row in comparison.rows if row.rule == "node-without-log"] == ["Log now included"]
+
+
+def test_confidence_gives_the_actual_reason_for_the_match(compare):
+    assert fact(compare(SICK, SICK), "confidence") == "This is the same cluster. Both inputs are the same bundle."
+
+
+def test_a_fault_of_one_node_that_now_hits_all_nodes_is_not_called_quiet(compare, document_of):
+    old = document_of(Visit(faults=(Fault("self-fence", "beta"),)))
+    cut_off = next(finding for finding in old.findings if finding.rule == "node-cut-off")
+    assert statuses(compare(old, HEALTHY), cut_off.rule) == ["quiet"]
+    wider = replace(cut_off, rule="wider", subject="cluster:all", nodes=list(HEALTHY.nodes), evidence=[], proof=[])
+    withheld = Check(rule=cut_off.rule, outcome="not_applicable", searched=list(HEALTHY.nodes))
+    new = replace(document_of(HEALTHY), findings=[wider], checks=[withheld])
+    assert statuses(compare(old, new), cut_off.rule) == ["cannot_tell"]
+
+
+def test_a_near_miss_that_became_a_fence_is_no_improvement(compare, document_of):
+    fenced = Visit(faults=(Fault("self-fence", "beta"),))
+    old = document_of(fenced)
+    fence = next(finding for finding in old.findings if finding.rule == "self-fence")
+    near_miss = replace(fence, rule="watchdog-averted", class_="near_miss")
+    rows = compare(replace(old, findings=[near_miss]), fenced._replace(day="2026-06-01")).rows
+    assert [row.result for row in rows if row.rule == near_miss.rule] == ["Not seen, but the node was fenced"]
+
+
 @pytest.mark.parametrize(
     ("old", "new", "pairs"),
     [
