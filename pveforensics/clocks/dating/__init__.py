@@ -51,8 +51,9 @@ from pveforensics.model import (
 )
 from pveforensics.sources.host_names import find_machines
 from pveforensics.sources.identity import name_said
-from pveforensics.sources.readings import Document, NodeNames, ScannedLog, UndatedSnapshot, WrittenStamp
-from pveforensics.timebase import SECOND, Instant, TimeBasis, parse_local, parse_offset
+from pveforensics.sources.logs.coverage import HOLE_US, comparable_time, time_between
+from pveforensics.sources.readings import CoveredStretch, Document, NodeNames, ScannedLog, UndatedSnapshot, WrittenStamp
+from pveforensics.timebase import HOUR, SECOND, Instant, TimeBasis, parse_local, parse_offset
 
 Recall = Callable[[Sequence[ScannedLog], Mapping[str, FileClock]], Sequence[ScannedLog]]
 """Adds the relevant routine lines to the logs as records. It is called once their timestamps can be interpreted."""
@@ -185,7 +186,11 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
         runs = [(naming.node_of_path.get(scan.path, "unknown"), run) for run in scan.runs]
     # The first span also covers the silence since the end of the previous file of a rotated log.
     previous_end = None if is_central else rotation.joint
+    previous_run: dict[str, CoveredStretch] = {}
     for node, run in runs:
+        if node in previous_run:
+            previous_end = _end_before_zone_change(previous_run[node], run, clock) or previous_end
+        previous_run[node] = run
         first = clock.instant(run.first_line, run.first)
         last = clock.instant(run.last_line, run.last)
         if first is None or last is None or (is_central and node not in writers):
@@ -205,6 +210,16 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
             lines=run.last_line - run.first_line + 1,
             is_kernel_only=scan.is_kernel_only,
         )
+
+
+def _end_before_zone_change(earlier: CoveredStretch, later: CoveredStretch, clock: FileClock) -> Instant | None:
+    """Return the end of the earlier run if only a change of the UTC offset, as for daylight saving time, ended it."""
+    written_us = time_between(comparable_time(earlier.last), comparable_time(later.first))
+    end, start = clock.instant(earlier.last_line, earlier.last), clock.instant(later.first_line, later.first)
+    if written_us is None or end is None or start is None or earlier.boot != later.boot:
+        return None
+    elapsed_us = start.us - end.us
+    return end if abs(written_us - elapsed_us) == HOUR and 0 <= elapsed_us <= HOLE_US else None
 
 
 def _nodes_writing_to(scan: ScannedLog, naming: NodeNames) -> set[str]:

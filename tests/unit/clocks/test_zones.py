@@ -1,8 +1,11 @@
 """Determining the time zone of timestamps that have none, including hours that a DST change repeats or skips."""
 
+import json
+
 import pytest
 from stamped_logs import bsd, iso, line, log, moments, run, utc, zone_file
 
+import pveforensics
 from pveforensics.errors import UsageError
 from pveforensics.sources.readings import (
     TimeHint,
@@ -154,3 +157,19 @@ def test_errors_fifteen_minutes_into_their_tasks_do_not_imply_a_time_zone():
     ]
     timeline = run(log("alpha/syslog", *errors, mtime="2026-07-04T12:00:00"), *tasks, zone_file("Europe/Berlin"))
     assert {"2026-07-01T10:15:00", "2026-07-03T10:15:00"} <= set(moments(timeline))
+
+
+@pytest.mark.parametrize(
+    ("day", "times", "gaps"),
+    [
+        ("Oct 25", ["01:50", "02:45", "02:00", "02:50", "03:30"], 0),
+        ("Mar 29", ["01:00", "01:50", "03:10", "03:50"], 0),
+        ("Mar 29", ["01:00", "01:50", "04:10", "04:50"], 1),
+    ],
+)
+def test_a_change_of_daylight_saving_time_is_no_gap(tmp_path, day, times, gaps):
+    log = tmp_path / "syslog"
+    log.write_text("".join(f"{day} {time}:00 alpha CRON[7]: (root) CMD (true)\n" for time in times))
+    case = pveforensics.analyze(log, timezone="Europe/Berlin", year=2026)
+    (node,) = json.loads(case.to_json())["nodes"]
+    assert len(node["coverage"]) - 1 == gaps
