@@ -60,6 +60,12 @@ class ClusterIdentity(msgspec.Struct, frozen=True, gc=False):
         """The nodes of the corosync configuration, without their machine IDs."""
         return tuple(msgspec.structs.replace(node, machine_id="") for node in self.nodes if node.addresses)
 
+    @property
+    def configuration_key(self) -> bytes:
+        """The name and the members with only their first link, so that adding a link does not change it."""
+        members = [msgspec.structs.replace(node, addresses=node.addresses[:1]) for node in self.members]
+        return msgspec.json.encode((self.name, members))
+
     def without_ids(self, machine_ids: Collection[str]) -> "ClusterIdentity":
         """Return the identity without some machine IDs, such as those that other reports show to be cloned."""
         nodes = (
@@ -72,7 +78,7 @@ class ClusterIdentity(msgspec.Struct, frozen=True, gc=False):
         """Return keys for an index. Two identities can only be of the same cluster if they have a key in common."""
         keys = [f"machine:{machine_id}" for machine_id in sorted(self.machine_ids)]
         if self.members:
-            keys.append("configuration:" + msgspec.json.encode((self.name, self.members)).decode())
+            keys.append("configuration:" + self.configuration_key.decode())
         return keys
 
 
@@ -129,7 +135,12 @@ def _configuration_difference(first: tuple[NodeIdentity, ...], second: tuple[Nod
         return "the node names differ"
     if [node.nodeid for node in first] != [node.nodeid for node in second]:
         return "the node IDs differ"
-    return "the corosync addresses differ" if first != second else ""
+    return "" if all(map(_have_same_addresses, first, second)) else "the corosync addresses differ"
+
+
+def _have_same_addresses(first: NodeIdentity, second: NodeIdentity) -> bool:
+    """Compare the links that both nodes have, because adding a redundant link is a common fix."""
+    return all(one == other for one, other in zip(first.addresses, second.addresses, strict=False))
 
 
 def _describe_names(first: ClusterIdentity, second: ClusterIdentity) -> str:

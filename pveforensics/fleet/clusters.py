@@ -87,19 +87,20 @@ def _join_by_machine_ids(groups: _IdentityGroups, identities: Sequence[ClusterId
 
 
 def _join_by_configuration(groups: _IdentityGroups, machine_roots: Mapping[ClusterIdentity, ClusterIdentity]) -> None:
-    """Unite identities with equal configurations.
+    """Unite identities with matching configurations.
 
-    If machine ids show that several clusters have the configuration, a case without ids could belong to any of them.
-    Such cases stay apart from all of these clusters.
+    If machine ids or further links show that several clusters have the configuration, a case without them could belong
+    to any of these. Such a case is then only united with equal ones.
     """
-    sharing = group_by_key(((each.name, each.members), each) for each in machine_roots if each.members)
+    sharing = group_by_key((each.configuration_key, each) for each in machine_roots if each.members)
     for candidates in sharing.values():
-        by_machines = group_by_key((machine_roots[each], each) for each in candidates if each.machine_ids)
+        by_machines = group_by_key((machine_roots[each], each) for each in candidates)
         pairs = (pair for both in combinations(by_machines.values(), 2) for pair in product(*both))
         if all(same_cluster(first, second).same for first, second in pairs):
             groups.join(candidates)
-        else:
-            groups.join([each for each in candidates if not each.machine_ids])
+            continue
+        for equal in group_by_key((each.members, each) for each in candidates if not each.machine_ids).values():
+            groups.join(equal)
 
 
 def _cluster_id(oldest: ClusterIdentity) -> str:

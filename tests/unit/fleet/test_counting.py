@@ -275,3 +275,16 @@ def test_a_run_replaces_all_parts_and_a_failed_run_none(run, tmp_path, monkeypat
 def test_a_node_id_that_its_column_cannot_hold_is_null(run, tmp_path):
     run(replace(case("a", 1), nodes=(NodeRow(node="pve1", nodeid=2**31),)))
     assert parquet.read_table(tmp_path / "lake" / "nodes")["nodeid"].to_pylist() == [None]
+
+
+def without_ids(*subnets):
+    nodes = (NodeIdentity(f"pve{n}", n, tuple(f"10.0.{subnet}.{n}" for subnet in subnets)) for n in (1, 2))
+    return ClusterIdentity("prod", tuple(nodes))
+
+
+def test_an_added_link_does_not_make_a_new_cluster():
+    assert groups_of(without_ids(1), without_ids(1, 2), without_ids(3)) == "AAB"
+
+
+def test_a_case_with_one_link_stays_apart_from_clusters_whose_second_links_differ():
+    assert groups_of(without_ids(1, 2), without_ids(1, 3), without_ids(1)) == "ABC"
