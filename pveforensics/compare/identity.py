@@ -109,12 +109,12 @@ def _match_by_machine_ids(first: ClusterIdentity, second: ClusterIdentity) -> Cl
         shared = "The machine ID is" if total == 1 else f"All {total} machine IDs are"
     else:
         shared = f"{common} of {total} machine IDs {'is' if common == 1 else 'are'}"
-    why = f"{shared} the same in both bundles."
+    why = f"{shared} in both bundles."
     if first.name == second.name:
         return ClusterMatch(True, SURE_BY_MACHINE_IDS, f"{why} The cluster name also matches." if first.name else why)
     if 2 * common >= total:
         return ClusterMatch(True, SURE_BY_MACHINE_IDS, f"{why} {_describe_names(first, second)}")
-    return ClusterMatch(why=f"{_describe_names(first, second)} Only {shared} the same in both bundles.")
+    return ClusterMatch(why=f"{_describe_names(first, second)} Only {shared} in both bundles.")
 
 
 def _match_by_configuration(first: ClusterIdentity, second: ClusterIdentity) -> ClusterMatch:
@@ -124,7 +124,8 @@ def _match_by_configuration(first: ClusterIdentity, second: ClusterIdentity) -> 
         return ClusterMatch(why=f"The bundles have no unique machine ID in common, and {difference}.")
     if first.name != second.name:
         return ClusterMatch(why=_describe_names(first, second))
-    why = "The cluster name, node names, node IDs and corosync addresses match. No machine ID confirms this."
+    addresses = "corosync addresses" if first.members == second.members else "addresses of the common links"
+    why = f"The cluster name, node names, node IDs and {addresses} match. No machine ID confirms this."
     return ClusterMatch(True, SURE_BY_CONFIGURATION, why)
 
 
