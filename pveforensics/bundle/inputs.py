@@ -105,7 +105,7 @@ def open_bundles(
     """Open archives, directories and files (`-` is standard input) as one bundle.
 
     An input that cannot be opened is listed as not read. Raises InputError if none can be opened. With `by_thread`, a
-    thread decompresses archives ahead of the reader. `show_bytes` is told how much of the inputs has been read.
+    thread decompresses archives ahead of the reader. `show_bytes` receives the number of input bytes read.
     """
     ledger = ReadingRecord(limits, by_thread=by_thread)
     usable: list[str] = []

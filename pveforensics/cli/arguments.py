@@ -145,6 +145,15 @@ Report = Annotated[
         "If FILE ends in .md, it receives the ticket summary instead.",
     ),
 ]
+Page = Annotated[
+    str | None,
+    typer.Option(
+        "-o",
+        "--output",
+        metavar="FILE",
+        help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
+    ),
+]
 Ticket = Annotated[
     str | None,
     typer.Option(

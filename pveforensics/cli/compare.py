@@ -22,15 +22,7 @@ def compare(
     context: typer.Context,
     old: Annotated[str, typer.Argument(metavar="OLD", help=_INPUT_HELP.format("earlier"), show_default=False)],
     new: Annotated[str, typer.Argument(metavar="NEW", help=_INPUT_HELP.format("later"), show_default=False)],
-    output: Annotated[
-        str | None,
-        typer.Option(
-            "-o",
-            "--output",
-            metavar="FILE",
-            help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
-        ),
-    ] = None,
+    output: arguments.Page = None,
     json: Annotated[
         str | None, typer.Option("--json", metavar="FILE", help="Write the comparison as JSON to FILE.")
     ] = None,

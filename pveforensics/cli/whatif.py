@@ -28,15 +28,7 @@ def whatif(
             "link:NUMBER@NODE, qdevice or storage:NAME. Repeat the option to combine failures into one scenario.",
         ),
     ] = None,
-    output: Annotated[
-        str | None,
-        typer.Option(
-            "-o",
-            "--output",
-            metavar="FILE",
-            help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
-        ),
-    ] = None,
+    output: arguments.Page = None,
     json: Annotated[
         str | None, typer.Option("--json", metavar="FILE", help="Write the result as JSON to FILE.")
     ] = None,

@@ -14,7 +14,7 @@ from pveforensics.compare.visibility import Blindness, can_check, find_blindness
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import list_nodes, sort_names
 
-_SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, because each aligns the clocks anew.
+_SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, because each aligns the clocks again.
 _WORSE_RATE = 2 * 0.95  # Logs of "3 days" never have exactly the same length, so twice as often has a tolerance.
 _WORSE_BY_AT_LEAST = 2
 _MISSING_LOG_RULE = "node-without-log"  # This is a state of the bundle, not an event that its logs would show.

@@ -53,7 +53,7 @@ class FleetStorage(Protocol):
         """Remove a file, or a directory with its content. It is no error if nothing exists there."""
 
     def free_bytes(self, location: str) -> int | None:
-        """Return the free space in an existing directory, or None if the storage does not tell."""
+        """Return the free space in an existing directory, or None if the storage does not report it."""
 
 
 class LocalStorage:
