@@ -58,8 +58,11 @@ def test_disk_behind_a_lost_session_is_marked():
     lost = (
         "kernel:  connection1:0: ping timeout of 5 secs expired, recv timeout 5, last rx 4295, last ping 4296, now 4297"
     )
-    [(_, _, fields)] = told(disks.track(log((90, lost), (100, MEDIUM))), "disk:sda@alpha", "failing")
+    generic = "kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2"
+    [(_, _, fields)] = told(disks.track(log((90, lost), (100, generic))), "disk:sda@alpha", "failing")
     assert fields["remote"] == "yes"
+    [(_, _, fields)] = told(disks.track(log((90, lost), (100, MEDIUM))), "disk:sda@alpha", "failing")
+    assert fields["remote"] == ""
 
 
 def end_of(kind, status):
