@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 
 class LazyPattern:
-    """Stands in for a module-level `re.Pattern[str]`, with the same methods."""
+    """Replaces a module-level `re.Pattern[str]`, with the same methods."""
 
     def __init__(self, pattern: str, flags: int = 0) -> None:
         self.pattern = pattern

@@ -237,7 +237,7 @@ class MemberReader:
 
 
 def _is_same_for_all_copies(document: Document) -> bool:
-    """Return whether a document can stand in for another copy of its file.
+    """Return whether a document can be reused for another copy of its file.
 
     A cluster cites the path of its own copy, and a text that may quote messages must reach the sink each time.
     """

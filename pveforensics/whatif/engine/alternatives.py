@@ -66,7 +66,7 @@ def _may_count_all_guests(index: ClusterIndex) -> bool:
 
 
 def _question_of_load(uncertainty: Uncertainty, first: Assumptions, run: ScenarioRun) -> OpenQuestion:
-    """Return alternatives in which each candidate, or a node that stands in for it, is the least loaded once."""
+    """Return alternatives in which each candidate, or an equivalent node, is the least loaded once."""
     classes = _interchangeable_nodes(run)
     # Two nodes of a class show whether the result of a guest depends on the choice within that class.
     leaders = {node for nodes in classes for node in nodes[:2]}
