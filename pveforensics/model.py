@@ -262,6 +262,8 @@ class Cluster(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     consensus_ms: int | None = None
     auto_tie_breaker_node: str = ""
+    allow_downscale: bool = False
+    is_from_corosync_conf: bool = False
 
 
 class Boot(Struct, frozen=True):

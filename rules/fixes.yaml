@@ -168,11 +168,29 @@ add_qdevice:
     Install corosync-qnetd on that host and corosync-qdevice on all nodes, which must be online.
     The nodes must reach the host over a network that corosync does not use.
 
-replace_two_node:
-  text: Remove two_node from corosync.conf, and add a QDevice on a host outside the cluster with `pvecm qdevice setup`
+replace_options_with_qdevice:
+  text: Remove {options} from corosync.conf, and only then add a QDevice on a host outside the cluster with `pvecm qdevice setup`
   caution: >-
-    Install corosync-qnetd on that host and corosync-qdevice on all nodes, which must be online.
+    Corosync does not start with both a QDevice and {options}.
+    Unless you remove only two_node, restart corosync afterward on one node at a time, with the HA services stopped on all nodes.
+    Install corosync-qnetd on the QDevice host and corosync-qdevice on all nodes, which must be online.
     The nodes must reach the host over a network that corosync does not use.
+
+check_options_and_add_qdevice:
+  text: >-
+    Check corosync.conf for two_node, last_man_standing, auto_tie_breaker and allow_downscale, and remove any that are set.
+    Only then add a QDevice on a host outside the cluster with `pvecm qdevice setup`
+  caution: >-
+    Corosync does not start with both a QDevice and one of these options.
+    Unless you remove only two_node, restart corosync afterward on one node at a time, with the HA services stopped on all nodes.
+    Install corosync-qnetd on the QDevice host and corosync-qdevice on all nodes, which must be online.
+    The nodes must reach the host over a network that corosync does not use.
+
+remove_quorum_options:
+  text: Remove {options} from corosync.conf, so that corosync accepts the QDevice
+  caution: >-
+    Edit a copy of /etc/pve/corosync.conf, increase config_version, and apply it before any node is rebooted.
+    If the QDevice then does not vote, restart corosync and corosync-qdevice on one node at a time, with the HA services stopped on all nodes.
 
 replace_qdevice:
   text: Set up the QDevice again with the algorithm ffsplit, at an address outside the corosync networks
@@ -209,12 +227,14 @@ needs_more_than_quorum:
 
 needs_cluster:
   text: Add two nodes, or one node and a QDevice, so that a quorate node remains
+  caution: Before you add a QDevice, remove two_node, last_man_standing, auto_tie_breaker and allow_downscale from corosync.conf.
 
 needs_independent_links:
   text: Connect all nodes with a corosync link that shares no NIC, switch or cable with the failed links
 
 needs_one_partition:
-  text: Replace two_node with a third vote from a QDevice or another node, so that only one partition keeps quorum
+  text: Remove two_node from corosync.conf, and only then add a third vote from a QDevice or another node, so that only one partition keeps quorum
+  caution: Before you add a QDevice, also remove last_man_standing, auto_tie_breaker and allow_downscale.
 
 needs_redundant_storage:
   text: Make storage {storage} redundant, or move critical guests to replicated ZFS. HA does not react to a storage failure

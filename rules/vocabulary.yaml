@@ -212,10 +212,10 @@ states:
     failed: {fields: type how guest error reason further_reason told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part}
 
   config:
-    votes: {fields: what present why votes total others decisive, shown_by: totem}
+    votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}
     expected: {fields: what present why shown, shown_by: totem}
     links: {fields: what present why , shown_by: totem}
-    flags: {fields: what present why nodes expected votes, shown_by: totem}
+    flags: {fields: what present why nodes expected votes options, shown_by: totem}
     token: {fields: what present why runtime nodes token coefficient consensus seconds too_high, shown_by: totem}
     copies: {fields: what present why path version newer_path newer, shown_by: totem}
     tree: {fields: what present why version newer other since behind missing, shown_by: config_db}

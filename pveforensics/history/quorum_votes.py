@@ -21,6 +21,32 @@ class QuorumByVotes(NamedTuple):
 
 UNDECIDED = QuorumByVotes(None, firm=False)
 
+_OPTIONS_AGAINST_QDEVICE = ("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale")
+
+
+def options_against_qdevice(cluster: Cluster) -> list[str]:
+    """Return the cluster's quorum options with which corosync refuses a QDevice (corosync:exec/votequorum.c)."""
+    return [option for option in _OPTIONS_AGAINST_QDEVICE if getattr(cluster, option)]
+
+
+def options_that_stop_corosync(cluster: Cluster) -> list[str]:
+    """Return the quorum options that make corosync exit at its next start, because a QDevice is configured too."""
+    if not cluster.qdevice or not cluster.is_from_corosync_conf:
+        return []
+    options = options_against_qdevice(cluster)
+    # Corosync disables a tie breaker that cannot work before it looks for this conflict.
+    return [option for option in options if option != "auto_tie_breaker" or _can_break_ties(cluster)]
+
+
+def _can_break_ties(cluster: Cluster) -> bool:
+    """Return whether auto_tie_breaker can work. With an odd number of votes, it requires wait_for_all."""
+    return sum(member.votes for member in cluster.members) % 2 == 0 or cluster.wait_for_all
+
+
+def without_options_against_qdevice(cluster: Cluster) -> Cluster:
+    """Return the cluster without the quorum options that exclude a QDevice."""
+    return replace(cluster, **dict.fromkeys(_OPTIONS_AGAINST_QDEVICE, False))
+
 
 def votes_of(cluster: Cluster, nodes: Collection[str]) -> int:
     """Return the total votes of the nodes. A node that is not in the configuration has one vote."""
@@ -113,9 +139,11 @@ def as_corosync_runs(cluster: Cluster) -> Cluster:
 
     The expected votes are at least those of all members, because corosync raises a lower setting.
     """
+    if cluster.qdevice and cluster.qdevice_votes:
+        cluster = without_options_against_qdevice(cluster)
     node_votes = sum(member.votes for member in cluster.members)
-    two_node = cluster.two_node and not (cluster.auto_tie_breaker or cluster.qdevice)
-    auto_tie_breaker = cluster.auto_tie_breaker and (node_votes % 2 == 0 or cluster.wait_for_all)
+    two_node = cluster.two_node and not cluster.auto_tie_breaker
+    auto_tie_breaker = cluster.auto_tie_breaker and _can_break_ties(cluster)
     all_votes = node_votes + (cluster.qdevice_votes if cluster.qdevice else 0)
     expected = max(cluster.expected_votes or 0, all_votes)
     return _expecting(replace(cluster, two_node=two_node, auto_tie_breaker=auto_tie_breaker), expected)
@@ -195,6 +223,7 @@ _FLAGS = {
     "wait_for_all": "WaitForAll",
     "last_man_standing": "LastManStanding",
     "auto_tie_breaker": "AutoTieBreaker",
+    "allow_downscale": "AllowDownscale",
 }
 """The quorum options and their names in the `Flags` line of `pvecm status`."""
 
@@ -204,10 +233,10 @@ def choose_cluster_configuration(timeline: Timeline, naming: NodeNames) -> Clust
 
     Without that file, use the known node names and the quorum status. The votes are None if neither source shows them.
     """
+    dumps = [dump for dump in timeline.snapshots if "quorate" in dump.fields]
     if timeline.clusters:
         newest = max(timeline.clusters, key=lambda cluster: (cluster.config_version or -1, len(cluster.members)))
-        return with_votes_counted(newest)
-    dumps = [dump for dump in timeline.snapshots if "quorate" in dump.fields]
+        return _with_conflict_settled(with_votes_counted(newest), dumps)
     members = tuple(Member(name, number) for number, name in sorted(naming.ids.items()))
     known = {member.name for member in members}
     members += tuple(Member(name) for name in naming.nodes if name not in known)
@@ -223,6 +252,25 @@ def choose_cluster_configuration(timeline: Timeline, naming: NodeNames) -> Clust
     enabled_options = {field: True for field, flag in _FLAGS.items() if flag in flags}
     cluster = Cluster(dump.fields.get("name", ""), members, expected, quorum, evidence=dump.evidence)
     return with_votes_counted(replace(cluster, **enabled_options))
+
+
+def _with_conflict_settled(cluster: Cluster, dumps: Sequence[Snapshot]) -> Cluster:
+    """Return the cluster with the votes that a running corosync counts if a quorum option excludes its QDevice.
+
+    Such a configuration can only have been reloaded, and corosync then keeps whichever of the two it already used.
+    That is the option unless the status shows otherwise, because `pvecm qdevice setup` leaves the options in place.
+    """
+    options = options_that_stop_corosync(cluster)
+    if not options or cluster.expected_votes is None:
+        return cluster
+    newest = max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    flags = set(newest.fields.get("flags", "").split()) if newest else set()
+    is_qdevice_in_use = _FLAGS["qdevice"] in flags and flags.isdisjoint(_FLAGS[option] for option in options)
+    if is_qdevice_in_use:
+        return replace(cluster, quorum=needed_votes(cluster.expected_votes))
+    node_votes = sum(member.votes for member in cluster.members)
+    expected = max(cluster.expected_votes - cluster.qdevice_votes, node_votes)
+    return _expecting(replace(cluster, qdevice_votes=0), expected)
 
 
 def with_votes_counted(cluster: Cluster) -> Cluster:

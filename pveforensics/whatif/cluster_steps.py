@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 from pveforensics.case.document import CitedLines
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.model import Evidence
+from pveforensics.history.quorum_votes import options_that_stop_corosync
+from pveforensics.model import Evidence, join_names
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import ScenarioOutcome, UncertaintyKind
@@ -53,6 +54,7 @@ class ClusterStepWriter:
             *self._lost_storages(),
             *self._fencing(),
             *self._memory(),
+            *self._failed_rejoin(),
         ]
 
     def _step(self, after_s: int | None, text: str, *lines: Evidence | None) -> ScenarioStep:
@@ -140,6 +142,14 @@ class ClusterStepWriter:
 
     def _lrm_lines(self, nodes: Sequence[str]) -> list[Evidence | None]:
         return [status.evidence for node in nodes if (status := self._state.nodes[node].lrm)]
+
+    def _failed_rejoin(self) -> Iterator[ScenarioStep]:
+        if not self._outcome.cannot_rejoin:
+            return
+        nodes = self._nodes(self._outcome.cannot_rejoin)
+        options = join_names(options_that_stop_corosync(self._state.cluster), None)
+        text = f"Corosync does not start again on {nodes}, because corosync.conf combines a QDevice with {options}."
+        yield self._step(None, text, self._state.qdevice.evidence if self._state.qdevice else None)
 
     def _memory(self) -> Iterator[ScenarioStep]:
         for each in self._outcome.overcommitted:

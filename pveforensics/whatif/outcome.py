@@ -140,12 +140,13 @@ class HarmKind(StrEnum):
     OLD_REPLICA = "old_replica"
     WAITS = "waits"
     OVERCOMMITTED = "overcommitted"
+    NO_REJOIN = "no_rejoin"
 
 
 class Harm(Struct, frozen=True, order=True):
     """One reason why an outcome is bad. Harms of different outcomes can be compared.
 
-    `subject` is a node for `waits` and `overcommitted`, empty for `no_quorum`, and otherwise a guest.
+    `subject` is a node for `waits`, `overcommitted` and `no_rejoin`, empty for `no_quorum`, and otherwise a guest.
     """
 
     kind: HarmKind
@@ -165,7 +166,8 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
 
     `stopped` are the nodes that die or are stopped by plan. `fenced` nodes reset themselves, and nodes in `waits`
     never finish their shutdown. `quorate` are the nodes that keep quorum. `connectivity` has the partitions with their
-    votes, and its `doubts` are unknown in addition to `unknowns`.
+    votes, and its `doubts` are unknown in addition to `unknowns`. On the nodes in `cannot_rejoin`, corosync does not
+    start again.
     """
 
     failures: tuple[Failure, ...]
@@ -178,6 +180,7 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
     guests: Mapping[str, GuestOutcome] = field(default_factory=dict)
     unknowns: tuple[Uncertainty, ...] = ()
     delay: RecoveryDelay | None = None
+    cannot_rejoin: tuple[str, ...] = ()
 
     @cached_property
     def harms(self) -> frozenset[Harm]:
@@ -185,6 +188,7 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
         harms = {Harm(kind, guest.sid) for guest in self.guests.values() for kind in harms_to_guest(guest)}
         harms.update(Harm(HarmKind.WAITS, node) for node in self.waits)
         harms.update(Harm(HarmKind.OVERCOMMITTED, each.node) for each in self.overcommitted)
+        harms.update(Harm(HarmKind.NO_REJOIN, node) for node in self.cannot_rejoin)
         if not self.quorate and not self.connectivity.undecided:
             harms.add(Harm(HarmKind.NO_QUORUM))
         return frozenset(harms)

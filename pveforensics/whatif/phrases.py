@@ -120,6 +120,8 @@ def _harms(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
             selected = [guest for guest in guests if _is_certain(guest, kind) is is_certain]
             for alike in _split_by_wrong_part(kind, selected):
                 yield _harm_to_guests(state, kind, alike, is_certain=is_certain)
+    if outcome.cannot_rejoin:
+        yield f"{list_nodes(outcome.cannot_rejoin)} cannot rejoin the cluster (corosync does not start)"
     if outcome.waits:
         yield f"the shutdown of {list_nodes(outcome.waits)} never finishes"
     if nodes := subjects.get(HarmKind.OVERCOMMITTED):

@@ -5,6 +5,7 @@ from collections.abc import Hashable, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.quorum_votes import options_that_stop_corosync
 from pveforensics.whatif.engine.alternatives import first_assumptions, is_same_result, merge, open_questions
 from pveforensics.whatif.engine.fates import guest_outcomes
 from pveforensics.whatif.engine.index import ClusterIndex
@@ -26,6 +27,7 @@ class ScenarioPlayer:
         self._index = ClusterIndex(state)
         self._first = first_assumptions(self._index)
         self._stuck = stuck_resources(self._index)
+        self._is_corosync_conf_fatal = bool(options_that_stop_corosync(state.cluster))
         self._results_by_loss: dict[Hashable, tuple[_Results, list[Uncertainty]]] = {}
 
     def play(self, failures: Sequence[Failure]) -> ScenarioOutcome:
@@ -50,6 +52,7 @@ class ScenarioPlayer:
             guests=guests,
             unknowns=unknowns,
             delay=run.delay,
+            cannot_rejoin=tuple(sorted(run.stopped | run.fenced)) if self._is_corosync_conf_fatal else (),
         )
 
     def _run(self, failures: Sequence[Failure], assumptions: Assumptions) -> ScenarioRun:

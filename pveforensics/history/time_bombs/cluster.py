@@ -11,6 +11,7 @@ from typing import NamedTuple
 from pveforensics.grouping import group_by_key
 from pveforensics.history.estate import SERVER_OPTIONS, Estate, Storage, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
+from pveforensics.history.quorum_votes import options_against_qdevice, options_that_stop_corosync
 from pveforensics.history.time_bombs import time_bomb
 from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
@@ -151,7 +152,7 @@ def _votes_in_status(dump: Snapshot) -> Iterator[Interval]:
     if fault := _risk_of_tie(expected, two_node="2Node" in flags):
         risk, facts = fault
         lines = distinct_lines(*line_of_field(dump, "expected_votes"), *line_of_field(dump, "flags"))
-        yield time_bomb("votes", dump.node, risk, lines, **facts)
+        yield time_bomb("votes", dump.node, risk, lines, **facts, qdevice_obstacles="unchecked")
 
 
 def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
@@ -165,24 +166,28 @@ def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
         return
     nodes = len(cluster.members)
     votes = [member.votes for member in cluster.members]
+    obstacles = join_names(options_against_qdevice(cluster), None) or "none"
     is_unequal_pair = nodes == 2 and votes[0] != votes[1]
     if is_unequal_pair and not cluster.two_node:
         decisive = max(cluster.members, key=lambda member: member.votes)
         lines = _conf_lines(view, r"nodelist\..+\.quorum_votes")
-        yield "votes", "two_nodes_one_decides", lines, {"decisive": decisive.name}
+        yield "votes", "two_nodes_one_decides", lines, {"decisive": decisive.name, "qdevice_obstacles": obstacles}
     # Counting nodes is valid only for a pair, or if there are as many votes as nodes.
     elif nodes in (2, sum(votes)) and (fault := _risk_of_tie(nodes, two_node=cluster.two_node)):
         risk, facts = fault
         keys = (_TWO_NODE, _NODE_NAMES) if risk == "two_node_flag" else (_NODE_NAMES,)
-        yield "votes", risk, _conf_lines(view, *keys), facts
+        yield "votes", risk, _conf_lines(view, *keys), {**facts, "qdevice_obstacles": obstacles}
 
 
 def _faults_of_settings(view: TimelineIndex) -> Iterator[SharedFault]:
-    """Yield the risks of a single link, a leftover `two_node` flag and a wrong `expected_votes`."""
+    """Yield the risks of a single link, of quorum options that do not fit, and of a wrong `expected_votes`."""
     cluster = view.cluster
     if cluster.links == 1:
         yield "links", "one_link", _conf_lines(view, _LINK_ADDRESSES, r"totem\.interface\..+"), {}
-    if cluster.two_node and len(cluster.members) > 2:
+    if options := options_that_stop_corosync(cluster):
+        lines = _conf_lines(view, *(rf"quorum\.{option}" for option in options), r"quorum\.device\.model")
+        yield "flags", "against_qdevice", lines, {"options": join_names(options, None)}
+    elif cluster.two_node and len(cluster.members) > 2:
         yield "flags", "two_node", _conf_lines(view, _TWO_NODE), {"nodes": len(cluster.members)}
     stated = _conf_value(view, "quorum.expected_votes")
     votes = sum(member.votes for member in cluster.members) + (cluster.qdevice_votes if cluster.qdevice else 0)

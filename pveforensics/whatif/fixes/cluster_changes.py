@@ -6,6 +6,11 @@ from ipaddress import IPv6Network
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState, LinkAddress, NetworkAddress, QDeviceSettings
+from pveforensics.history.quorum_votes import (
+    options_against_qdevice,
+    options_that_stop_corosync,
+    without_options_against_qdevice,
+)
 from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
@@ -79,18 +84,37 @@ class VoteEqualization(ConfigurationChange, frozen=True):
 
 
 class QDeviceSetup(ConfigurationChange, frozen=True):
-    """Sets up a QDevice with the algorithm ffsplit outside the corosync networks. It replaces `two_node`."""
+    """Sets up a QDevice with the algorithm ffsplit outside the corosync networks, in place of options that exclude it."""
 
     def apply(self, draft: StateDraft) -> None:
         """Add the QDevice, or replace the existing one."""
         draft.qdevice = QDeviceSettings(host=NetworkAddress(str(_NEW_QDEVICE_ADDRESS), _NEW_QDEVICE_ADDRESS))
-        draft.two_node = False
+        draft.cluster = without_options_against_qdevice(draft.cluster)
 
     def step(self, state: ClusterState) -> FixStep:
         """Return the step that fits what the cluster has now."""
         if state.qdevice is not None:
             return FixStep("replace_qdevice")
-        return FixStep("replace_two_node" if state.cluster.two_node else "add_qdevice")
+        if not state.cluster.is_from_corosync_conf:
+            return FixStep("check_options_and_add_qdevice")
+        if options := options_against_qdevice(state.cluster):
+            return FixStep("replace_options_with_qdevice", {"options": join_names(options, None)})
+        return FixStep("add_qdevice")
+
+
+class QuorumOptionRemoval(ConfigurationChange, frozen=True):
+    """Removes the quorum options that conflict with the configured QDevice."""
+
+    def apply(self, draft: StateDraft) -> None:
+        """Remove the options, and let a QDevice that corosync had disabled cast the votes of its algorithm."""
+        draft.cluster = without_options_against_qdevice(draft.cluster)
+        if draft.qdevice is not None and not draft.qdevice.votes:
+            votes = len(draft.nodes) - 1 if draft.qdevice.algorithm == "lms" else 1
+            draft.qdevice = replace(draft.qdevice, votes=votes, is_offline=False)
+
+    def step(self, state: ClusterState) -> FixStep:
+        """Return the step that names the options."""
+        return FixStep("remove_quorum_options", {"options": join_names(options_against_qdevice(state.cluster), None)})
 
 
 class QDeviceRemoval(ConfigurationChange, frozen=True):
@@ -122,6 +146,7 @@ class MemoryAddition(ConfigurationChange, frozen=True):
 
 
 CHANGES_BY_INTRUSIVENESS = (
+    QuorumOptionRemoval,
     VoterReturn,
     ShutdownPolicyChange,
     LinkAddition,
@@ -134,6 +159,8 @@ CHANGES_BY_INTRUSIVENESS = (
 def cluster_changes(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[ConfigurationChange]:
     """Yield the changes of the whole cluster that may help in a scenario."""
     kinds = {harm.kind for harm in outcome.harms}
+    if options_that_stop_corosync(state.cluster):
+        yield QuorumOptionRemoval()
     if _offline_voters(state) and kinds - {HarmKind.HANGS}:
         yield VoterReturn()
     if outcome.waits and state.ha.shutdown_policy == "migrate":
@@ -149,6 +176,8 @@ def cluster_changes(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[C
 def _vote_changes(state: ClusterState) -> Iterator[ConfigurationChange]:
     if any(node.votes != 1 for node in state.nodes.values()):
         yield VoteEqualization()
+    if options_that_stop_corosync(state.cluster):
+        return
     # The Proxmox VE manual recommends a QDevice only for an even number of nodes.
     if len(state.nodes) % 2 == 0:
         yield QDeviceSetup()

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.estate import NodeDatasets
 from pveforensics.history.quorum_votes import with_votes_counted
+from pveforensics.model import Cluster
 
 
 class FixStep(Struct, frozen=True):
@@ -28,7 +29,7 @@ class StateDraft:
         self.nodes = dict(state.nodes)
         self.ha = state.ha
         self.qdevice = state.qdevice
-        self.two_node = state.cluster.two_node
+        self.cluster = state.cluster
         self.guests = dict(estate.guests)
         self.storages = dict(estate.storages or {})
         self.jobs = {job.id: job for job in estate.jobs or ()}
@@ -58,31 +59,25 @@ class StateDraft:
             listings={node: self._listing(node) for node in old.listings},
         )
         state = replace(self.original, estate=estate, nodes=self.nodes, ha=self.ha, qdevice=self.qdevice)
-        return _with_votes_recounted(state, self.original, two_node=self.two_node)
+        return _with_votes_recounted(state, self.cluster)
 
     def _listing(self, node: str) -> NodeDatasets:
         listing = self.original.estate.listings[node]
         return replace(listing, datasets=self.datasets[node], snapshots=self.snapshots[node])
 
 
-def _with_votes_recounted(state: ClusterState, original: ClusterState, *, two_node: bool) -> ClusterState:
-    """Return the state with a `cluster` that agrees with its nodes and its QDevice."""
-    old = original.cluster
+def _with_votes_recounted(state: ClusterState, cluster: Cluster) -> ClusterState:
+    """Return the state with the options of `cluster`, and with votes that agree with its nodes and its QDevice."""
     votes = {name: node.votes for name, node in state.nodes.items()}
-    members = tuple(replace(member, votes=votes.get(member.name, member.votes)) for member in old.members)
-    qdevice_votes = state.qdevice.votes if state.qdevice else 0
-    if (members, qdevice_votes, two_node) == (old.members, old.qdevice_votes, old.two_node):
-        return state
-    cluster = replace(
-        old,
-        members=members,
+    changed = replace(
+        cluster,
+        members=tuple(replace(member, votes=votes.get(member.name, member.votes)) for member in cluster.members),
         qdevice=state.qdevice is not None,
-        qdevice_votes=qdevice_votes,
-        two_node=two_node,
-        expected_votes=None,
-        quorum=None,
+        qdevice_votes=state.qdevice.votes if state.qdevice else 0,
     )
-    return replace(state, cluster=with_votes_counted(cluster))
+    if changed == state.cluster:
+        return state
+    return replace(state, cluster=with_votes_counted(replace(changed, expected_votes=None, quorum=None)))
 
 
 class ConfigurationChange(Struct, frozen=True):

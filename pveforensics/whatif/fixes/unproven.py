@@ -5,6 +5,7 @@ from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
+from pveforensics.whatif.fixes.cluster_changes import QuorumOptionRemoval
 from pveforensics.whatif.fixes.draft import FixStep
 from pveforensics.whatif.fixes.guest_candidates import is_obstacle
 from pveforensics.whatif.outcome import GuestOutcome, Harm, HarmKind, ScenarioOutcome
@@ -30,6 +31,8 @@ def required_step(state: ClusterState, outcome: ScenarioOutcome, harm: Harm) -> 
     """Return the general advice for a harm."""
     if harm.kind is HarmKind.NO_QUORUM:
         return FixStep(_quorum_key(state, outcome))
+    if harm.kind is HarmKind.NO_REJOIN:
+        return QuorumOptionRemoval().step(state)
     if harm.kind is HarmKind.OVERCOMMITTED:
         return FixStep("needs_memory", {"target": harm.subject})
     guest = outcome.guests.get(harm.subject)

@@ -42,7 +42,7 @@ press:
     while: lasting
     haste: overwritten
 later:
-  - text: "Add a QDevice or another node if the number of votes is even, so that one partition keeps quorum automatically"
+  - text: "Check /etc/pve/corosync.conf for `two_node`, `last_man_standing`, `auto_tie_breaker` and `allow_downscale`, which exclude a QDevice. If the number of votes is even, add another node, or remove these options and then add a QDevice"
 why: |
   `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
   off. Otherwise, two partitions can be quorate at the same time.

@@ -129,6 +129,9 @@ def test_a_change_that_worsens_another_scenario_is_not_proven_and_has_no_command
         ("link:0", {"links": 1}, "Add corosync link 1"),
         ("node:pve2", {"nodes": ("pve1", "pve2")}, "Add a QDevice"),
         ("cut:pve2", {"nodes": ("pve1", "pve2"), "quorum": {"two_node": 1}}, "Remove two_node"),
+        ("node:pve2", {"nodes": ("pve1", "pve2"), "quorum": {"last_man_standing": 1}}, "Remove last_man_standing"),
+        ("node:pve2", {"nodes": ("pve1", "pve2"), "quorum": {"allow_downscale": 1}}, "Remove allow_downscale"),
+        ("node:pve1", {"nodes": ("pve1", "pve2"), "quorum": {"auto_tie_breaker": 1}}, "Remove auto_tie_breaker"),
         ("node:pve2", {"votes": {"pve2": 3}}, "Set quorum_votes to 1 for pve2"),
         ("node:pve2", {"offline": ("pve3",)}, "Bring pve3 back online"),
     ],
@@ -138,6 +141,13 @@ def test_quorum_is_cured_by_a_link_or_by_votes(fixes_for, scenario, settings, st
     [fix] = fixes_for(scenario, *guests, **settings)
     assert fix.proven
     assert fix.wording.text.startswith(start)
+
+
+@pytest.mark.parametrize("option", ["two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale"])
+def test_a_reboot_is_bad_until_the_option_that_excludes_the_qdevice_is_removed(fixes_for, option):
+    [fix] = fixes_for("reboot:pve2", nodes=("pve1", "pve2"), qdevice="ffsplit", quorum={option: 1})
+    assert fix.proven
+    assert fix.wording.text.startswith(f"Remove {option} from corosync.conf, so that")
 
 
 def test_a_qdevice_is_not_said_to_save_a_guest_that_lacks_its_disk(fixes_for):

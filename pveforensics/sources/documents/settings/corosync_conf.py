@@ -154,6 +154,8 @@ def _cluster(root: _ConfSection, page: DocumentPage) -> Cluster:
         last_man_standing=quorum.is_yes("last_man_standing"),
         auto_tie_breaker=quorum.is_yes("auto_tie_breaker"),
         auto_tie_breaker_node=quorum.get("auto_tie_breaker_node"),
+        allow_downscale=quorum.is_yes("allow_downscale"),
+        is_from_corosync_conf=True,
         token_ms=totem.number("token"),
         token_coefficient_ms=totem.number("token_coefficient"),
         consensus_ms=totem.number("consensus"),
