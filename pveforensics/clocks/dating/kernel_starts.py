@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from pveforensics.clocks.dating.file_clock import FileClock, KernelStart
 from pveforensics.clocks.dating.zones import ZonesByNode
+from pveforensics.sources.documents.dumps.boot_list import start_of_journal
 from pveforensics.sources.identity import name_said
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, TimeBasis, local_us, parse_local, parse_offset
@@ -34,9 +35,7 @@ def recorded_starts(
     for document in documents:
         for dump in document.snapshots if document.kind in _RECORDS else ():
             node = name_said(dump.node, naming.aliases) or naming.node_of_path.get(document.path, "")
-            for row in dump.rows:
-                # A boot list has the time in `first`. The other records have it in `start`, but also list logins.
-                text = row.get("first") or (row.get("start", "") if row.get("what") == "reboot" else "")
+            for text in _boot_times(dump.rows):
                 # The format is `2026-11-22 09:46:10 CET`, and the zone is optional.
                 local, zone = parse_local(text[:19]), text[19:].strip()
                 if local is not None:
@@ -45,6 +44,17 @@ def recorded_starts(
                     # `last` shows only minutes, and a boot is recorded some seconds after the kernel starts.
                     found[node].append(KernelStart(local - offset, 60 * SECOND, TimeBasis.ZONE_INFERRED))
     return found
+
+
+def _boot_times(rows: Sequence[Mapping[str, str]]) -> Iterator[str]:
+    """Yield the boot times in the rows of a boot list or of login records, as they are written."""
+    journal_start = start_of_journal(rows)
+    for row in rows:
+        # A boot list has the time in `first`. The other records have it in `start`, but also list logins.
+        if row.get("first", "") != journal_start:
+            yield row.get("first", "")
+        elif row.get("what") == "reboot":
+            yield row.get("start", "")
 
 
 def kernel_starts_by_log(

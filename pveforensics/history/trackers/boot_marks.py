@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import first_lines, group_neighbours
 from pveforensics.history.sorted_times import line_time_on_common_clock
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_records import BootStart, recorded_boots
+from pveforensics.history.trackers.boot_records import BootRecord, BootStart, listed_boots, recorded_boots
 from pveforensics.history.trackers.undated_lines import (
     dated_lines,
     time_by_neighbour,
@@ -33,6 +33,16 @@ WEAK = frozenset({"boot_systemd_started", "journal_started"})
 
 FINISHING = frozenset({"boot_finished", "boot_target_multiuser"})
 """Markers of a completed boot. They are added to a known start but never establish one."""
+
+_LAST_MESSAGES = (
+    "clean_reboot_requested",
+    "clean_poweroff_requested",
+    "clean_kexec_requested",
+    "watchdog_expired",
+    "softdog_reboot",
+    "kernel_panic",
+)
+"""A log that ends with one of these messages ends because the node went down."""
 
 _BOOT_SPAN_US = 5 * MINUTE
 _MATCH_US = 5 * MINUTE
@@ -230,10 +240,27 @@ def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterato
             at = logged_at or time_of_separator(view, node, evidence, signs)
             if at is not None:
                 yield _BootMark(evidence.path, at, event.kind, event.fields.get("boot_id") or event.boot, evidence)
-    for row in recorded_boots(view, node):
+    for row in _records_of_boots(view, node, signs):
         yield from (
             _BootMark(_ROW_PREFIX + line.path, row.at, "boot_record", row.boot_id, line) for line in row.evidence
         )
+
+
+def _records_of_boots(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterator[BootRecord]:
+    """Yield the records that date a boot. The start of the journal does so only if the node had gone down before it."""
+    yield from recorded_boots(view, node)
+    for row in listed_boots(view, node):
+        if row.what == "journal_start" and _has_logged_its_end(view, node, row.at, signs):
+            yield row
+
+
+def _has_logged_its_end(view: TimelineIndex, node: str, at: Instant, signs: list[Instant]) -> bool:
+    """Return whether the last lines of a node before a time show that it was going down."""
+    index = bisect_left(signs, at.us - _EDGE_US, key=lambda sign: sign.us)
+    if index == 0:
+        return False
+    last_line_us = signs[index - 1].us
+    return view.times_of(node, *_LAST_MESSAGES).any_between(last_line_us - MINUTE, last_line_us)
 
 
 def _marks_by_file(view: TimelineIndex, node: str, signs: list[Instant]) -> list[_FileMarks]:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -11,6 +12,7 @@ from pveforensics.history.evidence import lines_of_rows, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.undated_lines import stated_moment
 from pveforensics.model import Evidence, Interval, NodeClock, Snapshot
+from pveforensics.sources.documents.dumps.boot_list import start_of_journal
 from pveforensics.sources.documents.dumps.last import date_in_year
 from pveforensics.timebase import (
     DAY,
@@ -26,6 +28,8 @@ from pveforensics.timebase import (
 )
 
 _LENGTH = re.compile(r"\((?:(\d{1,5})\+)?(\d{1,2}):(\d\d)(?::\d\d)?\)", re.ASCII)
+_RECORD_DELAY_US = 5 * MINUTE
+"""The login record of a boot and its first journal entry are at most this far apart."""
 
 
 class BootStart(Struct, frozen=True):
@@ -47,8 +51,9 @@ class BootStart(Struct, frozen=True):
 
 
 class BootRecord(Struct, frozen=True):
-    """A recorded boot or end of a boot. `what` is `reboot`, `shutdown`, `crash` or `unknown`.
+    """A recorded boot or end of a boot. `what` is `reboot`, `shutdown`, `crash`, `unknown` or `journal_start`.
 
+    A `journal_start` is the oldest entry that the journal still has, which may be from any time during a boot.
     For a crash, `at` is the start of the session or boot that the crash ended. Only the boot list provides `last`, the
     time of the boot's last journal entry.
     """
@@ -62,20 +67,42 @@ class BootRecord(Struct, frozen=True):
 
 @remembered
 def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
-    """Return the boots of a node from its boot list and its login records, oldest first."""
-    rows = (
-        (row_time(view, node, row["first"]), dump, row)
-        for dump in view.snapshots_of(node, "boot_list")
-        for row in dump.rows
-    )
-    dated = ((at, lines_of_rows(dump, row), row) for at, dump, row in rows if at is not None)
+    """Return the records that date a boot of a node, from its boot list and its login records, oldest first."""
+    logins = [record for record in wtmp_records(view, node) if record.what == "reboot"]
+    rows = listed_boots(view, node)
     listed = [
-        BootRecord(at, "reboot", lines, row_time(view, node, row["last"]), row["boot_id"]) for at, lines, row in dated
+        row
+        for previous, row in pairwise((None, *rows))
+        if row.what == "reboot" and not _has_lost_first_entries(row, previous, logins)
     ]
-    return sorted(
-        [*listed, *(each for each in wtmp_records(view, node) if each.what == "reboot")],
-        key=lambda record: record.at.us,
-    )
+    return sorted([*listed, *logins], key=lambda record: record.at.us)
+
+
+@remembered
+def listed_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
+    """Return the rows of a node's boot lists, oldest first. The oldest row of each list is a `journal_start`."""
+    found = []
+    for dump in view.snapshots_of(node, "boot_list"):
+        journal_start = start_of_journal(dump.rows)
+        for row in dump.rows:
+            at = row_time(view, node, row.get("first", ""))
+            if at is None:
+                continue
+            what = "journal_start" if row["first"] == journal_start else "reboot"
+            last = row_time(view, node, row.get("last", ""))
+            found.append(BootRecord(at, what, lines_of_rows(dump, row), last, row["boot_id"]))
+    return sorted(found, key=lambda record: record.at.us)
+
+
+def _has_lost_first_entries(row: BootRecord, previous: BootRecord | None, logins: list[BootRecord]) -> bool:
+    """Return whether the login records date the boot of a row long before its first entry.
+
+    A user's journal file can outlive newer files of the system journal, so even a later row may begin in mid-boot.
+    """
+    if previous is None or previous.last is None:
+        return False
+    reboots_us = [login.at.us for login in logins if previous.last.us < login.at.us <= row.at.us + _RECORD_DELAY_US]
+    return bool(reboots_us) and max(reboots_us) < row.at.us - _RECORD_DELAY_US
 
 
 @remembered

@@ -16,7 +16,7 @@ from pveforensics.history.trackers.boot_marks import boot_starts
 from pveforensics.history.trackers.boot_records import (
     BootStart,
     end_in_wtmp,
-    recorded_boots,
+    listed_boots,
     runs_by_uptime,
     wtmp_records,
 )
@@ -179,7 +179,7 @@ def _last_line_before(lines: list[LogLine], next_us: int, next_boot_id: str) -> 
 
 def _recorded_ends(view: TimelineIndex, node: str, start_us: int, next_us: int) -> Iterator[Instant]:
     """Yield the ends of the boot list rows that begin in a life, and the shutdowns in wtmp after its start."""
-    for row in recorded_boots(view, node):
+    for row in listed_boots(view, node):
         if row.last is not None and start_us - 5 * MINUTE <= row.at.us < next_us:
             yield row.last
     for record in wtmp_records(view, node):

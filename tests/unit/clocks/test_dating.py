@@ -366,22 +366,30 @@ def test_a_central_log_covers_each_node_where_its_own_lines_are():
     ]
 
 
-@pytest.mark.parametrize(
-    ("kind", "row"),
-    [
-        ("last", {"what": "reboot", "start": "2026-07-01 12:00:00"}),
-        ("boot_list", {"first": "2026-07-01 12:00:00 CEST"}),
-        ("wtmp", {"what": "reboot", "start": "2026-07-01T10:00:00Z"}),
-    ],
-)
-def test_dmesg_is_dated_by_what_records_the_boot(kind, row):
+def dmesg_with_record(kind, *rows):
     record = Document(
-        f"alpha/{kind}.txt", kind, 1, "", snapshots=(UndatedSnapshot(kind, 1, "", rows=(row,)),), node_hint="alpha"
+        f"alpha/{kind}.txt", kind, 1, "", snapshots=(UndatedSnapshot(kind, 1, "", rows=rows),), node_hint="alpha"
     )
     stamp = WrittenStamp("[ 3600.000000]", uptime_us=3600 * 1_000_000, resolution_us=1)
-    timeline = run(
+    return run(
         log("alpha/dmesg.txt", line(1, stamp, "nic_hang", uptime_us=3600 * 1_000_000)),
         record,
         zone_file("Europe/Berlin"),
     )
-    assert moments(timeline) == ["2026-07-01T11:00:00"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "rows"),
+    [
+        ("last", [{"what": "reboot", "start": "2026-07-01 12:00:00"}]),
+        ("boot_list", [{"first": "2026-06-20 08:00:00 CEST"}, {"first": "2026-07-01 12:00:00 CEST"}]),
+        ("wtmp", [{"what": "reboot", "start": "2026-07-01T10:00:00Z"}]),
+    ],
+)
+def test_dmesg_is_dated_by_what_records_the_boot(kind, rows):
+    assert moments(dmesg_with_record(kind, *rows)) == ["2026-07-01T11:00:00"]
+
+
+def test_dmesg_is_not_dated_by_the_start_of_the_journal():
+    timeline = dmesg_with_record("boot_list", {"index": "0", "first": "2026-07-01 12:00:00 CEST"})
+    assert [event.at for event in timeline.events] == [None]

@@ -332,11 +332,45 @@ def test_login_records_reveal_a_boot_minutes_after_the_last_logged_one():
     assert [start for start, _, _ in boots(story({"alpha": log}, snapshots=[records]))] == [None, 1000, 1250]
 
 
-def test_a_boot_list_adds_what_no_log_shows():
-    row = {"boot_id": "c" * 32, "first": at(-5000).iso(), "last": at(-3000).iso()}
-    dump = Snapshot("boot_list", "alpha", None, NO_FIELDS, (row,), (Evidence("alpha/boots", 2, "alpha", "-1 cc"),))
-    view = story({"alpha": [*OLD]}, snapshots=[dump])
-    assert boots(view)[0] == (-5000, -3000, "unknown")
+def boot_list(*spans, newest_first=False):
+    """The output of `journalctl --list-boots` with the first and the last entry of each boot."""
+    rows = [
+        {"index": str(index), "boot_id": f"{-index:032x}", "first": at(first).iso(), "last": at(last).iso()}
+        for index, (first, last) in enumerate(spans, 1 - len(spans))
+    ]
+    ordered = tuple(reversed(rows) if newest_first else rows)
+    return Snapshot("boot_list", "alpha", None, NO_FIELDS, ordered, (Evidence("alpha/boots", 2, "alpha", "IDX"),))
+
+
+@pytest.mark.parametrize("newest_first", [False, True])
+def test_a_boot_list_adds_what_no_log_shows(newest_first):
+    listed = boot_list((-9000, -5100), (-5000, -3000), (0, 850), newest_first=newest_first)
+    view = story({"alpha": [*OLD]}, snapshots=[listed])
+    assert boots(view) == [(None, -5100, "unknown"), (-5000, -3000, "unknown"), (0, 850, "open")]
+
+
+@pytest.mark.parametrize("first_line", ["line", "journal"])
+def test_the_oldest_row_of_a_boot_list_is_not_a_boot(first_line):
+    log = [(5000, first_line), (5400, "line")]
+    assert boots(story({"alpha": log}, snapshots=[boot_list((5000, 5400))])) == [(None, 5400, "open")]
+    records = [boot_list((5000, 5400)), wtmp("alpha", ("reboot", 0, "still"))]
+    assert boots(story({"alpha": log}, snapshots=records)) == [(0, 5400, "open")]
+
+
+def test_a_journal_that_begins_after_an_older_log_ends_shows_no_boot():
+    view = story({"alpha/syslog.1": OLD}, snapshots=[boot_list((5000, 5400))])
+    assert boots(view) == [(0, 5400, "open")]
+
+
+def test_a_journal_that_begins_after_a_logged_shutdown_shows_a_boot():
+    view = story({"alpha/syslog.1": [*OLD, (870, "rebooting")]}, snapshots=[boot_list((1000, 5400))])
+    assert boots(view) == [(0, 870, "clean"), (1000, 5400, "open")]
+
+
+def test_login_records_date_a_later_boot_whose_first_entries_are_gone():
+    logins = wtmp("alpha", ("reboot", 0, ""), ("shutdown", 905, ""), ("reboot", 1000, "still"))
+    view = story({"alpha": [(5000, "line"), (5400, "line")]}, snapshots=[boot_list((50, 60), (5000, 5400)), logins])
+    assert boots(view) == [(0, 905, "clean"), (1000, 5400, "open")]
 
 
 def test_lost_bytes_between_two_boots_are_an_unclean_mark():
