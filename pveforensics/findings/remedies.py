@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.step_text import write_step_text
 from pveforensics.model import NO_FIELDS, Remedy
 from pveforensics.rulepack.clauses import PLACEHOLDER, WORDS, RemedyTemplate
 from pveforensics.timebase import SECOND, Instant
@@ -32,13 +33,15 @@ def write_remedies(
 def _write(template: RemedyTemplate, wording: SentenceWords) -> Remedy:
     """Return the remedy of a template with its placeholders filled in. Commands with unknown values are omitted."""
     node = (template.node and wording.value(template.node)) or ""
+    caution = write_step_text(template.caution, wording)
+    lacks_its_caution = not caution and bool(wording.fill(template.caution))
     return Remedy(
-        text=wording.fill(template.text),
+        text="" if lacks_its_caution else write_step_text(template.text, wording),
         step=template.step,
         command=fill_command(template.command, wording),
-        caution=wording.fill(template.caution),
+        caution=caution,
         node="" if node == UNKNOWN_NODE else node,
-        expect=wording.fill(template.expect),
+        expect=write_step_text(template.expect, wording),
         pve=template.pve,
         acts=tuple(filter(None, (fill_command(each, wording) for each in template.acts))),
         forbids=tuple(filter(None, (fill_command(each, wording) for each in template.forbids))),
@@ -87,7 +90,8 @@ def _command_value(placeholder: re.Match[str], wording: SentenceWords, command: 
     name, part = placeholder.groups(default="")
     moment = wording.moment(name, part)
     if not moment:
-        return wording.value(placeholder[0]) or ""
+        value = wording.value(placeholder[0]) or ""
+        return "" if value == UNKNOWN_NODE else value
     value = _time_argument(moment, command)
     # Without a zone, the node reads the time as its own local time, which is how it logged it.
     return value.removesuffix(" UTC") if wording.is_zone_guessed(name, moment) else value

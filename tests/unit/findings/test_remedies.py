@@ -75,3 +75,29 @@ def test_a_command_names_no_guessed_time_zone(node, basis, zone):
     moment = Instant(3_600_000_000, basis=basis)
     wording = SentenceWords({"x": FactMatch(node, moment, moment)}, {}, dated=True, without_zone=frozenset({"alpha"}))
     assert fill_command("journalctl --since {x.start}", wording) == f"journalctl --since '1970-01-01 01:00:00{zone}'"
+
+
+@pytest.mark.parametrize(
+    ("template", "text"),
+    [
+        ("Start {guests} again", "Start the guest again"),
+        ("Check the log of job {x.fields.jobid} on {node}", "Check the log of the job on alpha"),
+        ("Check {x.fields.unit}[[ on {x.fields.peer}]]", "Check the service"),
+        ("{x.fields.ifname} must be up", "The interface must be up"),
+        ("Review the tasks before {x.start}", "Review the tasks before the time of the incident"),
+        ("Check pool {x.fields.pool} for unknown devices", "Check pool tank for unknown devices"),
+    ],
+)
+def test_a_step_describes_what_the_logs_do_not_name(template, text):
+    (remedy,) = write_remedies((RemedyTemplate(template, "press"),), words(peer="unknown", pool="tank"), over=False)
+    assert remedy.text == text
+
+
+def test_a_step_is_omitted_if_its_text_or_caution_needs_an_unknown_number():
+    limit = "Keep at most {x.fields.count} copies"
+    templates = (RemedyTemplate(limit, "press"), RemedyTemplate("Prune the backups", "press", caution=limit))
+    assert write_remedies(templates, words(), over=False) == ()
+
+
+def test_a_command_is_omitted_if_it_names_an_unidentified_node():
+    assert fill_command("ssh {x.node} uptime", words(node="unknown")) == ""

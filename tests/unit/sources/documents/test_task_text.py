@@ -199,3 +199,16 @@ def test_the_last_of_several_attempts_in_a_terminal_counts():
     assert all(
         each.kind != "task_log" for each in read_document("terminal.txt", (first + good).encode(), None).snapshots
     )
+
+
+@pytest.mark.parametrize(
+    ("line", "guest"),
+    [
+        ("kvm: -netdev type=tap,id=net1,ifname=tap640i1: network script failed", "vm:640"),
+        ("can't add interface 'fwpr641p0' to bridge 'vmbr7'", "vm:641"),
+        ("kvm: Failed to bind socket to /var/run/qemu-server/642.qmp", "vm:642"),
+        ("Could not open '/mnt/pve/nas/images/643/disk.qcow2'", "vm:643"),
+    ],
+)
+def test_a_device_or_file_names_the_guest_of_a_task(line: str, guest: str) -> None:
+    assert fields_of("task.txt", f"{line}\nTASK ERROR: start failed: QEMU exited with code 1\n")["guests"] == guest
