@@ -11,7 +11,7 @@ headline:
   since: "has combined a QDevice with {bomb.fields.options}"
   now: "combines a QDevice with {bomb.fields.options}"
   consequence: "Corosync does not start with this configuration, so a node cannot rejoin the cluster after a reboot."
-criticality: high
+criticality: medium
 severity_reason: "no node can rejoin the cluster after a reboot"
 confidence: 0.97
 per: node
@@ -67,7 +67,7 @@ examples:
             votes: 1
           }
         }
-    expect: {fires: {nodes: [alpha, beta], criticality: high}}
+    expect: {fires: {nodes: [alpha, beta], criticality: medium}}
   - name: wait_for_all works with a QDevice
     files:
       alpha/etc/pve/corosync.conf: |

@@ -28,6 +28,7 @@ BOMBS = {
     "expected votes forced down at run time": "expected-votes-override",
     "expected votes in the file": "expected-votes-in-configuration",
     "two_node in a larger cluster": "two-node-flag-left-over",
+    "QDevice with an option that excludes it": "qdevice-with-quorum-option",
     "version mix": "versions-differ",
     "corosync.conf mix": "corosync-conf-differs",
     "softdog only": "software-watchdog-only",
