@@ -156,6 +156,12 @@ add_link:
     Edit a copy of /etc/pve/corosync.conf, increase config_version, and apply it only while all nodes are online.
     A mistake in this file can fence every node with active HA.
 
+shorten_timeouts:
+  text: In the totem section of corosync.conf, remove token and consensus if they are set, and set token_coefficient to {coefficient}
+  caution: >-
+    Edit a copy of /etc/pve/corosync.conf, increase config_version, and apply it only while all nodes are online.
+    A mistake in this file can fence every node with active HA.
+
 equalize_votes:
   text: Set quorum_votes to 1 for {nodes} in corosync.conf
   caution: >-

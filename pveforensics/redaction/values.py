@@ -26,7 +26,8 @@ _FIXED = frozenset(
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
-    ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted")
+    ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
+    ("cannot_rejoin",),
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 _WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})

@@ -6,8 +6,10 @@ from pveforensics.case.document import CitedLines
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.quorum_votes import options_that_stop_corosync
+from pveforensics.history.totem_timeouts import totem_timeouts
 from pveforensics.model import Evidence, join_names
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
+from pveforensics.whatif.engine.timing import WATCHDOG_S
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.phrases import describe_failure, inflect, label_guests
@@ -15,7 +17,6 @@ from pveforensics.whatif.schema import ScenarioStep, ScenarioVotes
 from pveforensics.whatif.severity import lacks_quorum
 from pveforensics.wording import count_words, list_nodes, start_with_nodes
 
-WATCHDOG_S = 60
 _GIB = 1 << 30
 
 
@@ -50,6 +51,7 @@ class ClusterStepWriter:
         return [
             *map(self._failure, failures),
             *self._waiting(),
+            *self._slow_membership(),
             *self._quorum(),
             *self._lost_storages(),
             *self._fencing(),
@@ -81,17 +83,30 @@ class ClusterStepWriter:
         for node in self._outcome.waits:
             yield self._step(None, f"The shutdown of {node} never finishes, because HA cannot move all of its guests.")
 
+    def _slow_membership(self) -> Iterator[ScenarioStep]:
+        nodes = self._outcome.fenced_while_forming
+        if not nodes:
+            return
+        seconds = totem_timeouts(self._state.cluster).membership / 1000
+        text = f"Corosync needs about {seconds:.0f} s to form a new membership, and no node can renew its HA lock meanwhile."
+        yield self._step(0, text, *self._state.cluster.evidence[:1])
+        verb = inflect(nodes, "is reset by its watchdog", "are reset by their watchdogs")
+        yield self._step(
+            WATCHDOG_S, f"{self._nodes(nodes)} {verb} before the membership has formed.", *self._lrm_lines(nodes)
+        )
+
     def _quorum(self) -> Iterator[ScenarioStep]:
         """Yield one step for each partition. Nodes that are alone and have the same votes share a step."""
         connectivity = self._outcome.connectivity
+        after_s = WATCHDOG_S if self._outcome.fenced_while_forming else 0
         if not connectivity.partitions:
-            yield self._step(0, "No node is running.")
+            yield self._step(after_s, "No node is running.")
         alike = group_by_key(
             (each.nodes if len(each.nodes) > 1 else (each.votes, each.qdevice_votes, each.quorate), each)
             for each in connectivity.partitions
         )
         for partitions in alike.values():
-            yield self._step(0, self._describe_partitions(partitions), *connectivity.evidence)
+            yield self._step(after_s, self._describe_partitions(partitions), *connectivity.evidence)
 
     def _describe_partitions(self, partitions: list[ClusterPartition]) -> str:
         connectivity, first = self._outcome.connectivity, partitions[0]
@@ -127,10 +142,10 @@ class ClusterStepWriter:
         if state.ha.is_disarmed:
             yield self._step(0, "HA is disarmed, so no node is fenced and no guest is recovered.", state.ha.evidence)
             return
-        if outcome.fenced:
-            verb = inflect(outcome.fenced, "is reset by its watchdog", "are reset by their watchdogs")
-            text = f"{self._nodes(outcome.fenced)} {verb}, because HA is active there without quorum."
-            yield self._step(WATCHDOG_S, text, *self._lrm_lines(outcome.fenced))
+        if fenced := [node for node in outcome.fenced if node not in outcome.fenced_while_forming]:
+            verb = inflect(fenced, "is reset by its watchdog", "are reset by their watchdogs")
+            text = f"{self._nodes(fenced)} {verb}, because HA is active there without quorum."
+            yield self._step(WATCHDOG_S, text, *self._lrm_lines(fenced))
         undetermined = (each.nodes for each in outcome.unknowns if each.kind is UncertaintyKind.LRM_STATUS)
         spared = sorted(outcome.connectivity.inquorate.difference(outcome.fenced, *undetermined))
         if spared and state.estate.resources is not None:

@@ -7,8 +7,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
-from pveforensics.whatif.cluster_steps import WATCHDOG_S
-from pveforensics.whatif.engine.timing import DELAY_S
+from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (
     DownCause,

@@ -59,6 +59,9 @@ _UNCERTAINTIES = {
         "It is unknown whether HA is active on {nodes}, which would cause a reset by the watchdog. "
         "/etc/pve/nodes/*/lrm_status would show it."
     ),
+    UncertaintyKind.SLOW_MEMBERSHIP: (
+        "The corosync timeouts are so long that the watchdog may reset {nodes} before a new membership forms."
+    ),
     UncertaintyKind.MASTER: (
         "The HA master is unknown. If it is lost, the recovery takes a minute longer. "
         "/etc/pve/ha/manager_status would show it."

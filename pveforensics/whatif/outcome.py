@@ -108,6 +108,7 @@ class UncertaintyKind(StrEnum):
     REBALANCING = "rebalancing"  # Automatic rebalancing may move guests afterward.
     FENCE_ORDER = "fence_order"  # The result depends on which of `nodes` is fenced first.
     LRM_STATUS = "lrm_status"  # The `lrm_status` of `nodes` is missing, so their HA guests decide whether they fence.
+    SLOW_MEMBERSHIP = "slow_membership"  # The watchdog of `nodes` may expire before a new membership forms.
     MASTER = "master"  # `manager_status` is missing, so the recovery may take a minute longer.
     VERSION = "version"  # The version of pve-ha-manager decides whether guests without HA count.
     RUNNING_GUESTS = "running_guests"  # It is unknown whether `guests` run.
@@ -141,12 +142,14 @@ class HarmKind(StrEnum):
     WAITS = "waits"
     OVERCOMMITTED = "overcommitted"
     NO_REJOIN = "no_rejoin"
+    SLOW_MEMBERSHIP = "slow_membership"
 
 
 class Harm(Struct, frozen=True, order=True):
     """One reason why an outcome is bad. Harms of different outcomes can be compared.
 
-    `subject` is a node for `waits`, `overcommitted` and `no_rejoin`, empty for `no_quorum`, and otherwise a guest.
+    `subject` is a node for `waits`, `overcommitted`, `no_rejoin` and `slow_membership`, empty for `no_quorum`, and
+    otherwise a guest.
     """
 
     kind: HarmKind
@@ -167,7 +170,7 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
     `stopped` are the nodes that die or are stopped by plan. `fenced` nodes reset themselves, and nodes in `waits`
     never finish their shutdown. `quorate` are the nodes that keep quorum. `connectivity` has the partitions with their
     votes, and its `doubts` are unknown in addition to `unknowns`. On the nodes in `cannot_rejoin`, corosync does not
-    start again.
+    start again. `fenced_while_forming` are the fenced nodes whose watchdog expires before a new membership forms.
     """
 
     failures: tuple[Failure, ...]
@@ -181,6 +184,7 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
     unknowns: tuple[Uncertainty, ...] = ()
     delay: RecoveryDelay | None = None
     cannot_rejoin: tuple[str, ...] = ()
+    fenced_while_forming: tuple[str, ...] = ()
 
     @cached_property
     def harms(self) -> frozenset[Harm]:
@@ -189,6 +193,7 @@ class ScenarioOutcome(Struct, frozen=True, dict=True):
         harms.update(Harm(HarmKind.WAITS, node) for node in self.waits)
         harms.update(Harm(HarmKind.OVERCOMMITTED, each.node) for each in self.overcommitted)
         harms.update(Harm(HarmKind.NO_REJOIN, node) for node in self.cannot_rejoin)
+        harms.update(Harm(HarmKind.SLOW_MEMBERSHIP, node) for node in self.fenced_while_forming)
         if not self.quorate and not self.connectivity.undecided:
             harms.add(Harm(HarmKind.NO_QUORUM))
         return frozenset(harms)

@@ -108,11 +108,7 @@ def describe_scenario(state: ClusterState, outcome: ScenarioOutcome) -> str:
 
 def _harms(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
     """Yield a clause for each kind of harm, the worst first."""
-    if lacks_quorum(outcome):
-        yield "the cluster loses quorum"
-        if outcome.fenced:
-            verb = inflect(outcome.fenced, "fences itself", "fence themselves")
-            yield f"{list_nodes(outcome.fenced, len(state.nodes))} {verb}"
+    yield from _harms_to_cluster(state, outcome)
     subjects = group_by_key((harm.kind, harm.subject) for harm in outcome.harms)
     harmed = {kind: [outcome.guests[sid] for sid in subjects[kind]] for kind in _GUEST_HARMS}
     for is_certain in (True, False):
@@ -126,6 +122,18 @@ def _harms(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
         yield f"the shutdown of {list_nodes(outcome.waits)} never finishes"
     if nodes := subjects.get(HarmKind.OVERCOMMITTED):
         yield f"{list_nodes(nodes)} {inflect(nodes, 'has', 'have')} too little memory"
+
+
+def _harms_to_cluster(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
+    """Yield the loss of quorum and the resets of nodes, the cause before its effect."""
+    verb = inflect(outcome.fenced, "fences itself", "fence themselves")
+    resets = f"{list_nodes(outcome.fenced, len(state.nodes))} {verb}"
+    if outcome.fenced_while_forming:
+        yield f"{resets} (corosync timeouts too long)"
+    if lacks_quorum(outcome):
+        yield "the cluster loses quorum"
+        if outcome.fenced and not outcome.fenced_while_forming:
+            yield resets
 
 
 def _split_by_wrong_part(kind: HarmKind, guests: Sequence[GuestOutcome]) -> list[list[GuestOutcome]]:

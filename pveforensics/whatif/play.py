@@ -52,6 +52,7 @@ class ScenarioPlayer:
             guests=guests,
             unknowns=unknowns,
             delay=run.delay,
+            fenced_while_forming=tuple(sorted(run.fenced_while_forming)),
             cannot_rejoin=tuple(sorted(run.stopped | run.fenced)) if self._is_corosync_conf_fatal else (),
         )
 

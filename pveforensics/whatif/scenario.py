@@ -45,6 +45,7 @@ class ScenarioWriter:
             fenced=sort_names(outcome.fenced),
             waits=sort_names(outcome.waits),
             overcommitted=sort_names(each.node for each in outcome.overcommitted),
+            cannot_rejoin=sort_names(outcome.cannot_rejoin),
             steps=ClusterStepWriter(self._state, outcome, self._cited).write(),
             guest_steps=self._shared_steps(guests),
             guests=guests,

@@ -115,6 +115,7 @@ class Scenario(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     fenced: list[str] = []
     waits: list[str] = []
     overcommitted: list[str] = []
+    cannot_rejoin: list[str] = []
     steps: list[ScenarioStep] = []
     guest_steps: list[ScenarioStep] = []
     guests: list[PredictedGuest] = []

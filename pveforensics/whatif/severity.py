@@ -19,7 +19,9 @@ SEVERITIES = ("info", "low", "medium", "high", "catastrophic")
 _LESSER_HARMS = frozenset({HarmKind.OLD_REPLICA, HarmKind.WAITS, HarmKind.OVERCOMMITTED, HarmKind.NO_QUORUM})
 """These harms are `high`, because they keep no guest from running. All others are `catastrophic`."""
 
-_MAY_HIDE_HARM = frozenset({UncertaintyKind.HA_CONFIGURATION, UncertaintyKind.START, UncertaintyKind.STORAGE})
+_MAY_HIDE_HARM = frozenset(
+    {UncertaintyKind.HA_CONFIGURATION, UncertaintyKind.START, UncertaintyKind.STORAGE, UncertaintyKind.SLOW_MEMBERSHIP}
+)
 """An unknown memory size is not among them. It would affect nearly every scenario, so the summary states it once."""
 
 _SEVERITY_OF_FATE = {Fate.STAYS: "info", Fate.OFF: "info", Fate.MIGRATES: "low"}

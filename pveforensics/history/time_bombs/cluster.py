@@ -15,6 +15,13 @@ from pveforensics.history.quorum_votes import options_against_qdevice, options_t
 from pveforensics.history.time_bombs import time_bomb
 from pveforensics.history.time_bombs.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.totem_timeouts import (
+    CONSENSUS_PER_TOKEN,
+    DEFAULT_TOKEN_MS,
+    NEW_COEFFICIENT_MS,
+    SAFE_MEMBERSHIP_MS,
+    totem_timeouts,
+)
 from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, join_names
 from pveforensics.timebase import SECOND, Instant, duration_words
 
@@ -23,18 +30,6 @@ SMALL_TOKEN_MS, SMALL_STEP_MS = 1000, 100
 
 New clusters get 3000 and 125 (pve-cluster 9.1.0).
 """
-
-DEFAULT_TOKEN_MS, DEFAULT_COEFFICIENT_MS = 3000, 650
-"""The defaults of corosync 3.1 and later (corosync:exec/totemconfig.c)."""
-
-CONSENSUS_PER_TOKEN = 1.2
-"""The consensus timeout is this multiple of the runtime token unless corosync.conf sets it."""
-
-NEW_COEFFICIENT_MS = 125
-"""The token coefficient that new clusters get, and that the manual recommends for large ones."""
-
-LONG_MEMBERSHIP_MS, SAFE_MEMBERSHIP_MS = 45_000, 30_000
-"""HA fences after 50 to 60 s without a membership. The advice aims at the second value, which leaves a margin."""
 
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
@@ -211,29 +206,25 @@ def _decisive_nodes(view: TimelineIndex) -> Iterator[Interval]:
 def _faults_of_token(view: TimelineIndex) -> Iterator[SharedFault]:
     """Yield a risk if the token timeout is too short, or so long that HA may fence before a new membership forms.
 
-    The effective (runtime) timeout is `token` plus `token_coefficient` for each node beyond two. Forming a membership
-    takes that time plus the consensus timeout. All values are in milliseconds. Each risk is yielded as its topic,
-    kind, lines to cite and facts for the rule.
+    Each risk is yielded as its topic, kind, lines to cite and facts for the rule.
     """
     cluster = view.cluster
     nodes_beyond_two = max(0, len(cluster.members) - 2)
-    token = cluster.token_ms if cluster.token_ms is not None else DEFAULT_TOKEN_MS
-    coefficient = cluster.token_coefficient_ms if cluster.token_coefficient_ms is not None else DEFAULT_COEFFICIENT_MS
-    runtime = token + nodes_beyond_two * coefficient
+    timeouts = totem_timeouts(cluster)
+    token, coefficient, runtime, consensus = timeouts
     facts = {"runtime": runtime, "nodes": len(cluster.members)}
     is_stated = cluster.token_ms is not None or cluster.token_coefficient_ms is not None
     # With the default timeouts, the number of nodes is what makes the token long.
     lines = _conf_lines(view, r"totem\.token(?:_coefficient)?" if is_stated else _NODE_NAMES)
     if is_stated and (token < SMALL_TOKEN_MS or runtime < SMALL_TOKEN_MS + nodes_beyond_two * SMALL_STEP_MS):
         yield "token", "small", lines, {**facts, "token": token, "coefficient": coefficient}
-    consensus = cluster.consensus_ms or round(CONSENSUS_PER_TOKEN * runtime)
-    if runtime + consensus < LONG_MEMBERSHIP_MS:
+    if not timeouts.is_long:
         return
     if cluster.consensus_ms:
         lines = _conf_lines(view, r"totem\.consensus", r"totem\.token(?:_coefficient)?")
     facts |= {"token": token, "coefficient": coefficient, "consensus": consensus}
     too_high = " ".join(_timeouts_to_lower(token, coefficient, nodes_beyond_two, cluster.consensus_ms or 0))
-    yield "token", "long", lines, {**facts, "seconds": f"{(runtime + consensus) / 1000:.0f}", "too_high": too_high}
+    yield "token", "long", lines, {**facts, "seconds": f"{timeouts.membership / 1000:.0f}", "too_high": too_high}
 
 
 def _timeouts_to_lower(token: int, coefficient: int, nodes_beyond_two: int, stated_consensus: int) -> Iterator[str]:

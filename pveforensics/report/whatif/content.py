@@ -174,6 +174,8 @@ def describe_node_problems(scenario: Scenario) -> str:
         problems.append(f"shutdown hangs on {list_nodes(scenario.waits)}")
     if scenario.overcommitted:
         problems.append(f"memory overcommitted on {list_nodes(scenario.overcommitted)}")
+    if scenario.cannot_rejoin:
+        problems.append(f"{list_nodes(scenario.cannot_rejoin)} cannot rejoin")
     return ", ".join(problems)
 
 

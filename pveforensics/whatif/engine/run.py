@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from pveforensics.history.totem_timeouts import totem_timeouts
 from pveforensics.whatif.connectivity import Connectivity
 from pveforensics.whatif.engine.fencing import has_armed_watchdog
 from pveforensics.whatif.engine.index import ClusterIndex
@@ -9,8 +10,8 @@ from pveforensics.whatif.engine.manager import HaStack
 from pveforensics.whatif.engine.planned_stops import StopMode, evacuate, freeze, nodes_that_wait, stop_mode
 from pveforensics.whatif.engine.recovery import await_fencing, recover
 from pveforensics.whatif.engine.scheduler import Assumptions
-from pveforensics.whatif.engine.timing import DELAY_S, delay_after_loss
-from pveforensics.whatif.failures import Failure
+from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S, delay_after_loss
+from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import RecoveryDelay
 from pveforensics.whatif.partitions import partition_cluster
 
@@ -21,6 +22,8 @@ class ScenarioRun:
     `waiting` nodes cannot finish their shutdown. Nodes in `may_be_fenced` may or may not have reset themselves.
     `lost_together` are the nodes whose resources the last step recovered. `twice` are the guests that run in two
     partitions. `stuck` are resources that their rules cannot place before the scenario, but may afterward.
+    `fenced_while_forming` are the nodes in `fenced` that would have kept quorum, had corosync formed its membership
+    in time. Those in `at_risk_while_forming` get theirs so late that the watchdog may or may not expire.
     """
 
     def __init__(self, index: ClusterIndex, assumptions: Assumptions, stuck: Sequence[str]) -> None:
@@ -30,6 +33,8 @@ class ScenarioRun:
         self.stopped: set[str] = set()
         self.fenced: set[str] = set()
         self.may_be_fenced: set[str] = set()
+        self.fenced_while_forming: set[str] = set()
+        self.at_risk_while_forming: set[str] = set()
         self.waiting: set[str] = set()
         self.lost_together: tuple[str, ...] = ()
         self.twice: set[str] = set()
@@ -67,9 +72,12 @@ class ScenarioRun:
     def _apply(self, failures: Sequence[Failure], *, is_planned: bool) -> None:
         """Partition the cluster, reset the nodes without quorum, and let the quorate nodes recover what they can."""
         in_effect = [each for each in failures if not (each.is_planned and each.node in self.waiting)]
-        self.connectivity = partition_cluster(self.index.state, in_effect)
+        if not is_planned:
+            self._await_membership(in_effect)
+        resets = [Failure(FailureKind.NODE, node) for node in sorted(self.fenced_while_forming)]
+        self.connectivity = partition_cluster(self.index.state, [*in_effect, *resets])
         self.stack.checker.lost_storages = self.connectivity.lost_storages
-        self.stopped = set(self.connectivity.down) - self._already_offline
+        self.stopped = set(self.connectivity.down) - self._already_offline - self.fenced_while_forming
         self._fence()
         for service in self.stack.services_on(self.stopped | self.fenced):
             service.is_running = False
@@ -79,6 +87,26 @@ class ScenarioRun:
             self._recover(quorate[0], is_planned=is_planned)
         elif quorate:
             self.twice = {sid for nodes in quorate for sid in self._started_again_by(nodes)}
+
+    def _await_membership(self, failures: Sequence[Failure]) -> None:
+        """Reset the nodes whose watchdog expires before corosync has noticed the loss of a node.
+
+        A node that shuts down announces that it leaves, so only other losses take the full timeouts.
+        """
+        timeouts = totem_timeouts(self.index.state.cluster)
+        if not timeouts.is_long:
+            return
+        connectivity = partition_cluster(self.index.state, failures)
+        has_lost_node = bool(connectivity.down - self._already_offline - self.stopped)
+        if not has_lost_node and len(connectivity.partitions) < 2:
+            return
+        for node in connectivity.quorate:
+            is_armed = has_armed_watchdog(self.stack, node)
+            if is_armed and timeouts.membership >= WATCHDOG_S * 1000:
+                self.fenced_while_forming.add(node)
+            elif is_armed is not False:
+                self.at_risk_while_forming.add(node)
+        self.fenced |= self.fenced_while_forming
 
     def _fence(self) -> None:
         for node in self.connectivity.inquorate | self.connectivity.undecided:

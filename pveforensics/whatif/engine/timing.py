@@ -4,6 +4,9 @@ from collections.abc import Container
 
 from pveforensics.whatif.outcome import RecoveryDelay
 
+WATCHDOG_S = 60
+"""The watchdog resets a node that has not renewed its HA lock for this long."""
+
 ROUND_S = 10
 """The master and the nodes each act once in this time."""
 

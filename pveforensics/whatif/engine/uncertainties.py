@@ -16,6 +16,8 @@ def uncertainties_about_nodes(
     state = run.index.state
     if without_status := sorted(run.may_be_fenced - run.connectivity.undecided):
         yield Uncertainty(UncertaintyKind.LRM_STATUS, tuple(without_status))
+    if at_risk := sorted(run.at_risk_while_forming):
+        yield Uncertainty(UncertaintyKind.SLOW_MEMBERSHIP, tuple(at_risk))
     if run.delay is RecoveryDelay.NODE_LOST and state.ha.master is None:
         yield Uncertainty(UncertaintyKind.MASTER)
     receivers = sorted(arrivals_by_node(guests))

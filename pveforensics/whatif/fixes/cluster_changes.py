@@ -1,4 +1,4 @@
-"""The changes of links, votes, the shutdown policy and memory, and which of them are worth trying."""
+"""The changes of links, votes, timeouts, the shutdown policy and memory, and which of them are worth trying."""
 
 from collections.abc import Iterator
 from ipaddress import IPv6Network
@@ -11,6 +11,7 @@ from pveforensics.history.quorum_votes import (
     options_that_stop_corosync,
     without_options_against_qdevice,
 )
+from pveforensics.history.totem_timeouts import NEW_COEFFICIENT_MS, totem_timeouts
 from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
@@ -117,6 +118,20 @@ class QuorumOptionRemoval(ConfigurationChange, frozen=True):
         return FixStep("remove_quorum_options", {"options": join_names(options_against_qdevice(state.cluster), None)})
 
 
+class TimeoutReduction(ConfigurationChange, frozen=True):
+    """Gives corosync the timeouts of a new cluster."""
+
+    def apply(self, draft: StateDraft) -> None:
+        """Set the timeouts."""
+        draft.cluster = replace(
+            draft.cluster, token_ms=None, consensus_ms=None, token_coefficient_ms=NEW_COEFFICIENT_MS
+        )
+
+    def step(self, state: ClusterState) -> FixStep:  # noqa: ARG002
+        """Return the step that sets the timeouts."""
+        return FixStep("shorten_timeouts", {"coefficient": str(NEW_COEFFICIENT_MS)})
+
+
 class QDeviceRemoval(ConfigurationChange, frozen=True):
     """Removes the QDevice."""
 
@@ -149,6 +164,7 @@ CHANGES_BY_INTRUSIVENESS = (
     QuorumOptionRemoval,
     VoterReturn,
     ShutdownPolicyChange,
+    TimeoutReduction,
     LinkAddition,
     VoteEqualization,
     QDeviceSetup,
@@ -163,6 +179,8 @@ def cluster_changes(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[C
         yield QuorumOptionRemoval()
     if _offline_voters(state) and kinds - {HarmKind.HANGS}:
         yield VoterReturn()
+    if totem_timeouts(state.cluster).is_long:
+        yield TimeoutReduction()
     if outcome.waits and state.ha.shutdown_policy == "migrate":
         yield ShutdownPolicyChange("failover")
     if any(failure.kind is FailureKind.LINK for failure in outcome.failures):

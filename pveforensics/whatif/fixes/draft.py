@@ -75,8 +75,9 @@ def _with_votes_recounted(state: ClusterState, cluster: Cluster) -> ClusterState
         qdevice=state.qdevice is not None,
         qdevice_votes=state.qdevice.votes if state.qdevice else 0,
     )
-    if changed == state.cluster:
-        return state
+    old = state.cluster
+    if (changed.members, changed.qdevice_votes, changed.two_node) == (old.members, old.qdevice_votes, old.two_node):
+        return replace(state, cluster=changed)
     return replace(state, cluster=with_votes_counted(replace(changed, expected_votes=None, quorum=None)))
 
 

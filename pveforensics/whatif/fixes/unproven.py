@@ -5,7 +5,7 @@ from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason
 from pveforensics.model import join_names
 from pveforensics.whatif.failures import FailureKind
-from pveforensics.whatif.fixes.cluster_changes import QuorumOptionRemoval
+from pveforensics.whatif.fixes.cluster_changes import QuorumOptionRemoval, TimeoutReduction
 from pveforensics.whatif.fixes.draft import FixStep
 from pveforensics.whatif.fixes.guest_candidates import is_obstacle
 from pveforensics.whatif.outcome import GuestOutcome, Harm, HarmKind, ScenarioOutcome
@@ -29,6 +29,8 @@ _KEY_OF_REASON = {
 
 def required_step(state: ClusterState, outcome: ScenarioOutcome, harm: Harm) -> FixStep:
     """Return the general advice for a harm."""
+    if outcome.fenced_while_forming:
+        return TimeoutReduction().step(state)
     if harm.kind is HarmKind.NO_QUORUM:
         return FixStep(_quorum_key(state, outcome))
     if harm.kind is HarmKind.NO_REJOIN:

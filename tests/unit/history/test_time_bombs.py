@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import corosync, fired, pack, tree, vm
+from pve import case, corosync, fired, pack, tree, vm
 
 from pveforensics.authoring.remedy_lint import why_dangerous
 from pveforensics.model import Criticality
@@ -94,6 +94,23 @@ def test_a_token_is_small_for_the_size_of_the_cluster(nodes, token, coefficient,
     )
     names = tuple(f"n{number}" for number in range(nodes))
     assert ("token-too-small" in fired(conf(names, extra=extra))) is small
+
+
+QDEVICE = "  device {\n    model: net\n    votes: 1\n  }\n"
+
+
+@pytest.mark.parametrize("option", ["two_node", "last_man_standing", "allow_downscale"])
+def test_the_advice_to_add_a_qdevice_first_removes_an_option_that_excludes_it(option):
+    findings = case(conf(("alpha", "beta"), quorum=f"  {option}: 1\n")).findings
+    [advice] = [step.text for finding in findings for step in finding.remedies if "qdevice setup" in step.text]
+    assert advice.startswith(f"Remove {option} from")
+
+
+@pytest.mark.parametrize("option", ["two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale"])
+def test_a_qdevice_that_an_option_excludes_is_reported_and_has_no_vote(option):
+    analyzed = case(conf(("alpha", "beta"), quorum=f"  {option}: 1\n{QDEVICE}"))
+    assert "qdevice-with-quorum-option" in {finding.rule for finding in analyzed.findings}
+    assert analyzed.history.cluster.expected_votes == 2
 
 
 NAS = "nas:100/a.qcow2"

@@ -132,6 +132,7 @@ def test_a_change_that_worsens_another_scenario_is_not_proven_and_has_no_command
         ("node:pve2", {"nodes": ("pve1", "pve2"), "quorum": {"last_man_standing": 1}}, "Remove last_man_standing"),
         ("node:pve2", {"nodes": ("pve1", "pve2"), "quorum": {"allow_downscale": 1}}, "Remove allow_downscale"),
         ("node:pve1", {"nodes": ("pve1", "pve2"), "quorum": {"auto_tie_breaker": 1}}, "Remove auto_tie_breaker"),
+        ("node:pve3", {"totem": {"token": 40_000}}, "In the totem section"),
         ("node:pve2", {"votes": {"pve2": 3}}, "Set quorum_votes to 1 for pve2"),
         ("node:pve2", {"offline": ("pve3",)}, "Bring pve3 back online"),
     ],

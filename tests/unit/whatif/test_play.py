@@ -324,3 +324,23 @@ def test_a_local_iso_image_may_prevent_the_start(after):
     assert fates(outcome) == {"vm:100": "unknown pve1"}
     assert unknowns(outcome) == {UncertaintyKind.LOCAL_FILE}
     assert outcome.is_bad
+
+
+@pytest.mark.parametrize(
+    ("scenario", "totem", "fenced", "is_in_doubt"),
+    [
+        ("node:pve3", {"token": 40_000}, ("pve1", "pve2"), False),
+        ("cut:pve3", {"consensus": 70_000}, ("pve1", "pve2"), False),
+        ("node:pve3", {"token": 22_000}, (), True),
+        ("node:pve3", {"token": 10_000}, (), False),
+        ("reboot:pve3", {"token": 40_000}, (), False),
+        ("link:0", {"token": 40_000}, (), False),
+    ],
+)
+def test_watchdogs_expire_while_a_slow_membership_forms(tmp_path, scenario, totem, fenced, is_in_doubt):
+    guests = (SampleGuest("vm:100", "pve1"), SampleGuest("vm:101", "pve2"))
+    state = SampleCluster(guests=guests, links=2, totem=totem).state(tmp_path)
+    outcome = play(state, parse_failures(state, [scenario]))
+    assert outcome.fenced == fenced
+    assert outcome.is_bad is bool(fenced)
+    assert any(unknown.kind is UncertaintyKind.SLOW_MEMBERSHIP for unknown in outcome.unknowns) is is_in_doubt
