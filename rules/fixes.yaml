@@ -5,6 +5,8 @@
 # address, has no command.
 
 # --- HA rules and groups
+#
+# In pve-ha-manager 5.1.2 and 5.1.3, `rules set` fails without `--resources`, even if they do not change.
 
 add_rule:
   text: Restrict {guests} to {nodes} with a strict HA node affinity rule
@@ -20,22 +22,22 @@ add_rule_or_group:
 
 restrict_rule:
   text: Restrict {guests} to {nodes} in HA rule {name}
-  command: ha-manager rules set node-affinity {name} --nodes {node_list} --strict 1
+  command: ha-manager rules set node-affinity {name} --resources {resource_list} --nodes {node_list} --strict 1
   caution: HA stops a restricted guest while none of its nodes is online.
 
 restrict_negative_rule:
   text: Restrict {guests} to {nodes} by listing all other nodes in the negative HA rule {name}
-  command: ha-manager rules set node-affinity {name} --nodes {other_node_list} --strict 1
+  command: ha-manager rules set node-affinity {name} --resources {resource_list} --nodes {other_node_list} --strict 1
   caution: HA stops a restricted guest while none of its nodes is online.
 
 extend_rule:
   text: Add {new_nodes} to HA rule {name}, which applies to {guests}
-  command: ha-manager rules set node-affinity {name} --nodes {node_list}
+  command: ha-manager rules set node-affinity {name} --resources {resource_list} --nodes {node_list}
   caution: Check that no license or other requirement outside the configuration excludes {new_nodes}.
 
 extend_negative_rule:
   text: Remove {new_nodes} from the negative HA rule {name}, which applies to {guests}
-  command: ha-manager rules set node-affinity {name} --nodes {other_node_list}
+  command: ha-manager rules set node-affinity {name} --resources {resource_list} --nodes {other_node_list}
   caution: Check that no license or other requirement outside the configuration excludes {new_nodes}.
 
 add_group:

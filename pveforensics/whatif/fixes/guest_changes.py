@@ -52,7 +52,7 @@ class NodeBinding(ConfigurationChange, frozen=True):
             "new_nodes": join_names(new_names, _MOST_NAMED_NODES),
             "node_list": ",".join(f"{node}:{priorities[node]}" if priorities[node] else node for node in names),
             "other_node_list": ",".join(node for node in state.nodes if node not in priorities),
-            "resource_list": ",".join(self.guests),
+            "resource_list": ",".join(sort_names({*self.guests, *(old.resources if old else ())})),
             "strict": str(int(self.strict)),
             "nofailback": str(int(not self.failback)),
         }

@@ -72,7 +72,9 @@ def test_version_8_gets_one_group_for_guests_with_the_same_nodes(fixes_for):
 
 def test_an_existing_rule_is_edited_and_keeps_its_priorities(fixes_for):
     fixes = fixes_for("node:pve2", on_zfs(replicas={"pve3": 60}), rules=strict_rule("pve2:3,pve1:2,pve3:1"))
-    assert commands(fixes) == ["ha-manager rules set node-affinity pin --nodes pve2:3,pve3:1 --strict 1"]
+    assert commands(fixes) == [
+        "ha-manager rules set node-affinity pin --resources vm:100 --nodes pve2:3,pve3:1 --strict 1"
+    ]
 
 
 def test_a_new_job_gets_a_free_id(fixes_for):
@@ -96,7 +98,7 @@ def test_a_guest_that_lacks_a_disk_and_a_bridge_gets_both(fixes_for):
 def test_a_guest_without_a_node_gets_a_replica_and_a_wider_rule(fixes_for):
     assert commands(fixes_for("node:pve2", on_zfs(), rules=strict_rule("pve2"))) == [
         CREATE_JOB.format("100-0 pve1"),
-        "ha-manager rules set node-affinity pin --nodes pve1,pve2",
+        "ha-manager rules set node-affinity pin --resources vm:100 --nodes pve1,pve2",
     ]
 
 
@@ -108,7 +110,7 @@ def test_a_local_iso_is_ejected_on_the_node_of_the_guest(fixes_for):
 def test_a_waiting_shutdown_is_cured_by_another_node_in_the_rule(fixes_for):
     settings = {"rules": strict_rule("pve2"), "datacenter": "ha: shutdown_policy=migrate\n"}
     fixes = fixes_for("reboot:pve2", SampleGuest("vm:100", "pve2"), **settings)
-    assert commands(fixes) == ["ha-manager rules set node-affinity pin --nodes pve1,pve2"]
+    assert commands(fixes) == ["ha-manager rules set node-affinity pin --resources vm:100 --nodes pve1,pve2"]
 
 
 def test_a_disk_moves_to_zfs_because_shared_storage_would_add_a_risk(fixes_for):
