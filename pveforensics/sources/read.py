@@ -154,7 +154,7 @@ class _ReadingCollector:
         if kind in _LARGEST_PART:
             self._companions.add(member, kind, self.oversized)
             return []
-        if kind == SEVERAL:
+        if kind == SEVERAL and not self._reader.is_collected(member):
             return [self._reader.read(part) for part in _parts_of_nodes(member)]
         if kind == REPORT:
             return [_read_system_report(member, self.oversized)]

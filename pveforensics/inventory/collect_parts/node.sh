@@ -439,10 +439,11 @@ commands() {
 COMPRESS_PART='head -c -1024 | gzip'
 
 # Write the archive to standard output. It contains the collected files and the logs in a directory named after the node.
+# Sorting puts the manifest first, so that a reader knows which of the following files are exact copies.
 pack() {
     if [ -n "$as_part" ]; then set -- -b 1 -I "$COMPRESS_PART"; else set -- -z; fi
     exec timeout -k 5 1800 tar -c "$@" --owner=0 --group=0 --numeric-owner --ignore-failed-read --warning=no-file-changed \
-        --transform "s,^\\./,$node/,S" -C "$work/archive" "$node" -C "$root" --no-recursion --null -T "$work/logs"
+        --sort=name --transform "s,^\\./,$node/,S" -C "$work/archive" "$node" -C "$root" --no-recursion --null -T "$work/logs"
 }
 
 # Run pack and wait for it. tar exits with status 1 if a log grew while it was being read, which is not an error.

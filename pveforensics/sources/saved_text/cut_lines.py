@@ -14,6 +14,8 @@ _MARKS = (
 _NARROWEST = 40
 _MIN_LINES = 3
 _WITHIN_WORDS = re.compile(r"(?:[\w:=/,-]|\.\.\.)$")
+_LAST_HEADING = re.compile(r"^\s*[A-Z].* (?:USED|AVAIL|REFER|WRITTEN|GUID|CREATION|VOLSIZE|RATIO|[PV]Free|%)$")
+"""This matches a heading that ends with the full name of a right-aligned column, so that all rows have its width."""
 _RECORD = re.compile(r"\s*[A-Z_]+=|(?:info|noti|warn|erro|emai) +\d+ ")
 """This matches the beginning of a journal field or of a line in the HA simulator's log."""
 _CONTINUATION_INDENT = " " * 8
@@ -59,6 +61,8 @@ def _is_cut_by_terminal(widest_lines: list[str], line_count: int) -> bool:
     width by chance. They must make up a third of all lines or be of at least ten kinds.
     """
     if len(widest_lines) < _MIN_LINES or len(widest_lines[0]) not in TERMINALS:
+        return False
+    if any(map(_LAST_HEADING.search, widest_lines)):
         return False
     within_words = [line for line in widest_lines if _WITHIN_WORDS.search(line)]
     rows = {_NUMBER.sub("", line) for line in within_words}

@@ -161,6 +161,18 @@ def restore_member(member: TextMember) -> TextMember | RestoredMember:
     return RestoredMember(member, _apply_changes(changes, pieces), problems, changes)
 
 
+def convert_log_format(member: TextMember) -> TextMember | RestoredMember:
+    """Return a member that yields the plain lines of a log that is exactly as the syslog daemon wrote it."""
+    head = member.head(HEAD)
+    sample = _sample_lines(head.decode(errors="replace"), is_partial=len(head) >= HEAD)
+    is_plain = share_of_lines(sample, _PLAIN) >= 0.5
+    templates = () if is_plain else (NumericDates(member.mtime).find_change, *EXPORTS)
+    changes, _ = _undo_changes((*templates, relay_headers.find_change), sample)
+    if not changes:
+        return member
+    return RestoredMember(member, _apply_changes(changes, decode_pieces(member.chunks(), "utf-8")), (), changes)
+
+
 def _apply_changes(changes: Sequence[LineChange], pieces: Iterable[str]) -> Iterator[str]:
     """Return the restored lines of a text that arrives in pieces. An item may hold several lines."""
     if len(changes) == 1 and isinstance(changes[0], JournalEntries):

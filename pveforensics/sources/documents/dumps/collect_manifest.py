@@ -1,6 +1,7 @@
 """Reads the manifest of `pveforensics collect`, and the heading and trailer that it writes around each output."""
 
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -89,6 +90,11 @@ class Heading(NamedTuple):
     began: WrittenDate
     outcome: str = "cut"
     code: str = ""
+
+
+def is_heading(lines: Sequence[str]) -> bool:
+    """Return whether lines begin with the two that the script writes above the output of a command."""
+    return len(lines) >= 2 and bool(_COMMAND_LINE.fullmatch(lines[0]) and _BEGAN_LINE.fullmatch(lines[1]))
 
 
 def split_heading(page: DocumentPage) -> tuple[Heading | None, DocumentPage]:

@@ -315,6 +315,14 @@ def test_lines_truncated_without_a_marker_are_reported():
     assert "exactly 70 characters" in member.problems[0]
 
 
+@pytest.mark.parametrize(("overhang", "is_cut"), [(0, False), (2, True)])
+def test_a_table_that_is_as_wide_as_a_terminal_is_truncated_only_if_its_heading_is(overhang, is_cut):
+    rows = [("NAME", "REFER"), ("pond/vm-310-disk-0", "8192000"), ("pond/subvol-311-disk-0", "65536"), ("pond", "4096")]
+    text = "".join(f"{name:<{70 + overhang}}{size:>10}"[:80] + "\n" for name, size in rows)
+    member = restore_member(MadeMember("zfs.txt", text.encode(), None, ""))
+    assert (isinstance(member, RestoredMember) and member.is_cut) == is_cut
+
+
 LONG_LOG = [
     f"Feb  3 04:{minute:02}:07 kestrel {program}[7{minute:02}]: {'word ' * (minute * 7 % 23)}{program} has said it{'.' * (minute % 3)}"
     for minute, program in enumerate(["corosync", "pmxcfs", "smartd", "pvedaemon", "pvestatd", "systemd", "kernel"] * 8)

@@ -1,0 +1,39 @@
+"""Knows which files are exactly as `pveforensics collect` wrote them, so that nothing is guessed about their form."""
+
+import codecs
+import re
+
+from pveforensics.sources.documents.dumps import collect_manifest
+from pveforensics.sources.readings import Document
+
+_STORED_OUTPUT = re.compile(r"(?:^|/)commands/[^/]+\.txt$")
+_BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+"""A file begins with one of these only if an editor saved it again."""
+
+
+class CollectedFiles:
+    """Remembers the files that the manifests list. A manifest precedes its files in an archive and in a directory."""
+
+    def __init__(self) -> None:
+        self._paths: set[str] = set()
+
+    def remember(self, manifest: Document) -> None:
+        """Add the files that a manifest lists, which are relative to the directory of its node."""
+        folder = collect_manifest.STORED.sub("", manifest.path)
+        for dump in manifest.snapshots:
+            self._paths.update(folder + row["what"] for row in dump.rows if row["outcome"] in ("taken", "masked"))
+
+    def is_copied_file(self, path: str, head: bytes) -> bool:
+        """Return whether a file is an unchanged copy of a log or a configuration file of a node."""
+        return path in self._paths and not head.startswith(_BYTE_ORDER_MARKS)
+
+
+def is_collected_output(path: str, head: bytes) -> bool:
+    """Return whether a file is the unchanged output of a command that `collect` ran.
+
+    The path and the heading show this, so it also holds for an archive that has its manifest after the file.
+    """
+    if not _STORED_OUTPUT.search(path):
+        return False
+    first_lines = head.split(b"\n", 2)[:2]
+    return collect_manifest.is_heading([line.decode(errors="replace") for line in first_lines])
