@@ -19,6 +19,10 @@ failed:
    "no quorum", "overflow", "violation", "exhausted", "is down", "exited with status", "while expected"]
 # These phrases contain a keyword but do not indicate an error. They are removed before a line is evaluated.
 harmless:
+  - because: the message states the value to which a timeout is set
+    match: '\w*time-?outs?(?: (?:value|period|interval|threshold))?(?: for \S+)?\s*(?:(?:is |was |has been )?(?:set|changed|increased|raised|reduced|configured|adjusted|limited|defaults?) (?:to|as|at)|is|of|to|[=:])\s*(?:-?\d+|on\b|off\b|disabled\b)(?!.*\b(?:reached|elapsed|hit)\b)|\b(?:default|using|set|sets|setting)(?: \w+){0,3} timeout\b(?! (?:after|waiting|while))|TaskAbort/Reset timeout'
+  - because: the keyword is part of the name of a capability that a driver announces
+    match: '\berror containment\b|\bcrash dump(?: compression|\s*:)|\brcu_cpu_stall_timeout\b|\bmay trigger hung task watchdog\b|\bin unavailable ranges\b'
   - because: the message reports that there were no errors
     match: '\b(?:0|no|without|zero)(?: \w+)? (?:error|failure|problem|conflict|crash|timeout)s?\b|\b(?:errors?|failed|failures?|aborted|missing|lost|dropped)(?:[=:]| is) ?(?:0\b|no\b|none\b)|no known data errors'
   - because: the keyword is part of the name of a feature, counter or setting
@@ -63,6 +67,15 @@ everyday:
   - because: the kernel logs such firmware and driver notices on most systems
     program: [kernel]
     match: '(?i)\b(?:acpi|tsc|pnp|(?<!vfio-)pci|mtrr|efi|tpm|ima|spectre|mds|mmio|taa|retbleed|srso|rfds|its|l1tf|gds|tsa|vmscape|x86/|platform|firmware bug|regulatory|cfg80211|bluetooth|snd_\w+|integrity|dmar|amd-vi(?!: (?:Event logged|Completion-Wait))|ipmi_si|device-tree|microcode|clocksource|hpet|i8042|usb \d|usbhid|hid-generic|nouveau|amdgpu|i915|ast |mgag200)\b|split.?lock|failed to resume link|link resume|retry #1|taints? kernel|out-of-tree|module verification|systemd-journald|ahci .*flags|megasas.*(?:cmd|firmware)|perf: interrupt took|scsi.*(?:asking for cache|caching mode)|process accounting|ASPM'
+  - because: a driver notes at boot that the hardware lacks an optional feature
+    program: [kernel]
+    match: '^(?!.*(?:error|fail|unable|kvm|vmx|svm|iommu|vfio)).*\bnot supported(?: yet, .*|, skipping.*)?\.?$|missing or invalid SUBNQN|failed to set APST feature|Read log 0x\w+ page 0x\w+ failed, Emask 0x1$|^Performance Events: |CPUID marked event|^EDAC \w+: (?:Failed to register device with error -19|Couldn''t find mci handler)|Delayed init of the lockup detector|Perf NMI watchdog|fail to initialize ptp_kvm|ccp: unable to access the device|control method not found|^EISA: |Resource conflict\(s\) found affecting|Problem blacklisting hash'
+  - because: the kernel logs its parameters and these notices at every boot
+    program: [kernel]
+    match: '^(?:Kernel c|C)ommand line: |^PM: .*image not (?:found|present)|filtering via arp/ip/ip6tables is no longer available'
+  - because: the service notes at startup that an optional counter or state file does not exist
+    program: [smartd, rpc.statd]
+    match: 'can''t monitor \S+ count - no Attribute|Failed to read /var/lib/nfs/state: Success'
   - because: the GRUB tools scan all disks, including those with unsupported file systems
     program: [grub-probe, grub-mount, os-prober]
     match: 'unknown filesystem'

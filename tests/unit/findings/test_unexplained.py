@@ -55,6 +55,10 @@ def test_a_line_that_no_rule_knows_leads_where_nothing_else_does(told):
         "frobd[77]: request failed, ignoring it",
         "CRON[901]: (root) CMD (test -x /usr/bin/frob || echo error)",
         "kernel: frob: error correction enabled",
+        "kernel: frob0: transition timeout set to 60 seconds",
+        "kernel: frob0: setting command timeout to 180 seconds",
+        "kernel: frob0: queued trim not supported",
+        "kernel: pstore: Using crash dump compression: zstd",
         "sshd[4]: error: maximum authentication attempts exceeded for root",
     ],
 )
@@ -135,3 +139,10 @@ def test_a_copy_of_a_cited_line_is_not_unrecognized(tmp_path):
     case = analyze([str(tmp_path)], PACK, Options())
     assert any("lost_agent_lock" in line.text for finding in case.findings for line in finding.evidence)
     assert not case.unexplained
+
+
+@pytest.mark.parametrize(
+    "message", ["failed to set timeout to 30 seconds", "command timeout of 30 seconds exceeded", "timeout after 30 s"]
+)
+def test_a_timeout_that_expired_or_could_not_be_set_is_an_error(message):
+    assert PACK.alarms.weigh("kernel", f"frob0: {message}")
