@@ -31,7 +31,7 @@
 
 - causes: network_failure
   effects: quorum_loss
-  except_rules: [ssh-between, qdevice-, quorum-forced, both-halves, quorate-apart]
+  except_rules: [ssh-between, corosync-unlisted, qdevice-, quorum-forced, both-halves, quorate-apart]
   shared: any
   within: 1m
   while_it_lasts: true
@@ -49,7 +49,7 @@
 - causes: network_failure
   effects: quorum_loss
   effect_rules: [quorum-forced, both-halves, quorate-apart]
-  except_rules: ssh-between
+  except_rules: [ssh-between, corosync-unlisted]
   shared: any
   within: 1m
   while_it_lasts: true
@@ -338,21 +338,21 @@
 
 - causes: network_failure
   effects: fencing
-  except_rules: [ssh-between, ring-missed]
+  except_rules: [ssh-between, corosync-unlisted, ring-missed]
   shared: same
   within: 3m
   because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
   effects: near_miss
-  except_rules: ssh-between
+  except_rules: [ssh-between, corosync-unlisted]
   shared: same
   within: 2m
   because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
   effects: node_lost
-  except_rules: [ssh-between, qdevice-]
+  except_rules: [ssh-between, corosync-unlisted, qdevice-]
   shared: same
   within: 2m
   because: a node whose corosync links fail is unreachable for its peers
@@ -863,7 +863,7 @@
   effects: [replication_failure, ha_failure]
   except_rules:
     [qdevice-, stop-fails, watchdog-not-fed, moved-back, recovered-without, target-, copy-newer, moved-off,
-     replication-state]
+     replication-state, corosync-unlisted]
   shared: any
   within: 1m
   because: HA and replication need a working network between the nodes

@@ -936,11 +936,42 @@
       on: "{node}"
       command: "{tool} config {vmid} && ip -br link"
 
+- id: listen-address-not-local
+  means: missing
+  match: '(?i)(?:unable to create socket|\bbind|\blisten).*Cannot assign requested address'
+  because: "the address to listen on did not exist[[ on {elsewhere}]]"
+  sample: "Failed to bind socket: Cannot assign requested address"
+  press:
+    - text: "Set `LISTEN_IP` in /etc/default/pveproxy to an address that exists[[ on {node}]], or remove that line"
+      on: "{node}"
+      command: "ip -br address && grep LISTEN_IP /etc/default/pveproxy"
+      where: {unit: [pveproxy, spiceproxy]}
+    - text: "Check that the loopback interface is up, because pvedaemon listens on 127.0.0.1"
+      on: "{node}"
+      command: "ip -br address show lo"
+      where: {unit: pvedaemon}
+    - text: "Check that each `ring0_addr` or other link address of this node in corosync.conf is configured on one of its interfaces"
+      on: "{node}"
+      command: "ip -br address && grep -E 'name:|ring[0-9]_addr' /etc/corosync/corosync.conf"
+      where: {unit: corosync}
+    - text: "Set `ListenAddress` in /etc/ssh/sshd_config to an address that exists[[ on {node}]], or remove that line"
+      on: "{node}"
+      command: "ip -br address && grep -ri '^ListenAddress' /etc/ssh"
+      where: {unit: [ssh, sshd]}
+    - text: "Remove or correct the configured address that does not exist[[ on {node}]]. For pveproxy and spiceproxy, this is `LISTEN_IP` in /etc/default/pveproxy"
+      where: {unit: "", during: ""}
+    - text: "Check that the target node has an address in the migration network (datacenter.cfg) and that its address in /etc/hosts is correct"
+      where: {during: migration}
+    - text: "Remove or correct the configured address that does not exist[[ on {node}]]"
+      where: {unit: {not: ["", pveproxy, spiceproxy, pvedaemon, corosync, ssh, sshd]}}
+    - text: "Remove or correct the configured address that does not exist[[ on {node}]]"
+      where: {unit: "", during: {not: ["", migration]}}
+
 - id: address-not-local
   means: missing
   match: 'Cannot assign requested address'
   general: true
-  sample: "Failed to bind socket: Cannot assign requested address"
+  sample: "connect: Cannot assign requested address"
   press:
     - text: "Remove or correct the configured address that does not exist[[ on {node}]]"
 

@@ -199,7 +199,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds_down hosts_down mons_down mons episode spells guests lying}
+    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}

@@ -13,7 +13,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.subjects import guests_in_state, subject_of_match
-from pveforensics.model import Cause, Criticality, Finding, RuledOut
+from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut
 from pveforensics.rulepack.clauses import Rule, RuleStep, ThresholdClause, VerdictClause
 
 CAUSES_TOLD = 8  # A finding lists at most this many causes.
@@ -101,7 +101,7 @@ def _draft_finding(
         guests=_guests(rule, context),
         storages=tuple(name for name in _subjects("storage", rule.storages, context) if name not in unnamed),
         jobs=_subjects("job", rule.jobs, context),
-        devices=_devices(primary, bound),
+        devices=(*_devices(primary, bound), *_object_of_series(rule, primary)),
         start=start,
         end=end,
         ending=ending,
@@ -141,6 +141,13 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
     return tuple(sorted(devices))
 
 
+def _object_of_series(rule: Rule, primary: FactMatch) -> tuple[str, ...]:
+    """Return the value of `for_each`, which distinguishes series that begin at the same time."""
+    clause = rule.find[0].clause
+    field = clause.for_each if isinstance(clause, ThresholdClause) else ""
+    return (f"{field}:{primary.fields[field]}",) if primary.fields.get(field) else ()
+
+
 def _count_occurrences(rule: Rule, primary: FactMatch) -> int:
     """Return how many times the problem of a match occurred.
 
@@ -154,10 +161,20 @@ def _count_occurrences(rule: Rule, primary: FactMatch) -> int:
 
 def _guests(rule: Rule, context: RuleContext) -> tuple[str, ...]:
     """Return the guests with the type that the whole bundle shows, because many messages call a container `vm 105`."""
-    named = map(str.lower, _subjects("guest", rule.guests, context))  # A log may write VM or CT.
+    found = (guest for view in _with_each_event(rule, context) for guest in _subjects("guest", rule.guests, view))
+    named = map(str.lower, found)  # A log may write VM or CT.
     containers = context.facts.containers
     settled = (f"ct:{each[3:]}" if each.startswith("vm:") and each[3:] in containers else each for each in named)
     return tuple(dict.fromkeys(settled))
+
+
+def _with_each_event(rule: Rule, context: RuleContext) -> Iterator[RuleContext]:
+    """Yield the context and, if the first step is a series, a context for each of its events that has other fields."""
+    yield context
+    first_step = rule.find[0].name
+    events = context.bound[first_step].parts if rule.guests else ()
+    for event in {tuple(event.fields.items()): event for event in events}.values():
+        yield replace(context, bound={**context.bound, first_step: event})
 
 
 def _subjects(kind: str, templates: Sequence[str], context: RuleContext) -> tuple[str, ...]:
@@ -184,8 +201,9 @@ def _confidence(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleConte
         answer = run.answer_question(clause.question, primary)
         confidence = sum(each.confidence for each in answer if each.hypothesis.name in clause.names)
     remarks = []
-    # The threshold was reached only by the lower count that the rule accepts in an excerpt.
-    if isinstance(clause, ThresholdClause) and clause.in_excerpt and primary.count < clause.count:
+    is_short_series = isinstance(clause, ThresholdClause) and clause.in_excerpt and primary.count < clause.count
+    # One line proves an event. Only the claim that a problem persisted needs the full count.
+    if is_short_series and rule.course is not Course.EVENT:
         confidence -= 0.2
         remarks.append("Lowers confidence: the excerpt is too short to show whether the error persisted.")
     for each in rule.confidence_when:

@@ -6,10 +6,11 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import CITED, Holds, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
-from pveforensics.model import Cause, Evidence, Reason, RuledOut
+from pveforensics.model import NO_FIELDS, Cause, Evidence, Reason, RuledOut
 from pveforensics.rulepack.clauses import (
     AbsenceClause,
     AllClause,
@@ -64,7 +65,7 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
     them into probabilities.
     """
     rows = []
-    for hypothesis in hypotheses:
+    for hypothesis in _applicable(hypotheses, context):
         support = list(_reasons_that_hold(hypothesis.speaks_for, context))
         speaks_for = tuple(reason for _, reason in support)
         objections = list(_reasons_that_hold(hypothesis.against, context))
@@ -85,6 +86,12 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
         for row in rows
     ]
     return tuple(sorted(weighed, key=lambda each: (each.excluded is not None, -each.confidence)))
+
+
+def _applicable(hypotheses: Sequence[Hypothesis], context: RuleContext) -> Iterator[Hypothesis]:
+    """Yield the hypotheses whose `where` fits the match in question, which is the first one that was bound."""
+    fields = next((match.fields for match in context.bound.values()), NO_FIELDS)
+    return (hypothesis for hypothesis in hypotheses if check_fields(hypothesis.where, fields) is not Passes.NO)
 
 
 def causes_and_ruled_out(answer: QuestionAnswer) -> tuple[tuple[Cause, ...], tuple[RuledOut, ...]]:

@@ -328,10 +328,10 @@ def _evaluate_absence(clause: clauses.AbsenceClause, _: TimeWindow, context: Rul
 
 def _evaluate_threshold(clause: clauses.ThresholdClause, window: TimeWindow, context: RuleContext) -> Result:
     """Return Holds with one match for each series of events on one node that reaches the threshold."""
-    by_node: dict[str, list[FactMatch]] = defaultdict(list)
+    alike: dict[tuple[str, str], list[FactMatch]] = defaultdict(list)
     for match in _find_events(clause.inner, window, context):
-        by_node[match.node].append(match)
-    runs = [run for matches in by_node.values() for run in _find_runs(matches, clause, context.facts)]
+        alike[match.node, match.fields.get(clause.for_each, "")].append(match)
+    runs = [run for matches in alike.values() for run in _find_runs(matches, clause, context.facts)]
     if runs:
         return Holds(tuple(sorted(runs, key=start_us)))
     return missing_coverage(clause.inner.on, window, context) or CLEAR

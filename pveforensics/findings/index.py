@@ -41,6 +41,8 @@ class FactMatch(Struct, frozen=True):
     dump: Snapshot | None = None
     doubt: str = ""
     """The reason why a field of a state is `unknown`, if the state gives one."""
+    parts: tuple[FactMatch, ...] = ()
+    """The events of a series."""
 
     @classmethod
     def of_event(cls, event: Event) -> FactMatch:
@@ -77,7 +79,9 @@ class FactMatch(Struct, frozen=True):
         """Combine several matches of one node into one that extends from the first to the last."""
         end = max((part.end for part in parts if part.end is not None), default=None)
         evidence = tuple(line for part in parts for line in part.evidence[:1])
-        return replace(parts[0], end=end, evidence=evidence, count=sum(part.count for part in parts))
+        return replace(
+            parts[0], end=end, evidence=evidence, count=sum(part.count for part in parts), parts=tuple(parts)
+        )
 
 
 def start_us(fact: FactMatch) -> float:

@@ -9,7 +9,7 @@ from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import SentenceWords
-from pveforensics.model import Finding, Remedy
+from pveforensics.model import Cause, Finding, Remedy
 from pveforensics.reasons import FailureReason, find_reason_around, is_vague, shorten_command, unwrap_reason
 from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
 from pveforensics.rulepack.errors import KnownError, look_up_error
@@ -70,6 +70,7 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
     storages = draft.finding.storages
     fields = {"storage": storages[0] if len(storages) == 1 else "", **known.fields}
     fields |= {"during": source.during, "guests": " ".join(draft.finding.guests)}
+    fields.setdefault("unit", next(iter(draft.bound.values())).fields.get("unit", "").removesuffix(".service"))
     own_node = "" if source.during in _BETWEEN_NODES else values["node"]
     error = StatedError(
         text=reason.text,
@@ -154,4 +155,11 @@ def tell_stated_error(finding: Finding, error: StatedError) -> Finding:
     quote_ends = (quote[:_CHARACTERS_COMPARED], quote[-_CHARACTERS_COMPARED:])
     is_quoted = any(end in written for end in quote_ends) or repeats_error(written, quote)
     summary = finding.summary if is_quoted else f"{finding.summary} The log states: “{quote}”."
-    return replace(finding, headline=headline, summary=summary)
+    causes = tuple(map(_without_idle_question, finding.causes))
+    return replace(finding, headline=headline, summary=summary, causes=causes)
+
+
+def _without_idle_question(cause: Cause) -> Cause:
+    """Return a cause of a failure with a stated error. No evidence is requested for a cause that nothing suggests."""
+    is_mere_guess = not cause.speaks_for and cause.cause != "unknown"
+    return replace(cause, decided_by="") if is_mere_guess else cause

@@ -144,7 +144,12 @@ def _build_threshold_clause(values: dict[str, Any], origin: YamlPlace) -> clause
     if not isinstance(values["threshold"], clauses.EventClause):
         raise origin.error("threshold: expected an event clause")
     return clauses.ThresholdClause(
-        values["threshold"], values["count"], values["within"], values.get("distinct", ""), values.get("in_excerpt", 0)
+        values["threshold"],
+        values["count"],
+        values["within"],
+        values.get("distinct", ""),
+        values.get("in_excerpt", 0),
+        values.get("for_each", ""),
     )
 
 
@@ -226,6 +231,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "within": Required(fields.parse_duration),
             "distinct": fields.parse_text,
             "in_excerpt": fields.parse_count,
+            "for_each": fields.parse_text,
         },
         _build_threshold_clause,
     ),

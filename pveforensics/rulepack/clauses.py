@@ -127,6 +127,8 @@ class ThresholdClause(Struct, frozen=True, tag=True):
     distinct: str = ""
     in_excerpt: int = 0
     """The lower count that is enough if the node has only an excerpt of its log."""
+    for_each: str = ""
+    """The field whose values each get a series of their own."""
 
 
 class VerdictClause(Struct, frozen=True, tag=True):
@@ -197,6 +199,8 @@ class Hypothesis(Struct, frozen=True):
     decided_by: str = ""
     asks_for: str = ""
     """The log that `decided_by` asks for, so that it is not requested from a bundle that has it."""
+    where: Where = ()
+    """The tests that the fields of the match must pass for this to be a possible answer at all."""
 
 
 class Question(Struct, frozen=True):

@@ -303,6 +303,7 @@ _HYPOTHESIS: Table = {
     "asks_for": fields.parse_one_of(("node_log", "bmc_log")),
     "excluded_by": fields.parse_list(parse_reason(weighted=False)),
     "decided_by": fields.parse_text,
+    "where": parse_field_tests,
     "ended_by": fields.parse_text,
 }
 

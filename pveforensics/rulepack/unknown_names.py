@@ -48,9 +48,13 @@ class KnownNames(Struct, frozen=True):
                     yield from _check_state(clause)
                 case clauses.VerdictClause():
                     yield from self._check_verdict(clause)
-                case clauses.ThresholdClause() if clause.distinct:
-                    if clause.distinct not in self._fields_of_events(clause.inner.kinds):
-                        yield f"distinct: {' or '.join(clause.inner.kinds)} has no field '{clause.distinct}'"
+                case clauses.ThresholdClause():
+                    yield from self._check_threshold(clause)
+
+    def _check_threshold(self, clause: clauses.ThresholdClause) -> Iterator[str]:
+        for key, field in (("distinct", clause.distinct), ("for_each", clause.for_each)):
+            if field and field not in self._fields_of_events(clause.inner.kinds):
+                yield f"{key}: {' or '.join(clause.inner.kinds)} has no field '{field}'"
 
     def check_placeholders(self, rule: Rule, texts: Sequence[str]) -> Iterator[str]:
         """Check that the fields in some texts of a rule are fields of the steps that they name."""

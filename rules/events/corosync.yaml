@@ -524,11 +524,9 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: Packet rejected from 192.0.2.77:5405'
 - id: knet.rejected
   kind: knet_packet_rejected
-  timeline: true
-  unused_because: A port scan or a removed node also causes it.
   says: Corosync rejected a packet from an address that is not in its node list.
   program: [corosync]
-  match: '\[KNET *\] rx: Packet rejected from (?P<ip>\S+?):(?P<port>\d+)'
+  match: '\[KNET *\] rx: Packet rejected from (?P<ip>\S+):(?P<port>\d+)'
   versions: 'libknet >= 1.10 with access lists (corosync block_unlisted_ips, default on in 3.1)'
   source: 'kronosnet/kronosnet:libknet/threads_rx.c'
   severity: warning
@@ -536,6 +534,10 @@
     - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: Packet rejected from 192.0.2.77:5405'
       fields:
         ip: '192.0.2.77'
+        port: '5405'
+    - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: Packet rejected from 2001:db8::77:5405'
+      fields:
+        ip: '2001:db8::77'
         port: '5405'
   not:
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] rx: Unable to decrypt packet from 192.0.2.13:5405 (size 96)!'

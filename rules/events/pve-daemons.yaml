@@ -17,7 +17,7 @@
   kind: cfs_lock_error
   says: A cluster-wide lock in /etc/pve could not be acquired, or the operation that held it failed.
   # The pattern omits `cfs` so that the search uses `' error: `. The lock itself is acquired every minute.
-  match: '-lock ''(?P<lock>[^'']+)'' error: (?P<reason>no quorum!|got lock request timeout|pve cluster filesystem not online\.|.*)'
+  match: '-lock ''(?P<lock>storage-(?P<storage>[^'']+)|[^'']+)'' error: (?P<reason>no quorum!|got lock request timeout|pve cluster filesystem not online\.|.*)'
   storm: true
   versions: 'pve-cluster >= 6.4-1; ''error during cfs-locked'' (2020-04) and ''error with cfs lock'' before'
   source: 'proxmox/pve-cluster:src/PVE/Cluster.pm ($cfs_lock)'
@@ -791,7 +791,7 @@
   general: true
   says: A local lock could not be acquired, usually because another process held it for too long.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
-  match: 'can''t lock file ''(?P<file>[^'']+)'' - (?P<reason>got timeout|.+)'
+  match: 'can''t lock file ''(?P<file>[^'']*/(?:lock-(?P<vmid>\d+)\.conf|pve-config-(?P<ctid>\d+)\.lock|pve-migrate-(?P<migrated>\d+)|pve-storage-(?P<storage>[\w.-]+))|[^'']+)'' - (?P<reason>got timeout|.+)'
   versions: PVE 3-9
   source: 'proxmox/pve-common:src/PVE/Tools.pm'
   severity: warning
@@ -799,6 +799,12 @@
     - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: can''t lock file ''/var/lock/qemu-server/lock-101.conf'' - got timeout'
       fields:
         file: '/var/lock/qemu-server/lock-101.conf'
+        vmid: '101'
+        reason: 'got timeout'
+    - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: can''t lock file ''/var/lock/pve-manager/pve-storage-local-lvm'' - got timeout'
+      fields:
+        file: '/var/lock/pve-manager/pve-storage-local-lvm'
+        storage: 'local-lvm'
         reason: 'got timeout'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: can''t acquire lock ''/var/run/vzdump.lock'' - got timeout'

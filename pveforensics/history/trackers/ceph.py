@@ -26,7 +26,9 @@ _QUOTA = re.compile(
 _LOST_OSD = re.compile(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
 _FLAGS = re.compile(r"([\w,-]+) flag\(s\) set")
 _COUNTS = {
-    "osds_down": re.compile(r"\b(\d+) osds? down"),
+    # `3 osds down` omits the OSDs that are already out, unlike `2 hosts (6 osds) down` and the totals of the OSD map.
+    "osds_down": re.compile(r"\b(\d+) (?:osds?\)? down|of \d+ OSDs not up)"),
+    "osds": re.compile(r"\bof (\d+) OSDs not up"),
     "hosts_down": re.compile(r"\b(\d+) hosts? \(\d+ osds?\) down"),
     "mons_down": re.compile(r"\b(\d+)/\d+ mons? down"),
     "mons": re.compile(r"\b\d+/(\d+) mons? down"),
@@ -44,6 +46,8 @@ _ALL = "ALL"
 """The code of a line that summarizes all health checks."""
 _EARLY = frozenset({"filling", "crashed"})
 """Early warnings, during which everything still works."""
+_OF_LOST_OSDS = frozenset({"osd", "inactive"})
+"""The kinds of complaint that OSDs cause by being down."""
 _TRANSIENT_US = MINUTE
 _TRANSIENT = frozenset({"inactive", "manager"})
 """Ceph reports these for a few seconds whenever an OSD or manager starts or stops, until another takes over."""
@@ -218,7 +222,7 @@ def _loss_of_osds(fields: Mapping[str, str]) -> str:
     """Return the `cause` for OSDs that are down, by their names or their number. It is empty if there are none."""
     if fields["lost"]:
         return "osds_down"
-    if not fields["osds_down"] or fields["how"] not in ("osd", "inactive"):
+    if not fields["osds_down"] or fields["how"] not in _OF_LOST_OSDS:
         return ""
     return "one_osd_down" if fields["osds_down"] == "1" else "several_osds_down"
 
@@ -237,7 +241,9 @@ def _add_context(view: TimelineIndex, health: Interval) -> Interval:
         full = _full_osds(view)
         who = _join_daemons(osd for osd, _ in full)
         lines = distinct_lines(*lines, *(line for _, line in full[:_MOST_DAEMONS]))
-    if len(lost) > _MOST_DAEMONS:
+    if int(health.fields["osds_down"] or 0) > len(lost) and health.fields["how"] in _OF_LOST_OSDS:
+        lost = []  # Only some of the OSDs are named, so their number is stated instead.
+    elif len(lost) > _MOST_DAEMONS:
         hosts = [each.partition(" on ")[2] for each in lost]
         location = f" on {join_names(tuple(dict.fromkeys(hosts)))}" if all(hosts) else ""
         lost = [f"{len(lost)} OSDs{location}"]
@@ -452,6 +458,7 @@ def _from_status(view: TimelineIndex, node: str) -> Interval | None:
         return None
     cited = [(dump, row) for dump, row in rows if row["what"] in fields["detail"]]
     cited.sort(key=lambda each: fields["detail"].index(each[1]["what"]))
+    cited += [(dump, row) for dump, row in rows if _COUNTS["osds"].search(row["what"])]
     lines = distinct_lines(*dumps[0].evidence, *(evidence_of_row(dump, row) for dump, row in cited))
     since = _without_monitor_since(view, node) if fields["how"] == "silent" else None
     return Interval(f"ceph:health@{node}", "unhealthy", since, None, {**fields, "count": "1", "closed_by": ""}, lines)

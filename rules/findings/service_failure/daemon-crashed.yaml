@@ -52,6 +52,7 @@ causes:
     decided_by: "the output of `df -h` and `df -i`"
   - name: host-name
     cause: configuration
+    where: {unit: [pve-cluster, pve-cluster.service]}
     prior: -1.0
     for:
       - {weight: 4.0, stated: true, because: "pmxcfs could not resolve the node's own name", event: pmxcfs_start_failed, where: {node: {not: ""}}, on: same, between: [svc.start - 1m, svc.start + 1m]}

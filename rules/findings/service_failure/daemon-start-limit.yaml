@@ -38,9 +38,10 @@ causes:
     for:
       - {weight: 3.0, because: "pmxcfs logged a startup error", event: pmxcfs_start_failed, on: same}
     asks_for: node_log
-    decided_by: "the last message of the service before each exit (for pve-cluster, also /etc/hosts, the free space on /var and config.db)"
+    decided_by: "the last message of the service before each exit"
   - name: database
     cause: daemon_crash
+    where: {unit: [pve-cluster, pve-cluster.service]}
     prior: -0.5
     for:
       - {weight: 3.0, because: "pmxcfs could not use its database", event: pmxcfs_db_error, on: same}

@@ -37,7 +37,7 @@ phrases:
     quota: "the pool reached its quota[[ of {health.fields.quota}]]"
     osds_down: "{health.fields.lost} went down"
     one_osd_down: "an OSD was down"
-    several_osds_down: "{health.fields.osds_down} OSDs were down"
+    several_osds_down: "{health.fields.osds_down}[[ of {health.fields.osds}]] OSDs were down"
     no_quorum: "its monitors had no quorum"
 impact: {effect: unknown, text: "Disk on the blocked Ceph storage"}
 proof: [blocked, health]
@@ -122,6 +122,18 @@ examples:
         Mar 14 02:13:12 alpha ceph-mon[1300]: cluster [WRN] Health check failed: 1 pool(s) full (POOL_FULL)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], criticality: catastrophic}}
+  - name: OSDs that are down and out in a healthy cluster
+    files:
+      alpha/ceph-status.txt: |2
+            health: HEALTH_OK
+            osd: 6 osds: 5 up (since 2w), 5 in (since 2w)
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha pvestatd[1820]: starting server
+        Mar 14 02:06:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:07:00 alpha sshd[3001]: Server listening on 0.0.0.0 port 22.
+    expect: {fires: false}
   - name: the status alone
     files:
       alpha/ceph-status.txt: |2

@@ -1,10 +1,10 @@
 id: cfs-lock-timeout
 class: stuck_lock
-title: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]]"
-summary: "The cluster-wide lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]][[ at {lock.start}]]. This usually means that the task that held it was slow or hung.[[ A listing of /etc/pve/priv/lock shows {held.fields.lock} as taken, possibly by a different task.]]"
+title: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lock2}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]]"
+summary: "The cluster-wide lock[[ {lock.fields.lock}]][[ {lock.fields.lock2}]][[ {lock.fields.lockid}]] {lock.fields.reason}[[ on {node}]][[ at {lock.start}]].[[ The lock protects storage {lock.fields.storage}.]] A timeout usually means that the task that held it was slow or hung.[[ A listing of /etc/pve/priv/lock shows {held.fields.lock} as taken, possibly by a different task.]]"
 course: event
 headline:
-  subject: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lockid}]]"
+  subject: "Cluster lock[[ {lock.fields.lock}]][[ {lock.fields.lock2}]][[ {lock.fields.lockid}]]"
   says: "{lock.fields.reason}"
   nodes_after: on
   reason: "a cluster lock timed out"
@@ -13,7 +13,7 @@ phrases:
 check: "Cluster lock timeouts"
 criticality: low
 severity_reason: "a lock timeout affects only the operations that need the lock"
-confidence: 0.9
+confidence: 0.97
 per: node
 merge: 10m
 find:
@@ -27,6 +27,7 @@ find:
       - {snapshot: cluster_lock, where: {lock: "{lock.fields.lock}"}, on: any}
       - {snapshot: cluster_lock, where: {lock: "{lock.fields.lockid}"}, on: any}
     optional: true
+storages: "{lock.fields.storage}"
 causes:
   - name: storage
     cause: storage_stall

@@ -1,17 +1,19 @@
 id: lock-file-timeout
 class: stuck_lock
-title: "A lock file[[ on {node}]] could not be acquired in time"
-summary: "At least one action[[ on {node}]] timed out because another process held a lock file[[ ({lock.fields.file})]].[[ When the locks were collected, this file was locked by PID {held.fields.pid}.]]"
+title: "A lock[[ of {guests}]][[ of storage {lock.fields.storage}]][[ on {node}]] could not be acquired in time"
+summary: "At least one operation[[ on {node}]] timed out because another process held a lock[[ of {guests}]][[ of storage {lock.fields.storage}]].[[ The first timeout was for {lock.fields.file}.]][[ When the locks were collected, this file was locked by PID {held.fields.pid}.]]"
 course: event
 intermittent: true
 headline:
-  subject: "At least one action[[ on {node}]]"
-  says: "timed out waiting for a lock file"
+  subject: "At least one operation[[ on {guests}]][[ on storage {lock.fields.storage}]]"
+  says: "timed out waiting for a lock"
+  nodes_after: on
   detail: "{lock.quote}"
+impact: {effect: unknown, text: "Operation timed out waiting for a lock"}
 check: "Repeated lock file timeouts"
 criticality: low
-severity_reason: "a lock timeout affects only the actions that need the lock"
-confidence: 0.8
+severity_reason: "a lock timeout affects only the operations that need the lock"
+confidence: 0.97
 per: node
 merge: 30m
 find:
@@ -20,6 +22,7 @@ find:
     count: 3
     in_excerpt: 1
     within: 30m
+    for_each: storage
   - {as: memory, absence: {state: memory.short, on: same, between: [lock.start - 10m, lock.end + 10m]}, coverage: best_effort}
   - {as: held, snapshot: lock_file, where: {paths: {has: "{lock.fields.file}"}}, on: same, optional: true}
   # The rules for failed tasks report a backup that waited for another one, and the single timeout of a pasted task log.
@@ -29,10 +32,12 @@ find:
         - {state: task.failed, where: {how: backup, told: {contains: vzdump.lock}, error: {contains: "{lock.fields.file}"}}, on: same}
         - {state: task.failed, where: {dated: "no", told: {contains: "{lock.fields.file}"}}, on: same}
     coverage: best_effort
+guests: ["vm:{lock.fields.vmid}", "ct:{lock.fields.ctid}", "vm:{lock.fields.migrated}"]
+storages: "{lock.fields.storage}"
 look:
   - text: "Check which process holds the lock file"
     on: "{node}"
-    command: "lslocks -u -o COMMAND,PID,PATH | grep -i pve"
+    command: "lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
 hold:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 press:
@@ -60,6 +65,13 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout
     expect: {fires: {nodes: [alpha]}}
+  - name: the locks of two guests and of a storage
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[1501]: can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout
+        Mar 14 02:13:37 alpha pvedaemon[1502]: can't lock file '/run/lock/lxc/pve-config-205.lock' - got timeout
+        Mar 14 02:14:07 alpha pvedaemon[1503]: can't lock file '/var/lock/pve-manager/pve-storage-tank' - got timeout
+    expect: {fires: {nodes: [alpha], count: 2, at_least: 0.95}}
   - name: once
     lines:
       alpha: |

@@ -15,6 +15,7 @@ _SECTION = re.compile(r"^\s*(?:(?:services|data|io|progress|id|mon|osd|mgr):|(?:
 _OSD_TREE_ROW = re.compile(
     r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)"
 )
+_OSD_TOTALS = re.compile(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
 _MONITORS_UNREACHABLE = re.compile(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )
@@ -31,7 +32,10 @@ def read(page: DocumentPage) -> DocumentReading:
     is_in_health_section, host = False, ""
     for text in output:
         problem = ""
-        if output.command is not None or _SECTION.match(text):
+        if totals := _OSD_TOTALS.search(text):
+            is_in_health_section = False
+            problem = _osds_not_up(int(totals["osds"]), int(totals["up"]))
+        elif output.command is not None or _SECTION.match(text):
             is_in_health_section = False
         elif found := _HEALTH.match(text):
             dump.line, dump.text = output.number, text
@@ -53,6 +57,15 @@ def read(page: DocumentPage) -> DocumentReading:
             output.add({"what": problem[:300]})
     dump.node = output.node
     return output.reading(KIND)
+
+
+def _osds_not_up(osds: int, up: int) -> str:
+    """Return the row for the totals of the OSD map, or an empty string if all OSDs are up.
+
+    The health check OSD_DOWN omits the OSDs that are already out. This row counts them, but is no complaint of its
+    own, because a healthy cluster can keep a retired OSD in its map.
+    """
+    return f"{osds - up} of {osds} OSDs not up" if up < osds else ""
 
 
 def _health(page: DocumentPage) -> Mapping[str, Any]:
@@ -78,6 +91,12 @@ def read_json(page: DocumentPage) -> DocumentReading:
             what = f"{name}: {message}" if message == messages[0] else message
             output.find(message, what)
             output.add({"what": what[:300]})
+    osd_map = page.parse_json().get("osdmap", {})
+    totals = osd_map.get("osdmap", osd_map)  # Older releases nest the map.
+    osds = int(totals.get("num_osds", 0))
+    if what := _osds_not_up(osds, int(totals.get("num_up_osds", osds))):
+        output.find("num_up_osds", what)
+        output.add({"what": what})
     return output.reading(KIND)
 
 
