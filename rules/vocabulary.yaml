@@ -151,7 +151,7 @@ states:
     error: {fields: node source, seen_by: any}
     flagged: {fields: guest status, seen_by: any}
     unplaced: {fields: node source, seen_by: any}
-    restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten, seen_by: any}
+    restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten saved saved_in job_basis closed_by, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
@@ -251,13 +251,13 @@ states:
     met: {fields: guest vmid lock held count closed_by}
 
   volume:
-    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run later_sync, shown_by: zfs_list}
+    diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run later_sync former_home, shown_by: zfs_list}
     orphan: {fields: guest disk volume source target rule ha, shown_by: zfs_list lvs}
 
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered}
+    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered succeeded_at}
     unfinished: {fields: jobid guest sid last died}
 
   clock:

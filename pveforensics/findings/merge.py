@@ -150,7 +150,9 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     best = max(findings, key=lambda finding: finding.confidence)
     worst = max(findings, key=lambda finding: finding.criticality.rank)
     primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
-    last = next(finding for finding in reversed(findings) if finding.end == end)
+    latest = [finding for finding in reversed(findings) if finding.end == end]
+    # A state and its last message end together, but only the state knows of a recovery.
+    last = next((finding for finding in latest if finding.ending is Ending.RECOVERY), latest[0])
     primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
     return FindingDraft(
         replace(

@@ -290,8 +290,10 @@ def _no_common_snapshot(pair: VolumePair) -> Iterator[CopyFault]:
     `source_run` and `target_run` are the starts of the newest run on each side, or 0 if that side has none.
     """
     source_run, target_run = pair.home.newest, pair.away.newest
-    if pair.sync.last_known and pair.sync.last is None:
-        return  # No run has succeeded yet, so there cannot be a common snapshot.
+    has_never_succeeded = pair.sync.last_known and pair.sync.last is None
+    # A first run that fails after its transfer leaves a snapshot on the target, which blocks all later runs.
+    if has_never_succeeded and not (target_run and pair.sync.failures):
+        return
     has_arrived = pair.has_arrived(source_run) if source_run else bool(pair.recorded)
     # The side with the older snapshot must have been listed late enough to show the newer one.
     sure = pair.home.listed_at > target_run if target_run > source_run else has_arrived
@@ -314,7 +316,12 @@ def _copied_in_different_runs(pairs: Sequence[VolumePair]) -> Iterator[tuple[Vol
 
 
 def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
-    """Yield a fault if the replica was modified after its last snapshot."""
+    """Yield a fault if the replica was modified after its last snapshot.
+
+    The field `former_home` is `yes` if HA recovered the guest from that node, which explains the writes.
+    """
+    if not _has_snapshot(pair.away, pair.dataset):
+        return  # ZFS then counts all data of the volume as written.
     written = pair.away.listing.datasets.get(pair.dataset, {}).get("written", "")
     found = _SIZE.fullmatch(written)
     # The position of the unit in the string is the power of 1024, so `1.5M` gives 1.5 * 1024**2 bytes.
@@ -324,9 +331,21 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
     tolerated_bytes = 1024 * 1024 if is_container_volume else 0
     if size > tolerated_bytes:
         lines = distinct_lines(pair.away.listing.evidence.get(pair.dataset))
-        yield CopyFault(
-            DivergenceRule.WRITTEN_ON_TARGET, lines, {"written": f"{written} bytes" if written.isdigit() else written}
-        )
+        facts = {
+            "written": f"{written} bytes" if written.isdigit() else written,
+            "former_home": "yes" if pair.guest.came_from == pair.job.target else "no",
+        }
+        yield CopyFault(DivergenceRule.WRITTEN_ON_TARGET, lines, facts)
+
+
+def _has_snapshot(copy: CopyAtNode, dataset: str) -> bool:
+    """Return whether a dataset is taken to have a snapshot. Without one, its `written` equals its `refer`."""
+    if copy.snapshots:
+        return True
+    row = copy.listing.datasets.get(dataset, {})
+    if referenced := row.get("refer"):
+        return referenced != row.get("written")
+    return not copy.listing.snapshots
 
 
 def _copies_without_job(

@@ -1,48 +1,26 @@
 """Finds guests that HA recovered onto a replica or a leftover disk, and determines how old their data was."""
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple
 
-from pveforensics.history.estate import Disk, Estate, ReplicationJob, Storage, copied_runs, replication_snapshot_time
+from pveforensics.history.estate import Disk, Estate, ReplicationJob, Storage, replication_snapshot_time
+from pveforensics.history.estate.data_on_old_node import (
+    RecoveredGuest,
+    find_saved_volumes,
+    may_have_run_unseen,
+    was_replicated_back,
+)
 from pveforensics.history.estate.replication_runs import GRACE_S, INTERVALS, longest_interval
-from pveforensics.history.evidence import distinct_lines, whole_number
+from pveforensics.history.estate.successful_runs import instants_of_epochs, logged_runs, runs_copied_to
+from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_listings import listed_names
-from pveforensics.model import Interval
+from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
+from pveforensics.model import Interval, join_names
+from pveforensics.reasons import ssh_target
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, duration_words, upper_bound_words
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
-_RUN_EVENTS = (
-    "replication.snapshot_create",
-    "replication.run_ok",
-    "replication.job_failed",
-    "replication.sync_incremental",
-)
-
-
-class RecoveredGuest(NamedTuple):
-    """A guest that HA moved from the node `before`, which failed at `lost`, to the node `after`.
-
-    It runs on the replica from the `last` run of `job`, or on a disk that is `left_over` without a job. `disks` holds
-    the age of each disk's data in seconds.
-    """
-
-    job: ReplicationJob
-    before: str
-    after: str
-    lost: Instant | None
-    last: Instant | None
-    disks: dict[str, float]
-    left_over: bool = False
-
-    @property
-    def age(self) -> float | None:
-        """The age of the data in seconds: that of the oldest disk, or else the time since the last known run."""
-        if self.disks:
-            return max(self.disks.values())
-        return self.lost.seconds_since(self.last) if self.lost is not None and self.last is not None else None
 
 
 def find_data_ages(
@@ -65,7 +43,8 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
     """Yield a state of `guest:<sid>@<new node>` for each guest that was recovered onto local disks.
 
     The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
-    restored from a backup.
+    restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
+    `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     """
     for down in filter(_is_down, intervals):
         found = _find_recovery(view, estate, down)
@@ -78,6 +57,9 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
             fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
             yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
+        if fields["overwritten"] == "possibly" and end is None:
+            end = max(filter(None, (found.returned, down.end)))
+            fields["closed_by"] = "quiet"
         synced = (sync.evidence for sync in estate.syncs_of(found.job.vmid) if sync.last is not None)
         lines = (*distinct_lines(next(synced, None), found.job.evidence), *down.evidence)
         yield Interval(subject, "restored", down.end, end, fields, lines)
@@ -90,7 +72,11 @@ def _recovery_fields(view: TimelineIndex, estate: Estate, down: Interval, found:
     age = found.age
     age_text = upper_bound_words(age) if age is not None else ""
     differing_ages = found.disks if len(set(found.disks.values())) > 1 else {}
-    has_returned = found.lost is not None and view.starts_of_boots(found.before).after(found.lost.us) is not None
+    is_replaced = was_replicated_back(view, estate, found)
+    overwritten = "yes" if is_replaced else "no"
+    if not is_replaced and may_have_run_unseen(view, estate, found):
+        overwritten = "possibly"
+    volumes = find_saved_volumes(estate, found, is_replaced=is_replaced)
     return {
         "guest": sid,
         "vmid": job.vmid,
@@ -105,8 +91,11 @@ def _recovery_fields(view: TimelineIndex, estate: Estate, down: Interval, found:
         "data": f"data up to {age_text} old" if age_text else "data of unknown age",
         "allowed": _exceeded_interval(job, age),
         "disks": ", ".join(f"{key} up to {upper_bound_words(seconds)}" for key, seconds in differing_ages.items()),
-        "returned": "yes" if has_returned else "no",
-        "overwritten": "yes" if _was_replicated_back(view, estate, found, down.end) else "no",
+        "returned": "no" if found.returned is None else "yes",
+        "overwritten": overwritten,
+        "saved": volumes.saved,
+        "saved_in": join_names(list(volumes.names), 4),
+        "job_basis": "shown" if job.id or estate.syncs_of(job.vmid) else "assumed",
     }
 
 
@@ -116,23 +105,6 @@ def _exceeded_interval(job: ReplicationJob, age_s: float | None) -> str:
     if interval_s is None or age_s is None or age_s <= INTERVALS * interval_s + GRACE_S:
         return ""
     return duration_words(interval_s)
-
-
-def _was_replicated_back(view: TimelineIndex, estate: Estate, found: RecoveredGuest, since: Instant | None) -> bool:
-    """Return whether a run after the recovery has overwritten the data that only the old node had.
-
-    The evidence is a snapshot on the old node, or the log or replication state of the new node.
-    """
-    if since is None:
-        return False
-    job = found.job
-    runs = _runs_copied_to(estate, found.before, job)
-    for at, event in view.dated_events(found.after, "replication.run_ok"):
-        if event.fields.get("jobid") == job.id:
-            runs.append(at)
-    if recorded := estate.sync(job.vmid, found.after, found.before).last:
-        runs.append(recorded)
-    return any(run.us > since.us for run in runs)
 
 
 def _restored_from_backup(view: TimelineIndex, vmid: str, since: Instant | None) -> Instant | None:
@@ -166,29 +138,66 @@ def _find_recovery(view: TimelineIndex, estate: Estate, down: Interval) -> Recov
 
     Return None if the bundle shows neither, or if all of the guest's disks are on shared storage.
     """
-    sid = _sid(down)
-    vmid = sid.partition(":")[2]
-    before, after = down.fields.get("node_before", ""), down.fields.get("node_after", "")
-    disks = estate.guests[sid].disks if sid in estate.guests else ()
-    storages = _storages_of_data_disks(estate, disks)
-    job = None if _are_all_shared(estate, storages) else _job(estate, vmid, before, after)
-    has_local_disk = any(storage and storage.type in _NEVER_SHARED_TYPES for storage in storages)
-    is_left_over = False
-    if job is None and has_local_disk and _was_started_without_job(view, estate, sid, down):
-        removed_id = _id_of_removed_job(view, estate, sid, down)
-        is_left_over = not removed_id
-        # This placeholder stands for the deleted job. For a leftover disk, its ID is empty.
-        job = ReplicationJob(removed_id, vmid, target=after, source=before)
+    job = _job_or_placeholder(view, estate, down)
     if job is None:
         return None
+    sid = _sid(down)
+    before = down.fields["node_before"]
+    after = down.fields["node_after"]
+    is_left_over = not job.id and estate.jobs is not None
+    found = RecoveredGuest(sid, job, before, after, None, None, {}, is_left_over, left_by=down.end)
     if down.start is None:
-        return RecoveredGuest(job, before, after, lost=None, last=None, disks={}, left_over=is_left_over)
+        return found
+    disks = estate.guests[sid].disks if sid in estate.guests else ()
     lost = _when_node_was_lost(view, before, down.start)
     if is_left_over:
-        last_copy = _last_copy_of_any_job(estate, after, disks, lost)
-        return RecoveredGuest(job, before, after, lost, last=last_copy, disks={}, left_over=True)
-    last = _last_run_before(_known_runs(view, estate, job), lost)
-    return RecoveredGuest(job, before, after, lost, last, _ages_of_replicas(estate, after, disks, job, lost))
+        return found._replace(lost=lost, last=_last_copy_of_any_job(estate, after, disks, lost))
+    found = found._replace(
+        lost=lost,
+        last=_last_run_before(_known_runs(view, estate, job), lost),
+        disks=_ages_of_replicas(estate, after, disks, job, lost),
+        returned=_when_node_returned(view, before, lost),
+    )
+    return found if down.fields.get("end_basis") != "seen_running" else _if_still_evident(view, estate, down, found)
+
+
+def _if_still_evident(
+    view: TimelineIndex, estate: Estate, down: Interval, found: RecoveredGuest
+) -> RecoveredGuest | None:
+    """Return a recovery whose restart is not logged, or None if the guest may have been migrated instead.
+
+    The guest was merely seen on the new node, which can be long after its restart. If the old node had returned by then
+    and replication to it works, only a line of HA tells a recovery from a restart on the old node and a migration.
+    """
+    if found.returned is None or down.end is None or found.returned.us >= down.end.us:
+        return found
+    found = found._replace(left_by=found.returned)
+    was_moved_by_ha = down.fields["state"] in ("fence", "recovery")
+    return found if was_moved_by_ha or not was_replicated_back(view, estate, found) else None
+
+
+def _job_or_placeholder(view: TimelineIndex, estate: Estate, down: Interval) -> ReplicationJob | None:
+    """Return the job that gave the guest its disks on the new node, or None if it did not start on local disks.
+
+    A placeholder stands for a job that has been deleted or that the bundle does not show. Its ID is empty if it is
+    unknown, or if the disks were left over without a job.
+    """
+    sid = _sid(down)
+    vmid = sid.partition(":")[2]
+    before = down.fields.get("node_before", "")
+    after = down.fields.get("node_after", "")
+    storages = _storages_of_data_disks(estate, estate.guests[sid].disks if sid in estate.guests else ())
+    if not before or not after or before == after or not vmid or _are_all_shared(estate, storages):
+        return None
+    if job := _job_between(view, estate, vmid, before, after):
+        return job
+    # Without the list of jobs, a start on a local ZFS pool is the sign of one, because HA moves no disks.
+    local_types = ("zfspool",) if estate.jobs is None else _NEVER_SHARED_TYPES
+    has_local_disk = any(storage and storage.type in local_types for storage in storages)
+    if not has_local_disk or not _was_started_after_move(view, estate, sid, down):
+        return None
+    removed_id = "" if estate.jobs is None else _id_of_removed_job(view, estate, sid, down)
+    return ReplicationJob(removed_id, vmid, target=after, source=before)
 
 
 def _storages_of_data_disks(estate: Estate, disks: Iterable[Disk]) -> list[Storage | None]:
@@ -222,9 +231,19 @@ def _when_node_was_lost(view: TimelineIndex, node: str, outage_start: Instant) -
     return min(marked_unknown, default=outage_start)
 
 
+def _when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant | None:
+    """Return when the HA manager first saw a failed node online again, or else when the node booted, or None."""
+    marked_online = (
+        at
+        for at, event in view.events_of_all("crm_node_state_changed")
+        if event.fields.get("node") == node and event.fields.get("to") == "online" and at.us > lost.us
+    )
+    return min(marked_online, default=None) or view.starts_of_boots(node).after(lost.us)
+
+
 def _last_copy_of_any_job(estate: Estate, node: str, disks: Iterable[Disk], lost: Instant) -> Instant | None:
     """Return the time of the node's newest replication snapshot of these disks that is not later than `lost`."""
-    runs = _instants_of_epochs(epoch for disk in disks for _, epoch in _replication_snapshots(estate, node, disk))
+    runs = instants_of_epochs(epoch for disk in disks for _, epoch in _replication_snapshots(estate, node, disk))
     return max((run for run in runs if run.us <= lost.us), default=None)
 
 
@@ -234,22 +253,21 @@ def _ages_of_replicas(
     """Return how many seconds old each disk's replica on the node was when the source was lost."""
     ages = {}
     for disk in disks:
-        newest = _last_run_before(_instants_of_epochs(estate.copied_runs(node, disk, job.id)), lost)
+        newest = _last_run_before(instants_of_epochs(estate.copied_runs(node, disk, job.id)), lost)
         if newest is not None:
             ages[disk.key] = lost.seconds_since(newest)
     return ages
 
 
-def _was_started_without_job(view: TimelineIndex, estate: Estate, sid: str, down: Interval) -> bool:
+def _was_started_after_move(view: TimelineIndex, estate: Estate, sid: str, down: Interval) -> bool:
     """Return whether HA moved a guest to another node after the outage `down` and started it there.
 
-    The caller has found no replication job to that node. That proves nothing if the job configuration is not in the
-    bundle (`estate.jobs` is None), so the result is then false. The guest must also still be on the new node.
+    The guest must also still be on the new node.
     """
     before = down.fields.get("node_before", "")
     after = down.fields.get("node_after", "")
     guest = estate.guests[sid]
-    if estate.jobs is None or down.end is None or (guest.landed or guest.node) != after:
+    if down.end is None or (guest.landed or guest.node) != after:
         return False
     ended_us = down.end.us
     # Only HA messages within ten minutes of the end of this outage belong to it.
@@ -293,25 +311,37 @@ def _replication_snapshots(estate: Estate, node: str, disk: Disk) -> Iterator[tu
     )
 
 
-def _job(estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob | None:
+def _job_between(view: TimelineIndex, estate: Estate, vmid: str, before: str, after: str) -> ReplicationJob | None:
     """Return the job that replicated the guest between the two nodes, or None.
 
     A recovery reverses the direction of a job, so either direction matches. If the jobs are unknown, one is
-    reconstructed from the replication state.
+    reconstructed from the replication state or the logs.
     """
-    if not before or not after or before == after or not vmid:
-        return None
-    recorded_job_ids = [sync.jobid for sync in estate.syncs_of(vmid) if sync.target == after]
-    if estate.jobs is None and recorded_job_ids:
-        return ReplicationJob(recorded_job_ids[0], vmid, target=after, source=before)
-    return next(
-        (job for job in estate.jobs_of(vmid) if {job.target, job.source or job.target} <= {before, after}), None
-    )
+    pair = {before, after}
+    if estate.jobs is not None:
+        return next((job for job in estate.jobs_of(vmid) if {job.target, job.source or job.target} <= pair), None)
+    recorded_ids = [sync.jobid for sync in estate.syncs_of(vmid) if sync.target in pair]
+    job_id = next(filter(None, recorded_ids), "") or _id_of_logged_job(view, vmid, before, after)
+    return ReplicationJob(job_id, vmid, target=after, source=before) if job_id or recorded_ids else None
 
 
-def _instants_of_epochs(epochs: Iterable[int]) -> list[Instant]:
-    """Convert epoch seconds to instants with an uncertainty of one second."""
-    return [Instant(epoch * SECOND, SECOND) for epoch in epochs]
+def _id_of_logged_job(view: TimelineIndex, vmid: str, before: str, after: str) -> str:
+    """Return the ID of the guest's job between two nodes according to their logs, or an empty string.
+
+    Only the error of a failed run names its target. A job without a known target counts if it is the only one.
+    """
+    targets_by_job: dict[str, set[str]] = {}
+    for node in (after, before):
+        for event in view.events_of(node, FAILED, *REFUSED, *RUN):
+            job_id = event.fields.get("jobid", "")
+            if job_id.startswith(f"{vmid}-"):
+                target = ssh_target(event.fields.get("error", ""))
+                targets_by_job.setdefault(job_id, set()).update(filter(None, [target]))
+    between = [job_id for job_id, targets in targets_by_job.items() if targets & {before, after}]
+    without_target = [job_id for job_id, targets in targets_by_job.items() if not targets]
+    if between:
+        return between[0]
+    return without_target[0] if len(without_target) == 1 else ""
 
 
 def _last_run_before(runs: Iterable[Instant], lost: Instant) -> Instant | None:
@@ -320,42 +350,12 @@ def _last_run_before(runs: Iterable[Instant], lost: Instant) -> Instant | None:
     return max((run for run in runs if 0 <= lost.seconds_since(run) <= 90 * 86_400.0), default=None)
 
 
-def _runs_copied_to(estate: Estate, node: str, job: ReplicationJob) -> list[Instant]:
-    """Return the runs of a job that left a snapshot of any disk on the node."""
-    return _instants_of_epochs(
-        epoch for snapshots in estate.listing(node).snapshots.values() for epoch in copied_runs(snapshots, job.id)
-    )
-
-
 def _known_runs(view: TimelineIndex, estate: Estate, job: ReplicationJob) -> Iterator[Instant]:
     """Yield the successful runs of a job from its replication state, its snapshots on any node and its logs."""
     for sync in estate.syncs:
         if sync.vmid == job.vmid and sync.target in (job.target, job.source) and sync.last is not None:
             yield sync.last
     for node in estate.listings:
-        yield from _runs_copied_to(estate, node, job)
-    if job.id:
-        for node in view.nodes:
-            yield from _instants_of_epochs(_logged_runs(view, node, job.id))
-
-
-def _logged_runs(view: TimelineIndex, node: str, job_id: str) -> Iterator[int]:
-    """Yield the start, in epoch seconds, of each run that the node's logs show to have succeeded.
-
-    A run has succeeded if a later transfer uses its snapshot as the base, or if a success message follows the creation
-    of its snapshot in the same file.
-    """
-    base_snapshot = re.compile(rf"-base __replicate_{re.escape(job_id)}_(\d{{9,11}})__")
-    started_in_file: dict[str, int] = {}
-    for event in view.events_of(node, *_RUN_EVENTS):
-        path = event.evidence[0].path if event.evidence else ""
-        # A failed run quotes the base in its command line, so the `base` field is put in the same form.
-        command = event.fields.get("error", "") or f"-base {event.fields.get('base', '')}"
-        if base := base_snapshot.search(command):
-            yield int(base[1])  # The base of an incremental transfer is a snapshot that both nodes have.
-        elif event.fields.get("jobid") != job_id:
-            continue
-        elif epoch := whole_number(event.fields.get("epoch")):
-            started_in_file[path] = epoch
-        elif event.kind == "replication.run_ok" and path in started_in_file:
-            yield started_in_file[path]
+        yield from runs_copied_to(estate, node, job.id)
+    for node in view.nodes:
+        yield from logged_runs(view, node, job.id)

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.bundle_time import end_of_logs, newest_time
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.estate import Estate, Guest, ReplicationJob, ReplicationState
+from pveforensics.history.estate.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole_number
 from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
@@ -281,7 +282,10 @@ def _interval(
 def find_recovered_jobs(
     view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield `recovered: yes`, with the interval's index, for each failure of a job that has since succeeded."""
+    """Yield `recovered: yes`, with the interval's index, for each failure of a job that has since succeeded.
+
+    `succeeded_at` is the time of a successful run, if the bundle has one. There may have been earlier ones.
+    """
     failures = {
         index: interval
         for index, interval in enumerate(intervals)
@@ -289,10 +293,10 @@ def find_recovered_jobs(
     }
     by_end = sorted(failures.values(), key=lambda failure: failure.end.us if failure.end is not None else float("inf"))
     last_failures = {failure.subject: failure for failure in by_end}
-    recovered = {job for job, failure in last_failures.items() if _has_recovered(view, estate, intervals, failure)}
+    recoveries = {job: _recovery_fields(view, estate, intervals, failure) for job, failure in last_failures.items()}
     for index, failure in failures.items():
-        if failure.subject in recovered:
-            yield index, {"recovered": "yes"}
+        if fields := recoveries[failure.subject]:
+            yield index, fields
 
 
 def end_at_last_failure(interval: Interval) -> Interval:
@@ -314,10 +318,13 @@ def _last_failure(failed: Interval) -> Instant | None:
     return max(filter(None, times), key=lambda at: at.us, default=failed.end)
 
 
-def _has_recovered(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval], failed: Interval) -> bool:
-    """Return whether a replication job has succeeded since the last failure in the interval `failed`.
+def _recovery_fields(
+    view: TimelineIndex, estate: Estate, intervals: Sequence[Interval], failed: Interval
+) -> dict[str, str]:
+    """Return the fields of a job that has succeeded since the last failure in `failed`, or none if it has not.
 
-    The job's replication state decides if the bundle has it. The next best evidence is a success in the log.
+    The job's replication state decides if the bundle has it. The next best evidence is a success in the log or a
+    snapshot on the target.
 
     Without either, success is inferred if the errors simply stopped (`closed_by` is `quiet`) and the job is still
     enabled, because a failed run is retried. That inference does not hold if the errors suggest that the target was
@@ -325,21 +332,40 @@ def _has_recovered(view: TimelineIndex, estate: Estate, intervals: Sequence[Inte
     """
     since = _last_failure(failed)
     if since is None:
-        return False
+        return {}
     jobid, _, node = failed.subject.removeprefix("job:").partition("@")
-    job = next((each for each in estate.jobs or () if each.id == jobid), None)
-    if job is not None and (sync := estate.sync(job.vmid, node, job.target)).last_known:
-        return not sync.failures and sync.last is not None and sync.last.us > since.us
-    if _has_logged_success(view, node, jobid, since):
-        return True
-    if failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
-        return False
-    return failed.fields.get("cause") not in TARGET_MAY_BE_DOWN or not _was_unavailable(intervals, job.target, since)
+    job = next((job for job in estate.jobs or () if job.id == jobid), None)
+    states = _current_states(estate, jobid, node, job)
+    if any(sync.failures for sync in states):
+        return {}
+    successes = [sync.last for sync in states if sync.last is not None]
+    successes += [at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid]
+    if job is not None and not states:
+        successes += runs_copied_to(estate, job.target, jobid)
+    if later := [at for at in successes if at.us > since.us]:
+        return {"recovered": "yes", "succeeded_at": min(later).utc_words()}
+    if states or failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
+        return {}
+    was_target_down = failed.fields.get("cause") in TARGET_MAY_BE_DOWN and _was_unavailable(
+        intervals, job.target, since
+    )
+    return {} if was_target_down else {"recovered": "yes"}
 
 
-def _has_logged_success(view: TimelineIndex, node: str, jobid: str, since: Instant) -> bool:
-    runs = view.dated_events(node, "replication.run_ok")
-    return any(at.us > since.us and event.fields.get("jobid") == jobid for at, event in runs)
+def _current_states(estate: Estate, jobid: str, node: str, job: ReplicationJob | None) -> list[ReplicationState]:
+    """Return the replication states that show how a job that failed on `node` is doing now.
+
+    The state moves with the guest. If the job is not configured or the configuration is missing, its state is found by
+    its ID. Failing that, the guest's jobs on the node stand in for it, unless their IDs show that it is not among them.
+    """
+    syncs = [sync for sync in estate.syncs_of(jobid.partition("-")[0]) if sync.last_known]
+    if job is not None:
+        sources = (node, job.source)
+        return [sync for sync in syncs if sync.target == job.target and sync.source in sources]
+    if named := [sync for sync in syncs if sync.jobid == jobid]:
+        return named
+    was_deleted = estate.jobs is not None
+    return [sync for sync in syncs if sync.source == node and (was_deleted or not sync.jobid)]
 
 
 def _was_unavailable(intervals: Sequence[Interval], node: str, at: Instant) -> bool:

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import for_every_node
 from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.episodes import NodeEpisodes, boot_end_after, events_of_kinds
+from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
 from pveforensics.history.trackers.membership import is_off_on_purpose
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.reasons import FailureReason, find_reason, is_specific, is_vague, ssh_target
@@ -44,6 +44,11 @@ See pve-guest-common:src/PVE/ReplicationState.pm.
 
 TARGET_MAY_BE_DOWN = ("unreachable", "command_failed")
 """The causes that a job reports when its target is down. Only the first proves a connection error."""
+
+_LASTING_CAUSES = ("diverged", "target_full", "ssh_key")
+"""The causes for which every run fails until an administrator intervenes."""
+_SAME_ERROR_US = 3 * SECOND
+"""The journal and the job log report one error within this time of each other."""
 
 _STREAM_ERROR = "replication.transfer_broken"
 _REASONS = (
@@ -88,12 +93,27 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_BOOT_GRACE_S))):
             reason |= {"cause": "target_stopped", "target": target}
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
-        episode = episodes.add(at, event, f"job:{jobid}@{node}", "failed", fields)
-        # A later failure with a known cause is more informative.
-        if episode.fields["cause"] in ("unknown", "target_stopped"):
+        key = (f"job:{jobid}@{node}", "failed")
+        if (earlier := episodes.going_on.get(key)) and _is_another_fault(earlier, at, reason["cause"]):
+            episodes.end(key, earlier.last, "last_message")
+        episode = episodes.add(at, event, *key, fields)
+        if _is_more_informative(reason["cause"], episode.fields["cause"]):
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
+    """Return whether a later run fails for a lasting reason that the earlier failures of the job did not have."""
+    is_later_run = at is not None and earlier.last is not None and at.us - earlier.last.us > _SAME_ERROR_US
+    return is_later_run and cause in _LASTING_CAUSES and cause != earlier.fields["cause"]
+
+
+def _is_more_informative(cause: str, known: str) -> bool:
+    """Return whether the cause of a later failure should replace the one that is known so far."""
+    if known == "command_failed":
+        return cause not in ("unknown", "target_stopped", known)
+    return known in ("unknown", "target_stopped")
 
 
 def _without_middle(error: str) -> str:
@@ -160,6 +180,8 @@ def _with_error_from_job_log(failed: Interval, reasons: Mapping[str, _RunError])
     known = reasons.get(failed.fields["jobid"])
     if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
         return failed
+    if failed.fields["closed_by"] == "last_message":
+        return failed  # The job's log belongs to the fault that followed.
     at, cause, reason, line = known
     if at.us < failed.start.us - _RUN_ENDS_US or (failed.end is not None and at.us > failed.end.us + QUIET_US):
         return failed

@@ -1,7 +1,7 @@
 id: newer-data-was-overwritten
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] lost the data last written on {back.fields.node_before}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. That overwrote the data written after the last sync[[ at {back.fields.last}]].[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. That overwrote the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
@@ -15,7 +15,7 @@ severity_reason: "the data written after the last sync has been overwritten"
 confidence: 0.9
 per: node
 find:
-  - {as: back, state: guest.restored, where: {overwritten: "yes"}, on: same}
+  - {as: back, state: guest.restored, where: {overwritten: "yes", saved: "no"}, on: same}
 jobs: "{back.fields.jobid}"
 look:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from shortly before {back.fields.node_before} was lost"
