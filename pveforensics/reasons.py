@@ -20,6 +20,7 @@ _TROUBLE = LazyPattern(_OWN_WORD.format(_WORDS["trouble"]), re.IGNORECASE)
 _REFUSAL = LazyPattern(_OWN_WORD.format(_WORDS["refusal"]), re.IGNORECASE)
 _NOTICE = re.compile(_WORDS["notice"], re.IGNORECASE)
 _QUIET = LazyPattern(rf"(?:{_WORDS['quiet']})(?!\S)")
+_OBJECTION = LazyPattern(_OWN_WORD.format(_WORDS["objection"]), re.IGNORECASE)
 _ROUTINE = re.compile(_WORDS["routine"], re.IGNORECASE)
 _GAVE_UP = LazyPattern(r"\b(?:too many .*(?:failures|errors|retries)|giving up)\b")
 _FAILED_STEP = LazyPattern(r"\w.*(?::| -) command '.*' failed: (?:exit code|got signal)")
@@ -191,16 +192,21 @@ def is_refusal(line: str) -> bool:
 
 
 def ends_unexpectedly(command: str, output: Sequence[str]) -> bool:
-    """Return whether a command that prints only routine lines on success ended with another line, whatever its words.
+    """Return whether a command that prints only routine lines on success ended with an objection.
 
-    Perl's `die` prints one message. Several unknown lines are more likely the output of a hookscript.
+    An unknown line alone proves nothing, because every release adds progress messages. It must be a known error or
+    have the form of an objection. Perl's `die` prints one message, so several unknown lines are more likely the
+    output of a hookscript.
     """
     if not output or not _QUIET.match(command):
         return False
     *earlier, last = (line.strip() for line in output)
     if _HARMLESS.search(last) or _NOTICE.search(last):
         return False
-    return is_specific(last) or (not _is_routine(last) and all(map(_is_routine, earlier)))
+    if is_specific(last):
+        return True
+    is_objection = bool(_OBJECTION.search(_QUOTED_NAME.sub("''", last))) and not _is_routine(last)
+    return is_objection and all(map(_is_routine, earlier))
 
 
 def _is_routine(line: str) -> bool:

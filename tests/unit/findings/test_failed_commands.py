@@ -95,8 +95,23 @@ def test_the_innermost_parameter_error_is_the_reason():
     assert finding.headline.detail == "b: odd value"
 
 
+@pytest.mark.parametrize(
+    "session",
+    [
+        "pvecm updatecerts -f\nmerge authorized SSH keys and known hosts",
+        "pveceph pool set fast --size 3\npool fast: applying size = 3",
+        "qm suspend 310 --todisk 1\nState saved, quitting",
+        "qm start 310\nResumed VM, removing state",
+        "qm start 310\nnetdev net1: not adding 'host_mtu' parameter for migration compat",
+        "pvesm free tank:vm-310-disk-1\nwipe the blocks of vm-310-disk-1",
+    ],
+)
+def test_an_unknown_line_that_objects_to_nothing_is_no_failure(session):
+    assert not findings_of(f"root@alpha:~# {session}\nroot@alpha:~# \n")
+
+
 def test_a_failure_inferred_from_unknown_output_is_only_likely():
-    (inferred,) = findings_of("root@alpha:~# pveceph mgr create\nodd state of the keyring\n")
+    (inferred,) = findings_of("root@alpha:~# pveceph mgr create\nstrange state of the keyring\n")
     (stated,) = findings_of("root@alpha:~# pveceph mgr create\nunable to open the keyring\n")
     assert inferred.confidence < 0.8 < stated.confidence
 
