@@ -221,9 +221,17 @@
   press:
     - text: "Unlock the account on the server, or configure the storage to use another account"
 
+- id: smb-kerberos
+  means: login
+  match: 'SessSetup = -126\b|mount error\(126\)|Verify user has a krb5 ticket'
+  because: "the node had no Kerberos ticket"
+  sample: "mount error(126): Required key not available"
+  press:
+    - text: "Check that the packages keyutils and cifs-utils are installed on {node}, and renew its Kerberos ticket or keytab"
+
 - id: smb-login
   means: login
-  match: 'STATUS_(?:LOGON_FAILURE|NO_SUCH_USER)|SessSetup = -(?:13|126)\b|mount error\(13\)'
+  match: 'STATUS_(?:LOGON_FAILURE|NO_SUCH_USER)|SessSetup = -13\b|mount error\(13\)'
   because: "the user name or password was wrong"
   sample: "mount error(13): Permission denied"
   press:

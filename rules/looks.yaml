@@ -80,7 +80,7 @@
   command: "ps -eo pid,stat,wchan:32,args | awk '$2 ~ /D/'"
 - id: locks
   text: List the processes that hold file locks.
-  command: "lslocks"
+  command: "timeout -k 5 20 lslocks"
 - id: hardware
   text: Check how often hardware errors were logged.
   command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'Hardware Error|EDAC|AER:|NMI|Memory failure' | tail -n 50"

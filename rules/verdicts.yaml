@@ -423,6 +423,18 @@
 
 # High availability
 
+- kinds: [ha_group_migration_ended]
+  where: {result: successful}
+  verdict: harmless
+- kinds: [ha_group_migration_aborted, ha_group_migration_ended]
+  verdict: depends
+  when: It is expected until all nodes run Proxmox VE 9, are online and have left maintenance mode.
+  look: [ha, versions]
+  rules: [ha-groups-not-converted]
+- kinds: [ha_scheduler_fallback]
+  verdict: depends
+  when: It is harmless as an isolated message after a node has started. If it recurs, HA does not place guests by their load.
+  look: [ha, cluster-services]
 - kinds: [ha_loop_too_long]
   where: {seconds: {below: 45}}
   verdict: depends
@@ -1354,6 +1366,9 @@
 
 # Proxmox VE services
 
+- kinds: [service.metrics_not_sent]
+  verdict: depends
+  when: An isolated message loses one sample. If it recurs, the metric server has gaps. Guests are not affected.
 - kinds: [pvestatd_slow]
   verdict: depends
   when: >-

@@ -67,7 +67,7 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
     known = look_up_error(reason.text)
     if known is None:
         return StatedError(reason.text)
-    storages = draft.finding.storages
+    storages = _storage_ids(draft)
     fields = {"storage": storages[0] if len(storages) == 1 else "", **known.fields}
     fields |= {"during": source.during, "guests": " ".join(draft.finding.guests)}
     fields.setdefault("unit", next(iter(draft.bound.values())).fields.get("unit", "").removesuffix(".service"))
@@ -79,6 +79,17 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
         values={**values, "node": reason.node or own_node, "elsewhere": reason.node},
     )
     return replace(error, because=_words_of(error).fill(known.meaning.because))
+
+
+def _storage_ids(draft: FindingDraft) -> list[str]:
+    """Return those storages of a finding that are IDs in storage.cfg.
+
+    A state whose lines name only a server, a pool or a device carries that name, and lists the actual IDs in `ids`.
+    """
+    ids_by_state = [match.fields["ids"].split() for match in draft.bound.values() if "ids" in match.fields]
+    if not ids_by_state:
+        return list(draft.finding.storages)
+    return [name for name in draft.finding.storages if any(name in ids for ids in ids_by_state)]
 
 
 def _reason_of(source: ErrorSource, draft: FindingDraft) -> FailureReason:

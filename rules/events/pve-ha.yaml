@@ -1138,3 +1138,46 @@
         sid: 'vm:310'
   not:
     - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: service ''vm:310'': state changed from ''started'' to ''freeze'''
+- id: crm.group_migration_aborted
+  kind: ha_group_migration_aborted
+  says: HA could not convert its groups to rules. It tries again every minute.
+  program: [pve-ha-crm]
+  match: '[Aa]bort (?:ha|HA) groups? migration: (?P<reason>.+)'
+  versions: PVE 9
+  source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: abort ha groups migration: lrm ''beta'' is not in mode ''active'''
+      fields:
+        reason: 'lrm ''beta'' is not in mode ''active'''
+  not:
+    - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: start ha group migration...'
+- id: crm.group_migration_ended
+  kind: ha_group_migration_ended
+  says: An attempt to convert the HA groups to rules ended.
+  program: [pve-ha-crm]
+  match: 'ha groups? migration (?P<result>failed|successful)'
+  versions: PVE 9
+  source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm'
+  severity: notice
+  samples:
+    - line: 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: ha groups migration failed'
+      fields:
+        result: 'failed'
+  not:
+    - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: ha groups migration: migration to rules config successful'
+- id: crm.scheduler_fallback
+  kind: ha_scheduler_fallback
+  says: HA could not use the configured scheduler and placed guests by their number instead.
+  program: [pve-ha-crm]
+  match: 'fallback to ''basic'' scheduler mode, init for ''(?P<mode>\w+)'' failed - (?P<reason>.+)'
+  versions: PVE 7.3-9
+  source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: fallback to ''basic'' scheduler mode, init for ''dynamic'' failed - dynamic scheduling not available'
+      fields:
+        mode: 'dynamic'
+        reason: 'dynamic scheduling not available'
+  not:
+    - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: using scheduler mode ''static'''

@@ -193,6 +193,25 @@
         volids: 'san:vm-101-disk-0 at /usr/share/perl5/PVE/Storage.pm line 1251.'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: timeout: no zvol device link for ''vm-101-disk-0'' found after 300 sec.'
+- id: pvestatd-metrics-error
+  kind: service.metrics_not_sent
+  says: The metrics could not be sent to an external metric server.
+  program: [pvestatd]
+  match: '(?:metrics send error|connection for plugin) ''(?P<exporter>[^'']+)''(?: failed)?: (?P<reason>.+)'
+  versions: PVE 6-9
+  source: 'proxmox/pve-manager:PVE/Status/Plugin.pm, PVE/ExtMetric.pm'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha pvestatd[1432]: qemu status update error: metrics send error ''graphs'': failed to send metrics: Connection refused'
+      fields:
+        exporter: 'graphs'
+        reason: 'failed to send metrics: Connection refused'
+    - line: 'Mar  4 02:14:31 alpha pvestatd[1432]: connection for plugin ''graphs'' failed: timeout'
+      fields:
+        exporter: 'graphs'
+        reason: 'timeout'
+  not:
+    - 'Mar  4 02:14:31 alpha pvestatd[1432]: storage status update error: got timeout'
 - id: pvestatd-part-error
   kind: service.status_error
   says: Part of the periodic status update failed.
@@ -1282,6 +1301,20 @@
         what: 'STATUS_ACCOUNT_DISABLED'
   not:
     - 'Mar  4 02:14:31 alpha kernel: CIFS: Attempting to mount \\198.51.100.31\vault'
+- id: cifs-no-kerberos-ticket
+  kind: storage.cifs_down
+  says: An SMB share could not be mounted because the node has no Kerberos ticket.
+  program: [kernel]
+  match: 'CIFS:? VFS: (?P<what>Verify user has a krb5 ticket) and keyutils is installed'
+  versions: all
+  source: 'torvalds/linux:fs/smb/client/smb2pdu.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: CIFS: VFS: Verify user has a krb5 ticket and keyutils is installed'
+      fields:
+        what: 'Verify user has a krb5 ticket'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: Key type cifs.spnego registered'
 - id: lvm-cannot-read
   kind: storage.disk_error
   says: LVM could not read from a disk.

@@ -106,6 +106,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         sign = read_storage_sign(event)
         if sign is None or not sign.name or is_stopping(view, node, at):
             continue
+        sign = _with_smb_server(view, node, sign, at)
         fields = _describe_trouble(view, node, sign)
         subject = f"storage:{fields['storage']}@{node}"
         if sign.state == "full" and at is not None:
@@ -124,6 +125,15 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _note_lapsed_shares(view, node, episodes)
     troubles = _resolve_multipath_sessions(view, node, episodes.close())
     return [_start_with_first_storage(each, troubles) for each in troubles]
+
+
+def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
+    """Return the sign of an unnamed SMB share with the server that the other lines of the same attempt name."""
+    if sign.name != WINDOWS_SHARE or at is None:
+        return sign
+    attempt = view.events_between(node, at.us - SECOND, at.us + SECOND, "storage.cifs_down")
+    servers = {event.fields.get("server", "") for _, event in attempt} - {""}
+    return sign._replace(name=servers.pop()) if len(servers) == 1 else sign
 
 
 def _start_with_stated_silence(outage: Episode, event: Event) -> None:

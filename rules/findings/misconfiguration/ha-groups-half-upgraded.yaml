@@ -6,7 +6,7 @@ check: "Migration of HA groups to rules"
 component: ha
 course: fault
 criticality: low
-severity_reason: "HA completes the migration once all nodes are upgraded"
+severity_reason: "HA completes the migration once all nodes are upgraded, online and out of maintenance mode"
 confidence: 0.85
 per: node
 find:
@@ -18,7 +18,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Upgrade all nodes to Proxmox VE 9. HA then converts the groups to rules automatically"
+  - text: "Upgrade all nodes to Proxmox VE 9, bring them online and end their maintenance mode. HA then converts the groups to rules automatically"
 why: |
   HA groups remain in effect until all nodes run Proxmox VE 9. Rules that are added before then may be ignored or
   overlap with the groups.

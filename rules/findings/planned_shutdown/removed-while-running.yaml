@@ -46,7 +46,7 @@ press:
     while: lasting
   - text: "Copy the corrected corosync.conf to {node} and start corosync there"
     on: "{node}"
-    command: "ssh root@{removed.node} cat /etc/pve/corosync.conf > /etc/corosync/corosync.conf && systemctl start corosync"
+    command: "ssh root@{removed.node} cat /etc/pve/corosync.conf > /etc/corosync/corosync.conf.new && mv /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf && systemctl start corosync"
     caution: "Restore the node's entry first. The other nodes reject a node that is not in their list."
     follows_check: true
     reaches: "{removed.node}"

@@ -35,7 +35,7 @@ look:
     command: "qm list; pct list"
   - text: "Check who lowered the expected votes, because corosync does not log the user"
     on: "{node}"
-    command: "grep -H 'pvecm e' /root/.bash_history; journalctl --no-pager -t sshd -t login -t sudo | tail -n 40"
+    command: "grep -H 'pvecm e' /root/.bash_history; journalctl --no-pager -t sshd -t sshd-session -t login -t sudo | tail -n 40"
 hold:
   - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
     while: lasting

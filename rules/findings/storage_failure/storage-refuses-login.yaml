@@ -71,6 +71,12 @@ examples:
         	share b
         	content backup
     expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the node has no Kerberos ticket, and storage.cfg is missing
+    lines:
+      alpha: |
+        Mar 14 02:13:17 alpha kernel: CIFS: VFS: Verify user has a krb5 ticket and keyutils is installed
+        Mar 14 02:13:17 alpha kernel: CIFS: VFS: \\192.0.2.9 Send error in SessSetup = -126
+    expect: {fires: {nodes: [alpha], count: 1}}
   - name: an NFS server does not export it to this node
     lines:
       alpha: |

@@ -37,7 +37,7 @@ storages: "{lock.fields.storage}"
 look:
   - text: "Check which process holds the lock file"
     on: "{node}"
-    command: "lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
+    command: "timeout -k 5 20 lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
 hold:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 press:
