@@ -7,7 +7,7 @@ import enum
 import functools
 import hashlib
 import textwrap
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct, field
 
@@ -179,6 +179,12 @@ class Interval(Struct, frozen=True):
         if kind in ("link", "setting"):
             return rest.partition("/")[0]
         return rest.rpartition("@")[2] if "@" in rest else ""
+
+
+def working_things(intervals: Iterable[Interval]) -> dict[str, Interval]:
+    """Return the things that command output shows to be working, such as `pool:tank@pve1`, with that output."""
+    shown = (interval for interval in intervals if interval.subject.startswith("working:"))
+    return {interval.subject.removeprefix("working:"): interval for interval in shown}
 
 
 class Coverage(Struct, frozen=True):
@@ -715,6 +721,11 @@ class Finding(Struct, frozen=True, dict=True):
     """The subjects of the findings that were merged into this one, or of the guests that a risk lists."""
     accepted: Acceptance | None = None
     kind: FindingKind = FindingKind.EVENT
+    needs_working: tuple[str, ...] = ()
+    """What command output must show to be working for this failure to be over, such as `pool:tank@pve1`."""
+    recovered_by: Instant | None = None
+    """The time of the output that shows this, if no recovery is logged. The failure ended at or before that time."""
+    recovery_proof: tuple[Evidence, ...] = ()
 
     @functools.cached_property
     def id(self) -> str:

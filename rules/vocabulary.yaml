@@ -246,6 +246,9 @@ states:
   package:
     installed: {fields: package version kernel_package, shown_by: pveversion dpkg_list}
 
+  working:
+    shown: {seen_by: any}
+
   lock:
     set: {fields: guest vmid lock action held reason why task task_node status cleared_by written ha tool, shown_by: guest_config}
     met: {fields: guest vmid lock held count closed_by}

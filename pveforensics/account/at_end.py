@@ -52,7 +52,7 @@ def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]
     logged failure must also be dated and must not have stopped with its node. Unless it is a fault that needs a repair,
     a node that reported it must still be logging, so that a recovery would have shown.
     """
-    is_open = finding.end is None and finding.course is not Course.EVENT
+    is_open = finding.end is None and finding.recovered_by is None and finding.course is not Course.EVENT
     if not is_open or not is_failure(finding) or finding.confidence < POSSIBLE:
         return False
     # Command output and configuration show the state at the time of collection.

@@ -7,7 +7,7 @@ from operator import itemgetter
 from pveforensics.account.cluster_size import find_cluster_size
 from pveforensics.account.failures import DETECTED_LATE, NODE_ENDING_CLASSES
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval
+from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval, working_things
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 CURRENT_US = 15 * MINUTE
@@ -37,6 +37,7 @@ class CaseIndex:
         self.end = max(self.log_ends.values(), default=None)
         self._intervals = group_by_key(((each.subject, each.state), each) for each in case.history.intervals)
         self._events = group_by_key(((event.node, event.kind), event) for event in case.events)
+        self.working = working_things(case.history.intervals)
         self._logs = {source.path for source in case.sources if source.format}
 
     def intervals(self, subject: str, state: str) -> Sequence[Interval]:

@@ -60,7 +60,7 @@ def quote_error(text: str, most_words: int) -> str:
 
 def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return what happened and when, in the tense that the evidence supports and without a final period."""
-    is_open = group[0].course is not Course.EVENT and all(each.end is None for each in group)
+    is_open = group[0].course is not Course.EVENT and not any(each.end or each.recovered_by for each in group)
     if is_open and (statement := _state_open_failure(index, group, times)):
         return statement
     return (Phrase(describe(group, index.count_nodes()), strong=True), *_when(index, group, times))
@@ -178,6 +178,8 @@ def was_seen_by_peers(index: CaseIndex, finding: Finding) -> bool:
 def _is_one_outage(group: Sequence[Finding]) -> bool:
     """Return whether the findings share one continuous span whose end is a logged recovery."""
     if any(each.course is Course.EVENT or each.ending is not Ending.RECOVERY or each.intermittent for each in group):
+        return False
+    if any(finding.recovered_by for finding in group):
         return False
     starts = [each.start.us for each in group if each.start]
     ends = [each.end.us for each in group if each.end]

@@ -121,7 +121,7 @@ def _weight_of_duration(finding: Finding, *, may_be_over: bool) -> int:
     if finding.start is None or finding.class_ in ("fencing", "unclean_boot", "kernel_crash"):
         return 0
     if finding.end is None:
-        return 0 if may_be_over else _WITHOUT_END
+        return 0 if may_be_over or finding.recovered_by else _WITHOUT_END
     return _LONGER_THAN_A_MINUTE if finding.end.us - finding.start.us >= MINUTE else 0
 
 

@@ -2,6 +2,7 @@
 
 from pveforensics.account.case_index import CURRENT_US, FINAL_EVENTS, CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.findings.later_output import is_ended_by_output
 from pveforensics.model import Boot, Evidence, Finding, Interval, NodeAtEnd, NodeState
 from pveforensics.timebase import MINUTE, Instant
 from pveforensics.wording import sort_names
@@ -25,8 +26,9 @@ def find_nodes_at_end(index: CaseIndex) -> tuple[NodeAtEnd, ...]:
 
 
 def _last_open(index: CaseIndex, subject: str, state: str) -> Interval | None:
-    """Return the last interval of a subject in this state that has no end, if there is one."""
-    return next((each for each in reversed(index.intervals(subject, state)) if each.end is None), None)
+    """Return the last interval of a subject in this state that neither a log nor later command output has ended."""
+    last = next((each for each in reversed(index.intervals(subject, state)) if each.end is None), None)
+    return None if last is None or is_ended_by_output(last, index.working) else last
 
 
 def _boot_order(boot: Boot) -> int:
@@ -59,7 +61,7 @@ class _Node:
         for listing in reversed(self.index.intervals(f"node:{self.name}", "listed")):
             at = listing.start
             is_recent = end is None or (at is not None and end.us - at.us < CURRENT_US)
-            if is_recent and all(at and each.end and each.end.us < at.us for each in outages):
+            if is_recent and all(each.recovered_by or (at and each.end and each.end.us < at.us) for each in outages):
                 return self._state(NodeState.ONLINE, None, listing.evidence)
         return None
 

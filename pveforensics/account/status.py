@@ -12,6 +12,8 @@ def has_recovered(index: CaseIndex, finding: Finding) -> bool:
     """Return whether there is positive evidence that a failure is over."""
     if finding.id in index.case.at_end.ongoing:
         return False
+    if finding.recovered_by is not None:
+        return True
     if finding.course is Course.EVENT:
         is_about_nodes = finding.class_ in NODE_ENDING_CLASSES | {"planned_shutdown"}
         return _have_nodes_returned(index, finding) if is_about_nodes else _have_guests_restarted(index, finding)

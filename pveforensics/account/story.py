@@ -95,10 +95,23 @@ def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> lis
 
 def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Finding]) -> Iterator[_Entry]:
     """Yield the entries for the ends of the findings. Only the end of the main failure is essential."""
-    for at, group in _group_simultaneous([(each.end, each) for each in findings if each.end and each.start]):
+    logged = [finding for finding in findings if finding.start and finding.end != finding.recovered_by]
+    for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end]):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
         if entry := _end_entry(index, at, group, priority):
             yield entry
+    for at, group in _group_simultaneous((each.recovered_by, each) for each in findings if each.recovered_by):
+        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
+        yield _output_entry(index, at, group, priority)
+
+
+def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    """Return the entry for command output that shows a failure to be over."""
+    recovery = write_clause(group, "recovered", index.count_nodes())
+    text = f"{recovery} by this time" if recovery else f"Resolved by this time: {describe(group, index.count_nodes())}"
+    lines = tuple(line for finding in group for line in finding.recovery_proof)
+    why = "This is when the state was recorded. The problem may have ended earlier."
+    return _Entry(at, text, group[0], lines, priority, tuple(nodes_of(group)), why=why)
 
 
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:

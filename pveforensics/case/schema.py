@@ -283,6 +283,9 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     subject: str = ""
     accepted: Acceptance | None = None
     kind: str = "event"
+    needs_working: list[str] = []
+    recovered_by: Time = None
+    recovery_proof: list[str] = []
 
     @property
     def claim(self) -> str:

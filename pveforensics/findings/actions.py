@@ -197,6 +197,8 @@ class _StepRanking:
         """
         if finding.id in self._ongoing:
             return False
+        if finding.recovered_by is not None:
+            return True
         # An event has no end of its own. Only the downtime that it caused can be over, once all of its guests run.
         if finding.course is Course.EVENT:
             return haste == "off" and bool(finding.guests) and self._running.issuperset(finding.guests)

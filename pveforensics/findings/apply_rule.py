@@ -11,6 +11,7 @@ from pveforensics.findings.course import choose_proof, find_ending, is_intermitt
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
+from pveforensics.findings.later_output import end_by_later_output
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.subjects import guests_in_state, subject_of_match
 from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut
@@ -113,6 +114,7 @@ def _draft_finding(
     )
     subject = subject_of_match(rule, finding, bound, context.facts.containers)
     finding = replace(finding, subject=subject, member_subjects=guests_in_state(primary) or (subject,))
+    finding = end_by_later_output(finding, primary, context.facts.working)
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 
 

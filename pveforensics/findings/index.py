@@ -13,7 +13,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.older_fields import OlderFields
-from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
+from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot, working_things
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
 
 FEWEST_LINES = 60
@@ -192,6 +192,7 @@ class FactIndex:
         self.node_set = frozenset(self.nodes)
         self.in_bundle = facts.in_bundle
         self.containers = facts.history.containers
+        self.working = working_things(intervals)
         self.without_zone = facts.without_zone
         mentioned = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes
         self.subjects: tuple[str, ...] = tuple(sorted(mentioned.union(self.nodes)))

@@ -13,6 +13,7 @@ from pveforensics.findings.course import PROOF_LINES
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
+from pveforensics.findings.later_output import join_recoveries
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
@@ -156,7 +157,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
     return FindingDraft(
         replace(
-            findings[0],
+            join_recoveries(findings[0], findings),
             ending=last.ending,
             intermittent=_is_intermittent(findings),
             staggered=_is_staggered(findings),
@@ -244,14 +245,14 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
     with_names = SentenceWords(shared, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
     headline = {name: wording.fill(text) for name, text in asdict(rule.headline).items() if isinstance(text, str)}
     headline["reason_elsewhere"] = with_names.fill(_with_name_alone(rule.headline.reason, finding))
-    is_over = _finds_a_state(rule) and _has_ended(finding)
+    is_over = finding.recovered_by is not None or (_finds_a_state(rule) and _has_ended(finding))
     error = find_stated_error(rule, draft, values)
     own_summaries = _summary_by_node(rule, draft, dated=dated) or _summary_by_guest(rule, draft, error, dated=dated)
     written = replace(
         finding,
         title=wording.fill(rule.title),
-        summary=own_summaries or wording.fill(rule.summary),
-        evidence=finding.evidence[:EVIDENCE_LINES],
+        summary=_with_later_output(own_summaries or wording.fill(rule.summary), finding),
+        evidence=tuple(dict.fromkeys((*finding.evidence[:EVIDENCE_LINES], *finding.recovery_proof[:PROOF_LINES]))),
         remedies=write_steps(
             rule.remedies,
             error,
@@ -271,6 +272,13 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
     written = tell_stated_error(written, error)
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)
     return tell_known_fault(written, draft.known_fault) if draft.known_fault else written
+
+
+def _with_later_output(summary: str, finding: Finding) -> str:
+    """Add a recovery that only command output shows. A rule describes just the ending of its own state."""
+    if finding.recovered_by is None or finding.ending is Ending.RECOVERY:
+        return summary
+    return f"{summary} The state that was collected later shows that this problem has ended."
 
 
 def _matches_true_of_all_nodes(rule: Rule, draft: FindingDraft) -> Mapping[str, FactMatch]:

@@ -16,6 +16,7 @@ from pveforensics.history.estate import (
     renamed_hosts,
     replication_runs,
     unmounted_storages,
+    working_things,
 )
 from pveforensics.history.estate.build import estate_of_view
 from pveforensics.history.estate.changes import changes, newest_changes
@@ -65,6 +66,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Estate, Sequence[Interval
     dumped_states.broken_upgrades,
     renamed_hosts.track,
     unmounted_storages.track,
+    working_things.track,
 )
 """The trackers that need the configuration. Each of them runs independently."""
 

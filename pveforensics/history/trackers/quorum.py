@@ -447,7 +447,8 @@ def _apply_dump(window: Interval, dump: Snapshot) -> Interval:
         return replace(window, evidence=window.evidence + dump.evidence[:1])
     if window.end is not None:
         return window
-    return replace(window, end=dump.at, fields={**window.fields, "closed_by": "dump"})
+    fields = {**window.fields, "closed_by": "dump"}
+    return replace(window, end=dump.at, fields=fields, evidence=window.evidence + dump.evidence[:1])
 
 
 def _window_of_dump(view: TimelineIndex, dump: Snapshot, start: Instant | None) -> Interval:

@@ -436,6 +436,11 @@ def _md_array_of_dump(dump: Snapshot) -> Iterator[Report]:
         yield sign, dump.evidence
 
 
+def is_healthy_pool(dump: Snapshot) -> bool:
+    """Return whether `zpool status` shows a pool as online, and shows no problem with its devices."""
+    return dump.fields.get("state") == "ONLINE" and not any(_pool_of_dump(dump))
+
+
 def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     """Yield the problems that `zpool status` shows for one pool: a slow disk, and an offline or degraded state.
 

@@ -28,7 +28,7 @@ def read(page: DocumentPage) -> DocumentReading:
         own = [entry for entry in entries if entry["node"] == node]
         is_reporting = any(entry["status"] == "available" for entry in own)
         output.node, output.text = node, ""
-        output.begin()
+        output.begin(is_cached="yes")
         for entry in own:
             shown = (f"{key}: {entry[key]}" for key in ("id", "status", "disk", "maxdisk") if key in entry)
             output.find(entry["id"], ", ".join(shown))

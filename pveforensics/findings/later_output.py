@@ -1,0 +1,104 @@
+"""Ends a failure if later command output shows that what failed is working. The state at collection outranks logs.
+
+The output shows only that the failure was over by then. The finding therefore keeps its `end` and gains `recovered_by`.
+"""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from msgspec.structs import replace
+
+from pveforensics.findings.index import FactMatch
+from pveforensics.model import LAPSED_AT, Ending, Finding, Interval
+from pveforensics.resources import read_table
+from pveforensics.timebase import Instant
+
+_FAILURES: Sequence[Mapping[str, Any]] = read_table(__file__, "later_output.toml")["failure"]
+_FIELD = re.compile(r"\{(\w+)\}")
+
+
+def find_proof_of_recovery(things: Sequence[str], after_us: int, working: Mapping[str, Interval]) -> list[Interval]:
+    """Return the output that shows each thing working after a time, or nothing unless it shows all of them.
+
+    `working` is the result of `working_things`.
+    """
+    proof = [working[thing] for thing in things if thing in working]
+    is_later = all(shown.start is not None and shown.start.us - shown.start.error_us > after_us for shown in proof)
+    return proof if is_later and len(proof) == len(things) else []
+
+
+def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[str, Interval]) -> Finding:
+    """Return the finding with `needs_working`, and with `recovered_by` if output shows all of that working again."""
+    finding = replace(finding, needs_working=_things_that_failed(failure))
+    if failure.what == "inquorate" and failure.fields.get("closed_by") == "dump":
+        # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
+        return replace(finding, recovered_by=failure.end, recovery_proof=failure.evidence[-1:])
+    last_us = _last_sign_us(failure, finding.start, finding.end)
+    if finding.ending is Ending.RECOVERY or last_us is None:
+        return finding
+    proof = find_proof_of_recovery(finding.needs_working, last_us, working)
+    if not proof:
+        return finding
+    recovered_by = max(shown.end for shown in proof if shown.end is not None)
+    lines = tuple(line for shown in proof for line in shown.evidence)
+    return replace(finding, recovered_by=recovered_by, recovery_proof=lines)
+
+
+def is_ended_by_output(state: Interval, working: Mapping[str, Interval]) -> bool:
+    """Return whether later output shows that a state, such as the lack of quorum, is over."""
+    failure = FactMatch.of_interval(state)
+    last_us = _last_sign_us(failure)
+    return last_us is not None and bool(find_proof_of_recovery(_things_that_failed(failure), last_us, working))
+
+
+def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
+    """Return a merged finding that has recovered only if each of its members has."""
+    is_checkable = all(member.needs_working for member in members)
+    things = dict.fromkeys(thing for member in members for thing in member.needs_working)
+    merged = replace(merged, needs_working=tuple(things) if is_checkable else ())
+    if not all(member.recovered_by or member.ending is Ending.RECOVERY for member in members):
+        return replace(merged, recovered_by=None, recovery_proof=())
+    recovered_by = max(filter(None, (member.recovered_by for member in members)), default=None)
+    lines = dict.fromkeys(line for member in members for line in member.recovery_proof)
+    return replace(merged, recovered_by=recovered_by, recovery_proof=tuple(lines))
+
+
+def _things_that_failed(failure: FactMatch) -> tuple[str, ...]:
+    """Return the things that must work for a failure to be over, or nothing if no output can show that."""
+    found = f"{failure.subject.partition(':')[0]}.{failure.what}" if failure.subject else failure.what
+    fields = {**failure.fields, "node": failure.node}
+    for entry in _FAILURES:
+        tests = entry.get("where", {}).items()
+        if found not in entry["found"] or any(fields.get(name, "") not in values for name, values in tests):
+            continue
+        filled = [_fill(template, fields) for template in entry["things"]]
+        if all(filled):
+            return tuple(thing for things in filled for thing in things)
+    return ()
+
+
+def _fill(template: str, fields: Mapping[str, str]) -> list[str]:
+    """Return a thing for each word in the fields that a template names."""
+    things = [template]
+    for name in _FIELD.findall(template):
+        things = [thing.replace(f"{{{name}}}", word) for thing in things for word in fields.get(name, "").split()]
+    return things
+
+
+def _last_sign_us(failure: FactMatch, *edges: Instant | None) -> int | None:
+    """Return the latest time at which the failure is known to have lasted, or None if nothing dates it."""
+    written = [line.at.us for line in failure.evidence if line.at is not None]
+    if failure.start is None and len(written) < len(failure.evidence):
+        return None  # An undated line may be newer than any output.
+    # A line has the time of its node, and the start is on the common clock.
+    behind_us = max(0, failure.start.us - min(written)) if failure.start and written else 0
+    times = [us + behind_us for us in written]
+    times += _latest_times((failure.start, failure.end, *edges))
+    if LAPSED_AT in failure.fields:
+        times.append(int(failure.fields[LAPSED_AT]))
+    return max(times, default=None)
+
+
+def _latest_times(moments: Iterable[Instant | None]) -> list[int]:
+    return [moment.us + moment.error_us for moment in moments if moment is not None]

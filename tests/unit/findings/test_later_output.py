@@ -1,0 +1,128 @@
+"""Command output from after the last message of a failure ends it, and nothing less does."""
+
+import pytest
+from collected_state import case_of, log, manifest, output
+
+from pveforensics.case.document import make_document
+from pveforensics.case.restore import restore_case
+
+
+def zpool(state, *, pool="vault", disk="ONLINE", errors=0):
+    return (
+        f"  pool: {pool}\n state: {state}\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n\t{pool} {state} 0 0 0\n"
+        f"\t  sdb {disk} {errors} 0 0\n\nerrors: No known data errors\n"
+    )
+
+
+def pvesm(status):
+    return f"Name Type Status Total Used Available %\nattic nfs {status} 1000 100 900 10.00%\n"
+
+
+def unit(active):
+    return f"● pveproxy.service - PVE API Proxy Server\n   Loaded: loaded (/x; enabled)\n   Active: {active}\n"
+
+
+def df(percent):
+    return f"Filesystem Type 1K-blocks Used Available Use% Mounted on\n/dev/sda1 ext4 1000 900 100 {percent}% /\n"
+
+
+def pvecm(quorate):
+    return (
+        f"Quorum information\n------------------\nNodes: 2\nNode ID: 0x00000001\nQuorate: {quorate}\n\n"
+        "Membership information\n----------------------\n    Nodeid      Votes Name\n"
+        "0x00000001          1 10.0.0.1 (local)\n0x00000002          1 10.0.0.2\n"
+    )
+
+
+SUSPENDED = [
+    "10:00:00 kernel: WARNING: Pool 'vault' has encountered an uncorrectable I/O failure and has been suspended."
+]
+OFFLINE = [f"10:28:{second}0 pvestatd[9]: storage 'attic' is not online" for second in range(4)]
+CRASHED = ["10:00:00 systemd[1]: pveproxy.service: Main process exited, code=killed, status=11/SEGV"]
+FULL = [f"10:00:0{second} pveproxy[9]: unable to write '/var/log/x': No space left on device" for second in range(4)]
+INQUORATE = [
+    "09:10:00 pmxcfs[7]: [status] notice: node has quorum",
+    "10:00:00 pmxcfs[7]: [status] notice: node lost quorum",
+]
+FAILURES = {
+    "pool": (SUSPENDED, "zpool status", zpool("ONLINE"), zpool("SUSPENDED")),
+    "storage": (OFFLINE, "pvesm status", pvesm("active"), pvesm("inactive")),
+    "service": (CRASHED, "systemctl status pveproxy", unit("active (running)"), unit("inactive (dead)")),
+    "disk": (FULL, "df -lT", df(40), df(98)),
+    "quorum": (INQUORATE, "pvecm status", pvecm("Yes"), pvecm("No")),
+}
+COROSYNC = (
+    "totem {\n cluster_name: wood\n}\nnodelist {\n"
+    + "".join(
+        f" node {{\n  name: {name}\n  nodeid: {number}\n  ring0_addr: 10.0.0.{number}\n }}\n"
+        for number, name in enumerate(("oak", "elm"), 1)
+    )
+    + "}\n"
+)
+
+
+def analyzed(folder, lines, *outputs):
+    files = {f"oak/commands/output-{number}.txt": text for number, text in enumerate(outputs)}
+    files["oak/etc/pve/corosync.conf"] = COROSYNC
+    return case_of(folder, {"oak/var/log/syslog": log(*lines, until="10:29:10"), **files})
+
+
+@pytest.mark.parametrize("name", FAILURES)
+def test_later_output_ends_a_failure(name, tmp_path):
+    lines, command, healthy, _ = FAILURES[name]
+    case = analyzed(tmp_path, lines, output(command, healthy))
+    assert case.summary.status == "recovered"
+    assert " min" not in case.summary.headline  # The output does not show when the failure ended.
+    assert all(node.state != "no_quorum" for node in case.at_end.nodes)
+    [ended] = [finding for finding in restore_case(make_document(case)).findings if finding.recovered_by]
+    assert ended.recovered_by.iso() == "2026-05-04T10:29:00.000Z"
+    assert ended.recovery_proof[0].path.endswith("output-0.txt")
+
+
+@pytest.mark.parametrize("name", FAILURES)
+def test_output_that_shows_the_fault_ends_nothing(name, tmp_path):
+    lines, command, _, faulty = FAILURES[name]
+    case = analyzed(tmp_path, lines, output(command, faulty))
+    assert case.summary.status in ("ongoing", "unknown")
+    assert not any(finding.recovered_by for finding in case.findings)
+
+
+@pytest.mark.parametrize(
+    "outputs",
+    [
+        pytest.param([output("zpool status", zpool("ONLINE"), at="09:59:00")], id="older"),
+        pytest.param([zpool("ONLINE")], id="undated"),
+        pytest.param([output("zpool status", zpool("ONLINE", pool="rpool"))], id="another pool"),
+        pytest.param([output("zpool status", zpool("ONLINE"), node="elm")], id="another node"),
+        pytest.param([output("zpool status", zpool("ONLINE", errors=7))], id="device errors"),
+        pytest.param([output("zpool status", zpool("ONLINE")), zpool("SUSPENDED")], id="disputed"),
+    ],
+)
+def test_a_pool_stays_suspended_without_proof(outputs, tmp_path):
+    assert analyzed(tmp_path, SUSPENDED, *outputs).summary.status == "ongoing"
+
+
+def test_a_message_after_the_output_keeps_the_failure(tmp_path):
+    lines = [*OFFLINE, "10:29:05 pvestatd[9]: storage 'attic' is not online"]
+    assert analyzed(tmp_path, lines, output("pvesm status", pvesm("active"))).summary.status == "ongoing"
+
+
+def test_a_cached_storage_status_does_not_end_a_recent_failure(tmp_path):
+    entry = (
+        '[{"id": "storage/oak/attic", "storage": "attic", "node": "oak", "plugintype": "nfs", "status": "available"}]\n'
+    )
+    cached = output("pvesh get /cluster/resources --type storage --output-format json", entry)
+    older = [line.replace("10:28", "10:20") for line in OFFLINE]
+    assert analyzed(tmp_path / "recent", OFFLINE, cached).summary.status == "ongoing"
+    assert analyzed(tmp_path / "older", older, cached).summary.status == "recovered"
+
+
+@pytest.mark.parametrize(("lock", "has_recovered"), [("", True), ("lock: backup\n", False)])
+def test_a_refused_action_is_over_once_the_lock_is_gone(lock, has_recovered, tmp_path):
+    files = {
+        "oak/var/log/syslog": log("10:00:00 pvedaemon[9]: VM 105 is locked (backup)"),
+        "oak/etc/pve/nodes/oak/qemu-server/105.conf": f"memory: 512\nname: web\ncores: 1\n{lock}",
+        "oak/collect/manifest.tsv": manifest(),
+    }
+    [refusal] = [finding for finding in case_of(tmp_path, files).findings if finding.rule == "guest-locked"]
+    assert (refusal.recovered_by is not None) == has_recovered
