@@ -592,6 +592,26 @@ class Remedy(Struct, frozen=True):
     restores: str = ""
     while_same_boot: bool = False
     """The step is done or moot once the finding's nodes have booted again."""
+    lasting: bool = False
+    """The step is moot once the problem is over."""
+    requires: "Precondition | None" = None
+    """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
+
+
+class Precondition(Struct, frozen=True):
+    """What must hold before a dangerous step is taken, and the check that establishes it.
+
+    `id` names the evidence that can establish it, and is empty if only the check can. Without such evidence, the report
+    has the check in place of the step. Its expected result then names the step, with the command only if
+    `quotes_command` is set. `otherwise` says what to do about any other result.
+    """
+
+    check: Remedy
+    id: str = ""
+    otherwise: str = ""
+    quotes_command: bool = False
+    withheld: str = ""
+    """The command or text of the step that this check replaces in a report."""
 
 
 class AdvisedStep(Struct, frozen=True):

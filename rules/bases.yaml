@@ -62,6 +62,25 @@
       local: 100-0
         target beta
         source alpha
+- name: recovered-onto-replica
+  base: three-nodes
+  files:
+    beta/var/log/syslog: |
+      Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+      Mar 14 01:10:50 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+      Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+      Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+      Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'recovery' to 'started'  (node = beta)
+    alpha/etc/pve/ha/resources.cfg: |
+      vm: 100
+        state started
+    alpha/etc/pve/nodes/beta/qemu-server/100.conf: |
+      name: web
+      scsi0: local-zfs:vm-100-disk-0,size=32G
+    alpha/etc/pve/replication.cfg: |
+      local: 100-0
+        target beta
+        source alpha
 - name: guest-on-nas
   base: three-nodes
   files:

@@ -2,8 +2,8 @@
 
 # The programs on a new Proxmox VE 7, 8 or 9 node: Debian's base system and the dependencies of the package proxmox-ve.
 programs: >-
-  apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
-  corosync-quorumtool cp cut date df dmesg dmidecode dpkg du echo ethtool fallocate false file find findmnt fstrim fuser getent
+  apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
+  corosync-quorumtool cp cut date df diff dmesg dmidecode dpkg du echo ethtool fallocate false file find findmnt fstrim fuser getent
   grep gzip ha-manager head hostname hostnamectl id ifreload ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
   lvconvert lvextend lvresize lvchange lvs mkdir mount multipath multipathd mv nvme openssl pct ping proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qm readlink rm sed showmount smartctl sort
@@ -36,6 +36,21 @@ dangerous:
   - {match: '\b(qm|pct)\s+(resume|start)\b', why: the guest may be running elsewhere}
   - {match: '\bpvesr\s+(delete|disable)\b', why: it removes the replica, strict: true}
   - {match: '\b(ipmitool|ipmi-power)\b.*\b(power|chassis)\b.*\b(off|cycle|reset)\b', why: it powers off the node, strict: true}
+
+# A step with one of these commands must declare its precondition with `requires`.
+guarded:
+  - {match: '\bpvesr\s+(schedule-now|enable|run|create-local-job)\b|\bpve-zsync\s+(enable|sync)\b', why: a replication run overwrites the target}
+  - {match: '\b(qm|pct)\s+(migrate|relocate)\b|\bha-manager\s+(migrate|relocate)\b', why: a migration overwrites the replica on its target}
+  - {match: '\b(qm|pct)\s+unlock\b', why: two tasks could then write to the same disks}
+  - {match: '\b(qm|pct)\s+(stop|shutdown)\b|\bha-manager\s+set\b.*\b(disabled|stopped)\b', why: it can stop the only good instance of a guest}
+  - {match: '\bmv\s+/etc/pve/nodes/\*', why: the guest can then be started while it runs on its old node}
+  - {match: '\b(qm|pct)\s+(destroy|rollback|restore)\b|\bqmrestore\b|\bzfs\s+(destroy|rollback|receive|recv)\b', why: it replaces or deletes guest data}
+  - {match: '\b(mkfs|wipefs|blkdiscard|lvremove|vgremove|pvremove|fsck|xfs_repair)\b|\bdd\s|\bzpool\s+(import\s+-f|labelclear)', why: it overwrites data on a disk}
+  - {match: '\bpvecm\s+(expected|delnode|qdevice)\b', why: it can cause a split-brain or keep corosync from starting}
+
+# A corrective step with one of these commands must say with `while` how long it applies.
+changing: >-
+  \bsystemctl\s+(start|stop|restart|reload|enable|unmask|default)\b|\b(qm|pct)\s+(start|stop|set|unlock|resume)\b|\bfsfreeze-thaw\b|\b(mv|umount|tee)\s|\bha-manager\s+(set|remove|add)\b|\bpvesr\s+(enable|schedule-now)\b|\bpvecm\s+updatecerts\b|\bdpkg\s+--configure\b|\bzpool\s+clear\b|\bceph\s+osd\s+unset
 
 # Patterns that a command must not contain, unless its remedy lists the name under `allow` with a reason.
 # `steps` limits a pattern to those kinds of steps.

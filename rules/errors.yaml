@@ -576,9 +576,12 @@
   because: "the guest was locked[[ ({error.fields.lock})]]"
   sample: "VM is locked (backup)"
   press:
-    - text: "Remove the lock of the guest if it is stale"
+    - text: "Remove the lock from the guest"
       on: "{node}"
       command: "{tool} unlock {vmid}"
+      requires: lock-stale
+      follows_check: true
+      while: lasting
       caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
 
 - id: backup-lock

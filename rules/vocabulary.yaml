@@ -153,6 +153,7 @@ states:
     unplaced: {fields: node source, seen_by: any}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten saved saved_in job_basis closed_by, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
+    failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node, seen_by: any}
@@ -261,6 +262,7 @@ states:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failed: {fields: jobid guest sid error cause target said_by count closed_by recovered succeeded_at}
+    replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}
 
   clock:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
+from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.verdict_lint import look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, rule_folders
@@ -241,7 +241,7 @@ def _check_names(pack: LintedPack) -> Iterator[LintProblem]:
 
 
 def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
-    """Check that each command can be typed as it is, and that a dangerous one has a caution."""
+    """Check that each command can be typed as it is, and that a dangerous one has its safeguards."""
     for rule in pack.rules:
         for remedy in rule.remedies:
             danger = why_dangerous(remedy.command)
@@ -249,7 +249,8 @@ def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
                 message = f"{remedy.step}: `{remedy.command}` needs a caution, because {danger}"
                 is_strict = bool(why_dangerous(remedy.command, only_strict=True))
                 yield LintProblem(rule.path, rule.line, message, advice=not is_strict)
-            yield from (LintProblem(rule.path, rule.line, problem, advice=True) for problem in remedy_problems(remedy))
+            for problem in (*remedy_problems(remedy), *safety_problems(remedy)):
+                yield LintProblem(rule.path, rule.line, problem, advice=True)
 
 
 def _is_empty(between: clauses.ClauseWindow) -> bool:

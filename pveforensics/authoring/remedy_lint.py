@@ -34,6 +34,8 @@ class KnownCommands(Struct, frozen=True):
 
     programs: str
     dangerous: tuple[CommandCheck, ...]
+    guarded: tuple[CommandCheck, ...]
+    changing: str
     refused: tuple[CommandCheck, ...]
 
 
@@ -45,6 +47,7 @@ def known_commands() -> KnownCommands:
 
 _SEPARATOR = re.compile(r"\|\||&&|[|;\n]|\$\(")
 _QUOTED_TEXT = re.compile(r"'[^']*'|\"[^\"]*\"")
+_GUEST_TOOL = re.compile(r"\{(?:\w+\.fields\.)?tool\}")
 _BEFORE_PROGRAM = re.compile(
     r"^(?:\(|\{|!|do|then|else|while|until|if|timeout(?: -k \d+)?(?: -s \w+)? \d+|sudo|xargs(?: -\S+)*|\w+=\S*)\s+"
 )
@@ -55,6 +58,21 @@ def why_dangerous(command: str, *, only_strict: bool = False) -> str:
     bare = _QUOTED_TEXT.sub("''", command)  # Quoted text, such as a `grep` pattern, is not a command.
     checks = (check for check in known_commands().dangerous if check.strict or not only_strict)
     return next((check.why for check in checks if re.search(check.match, bare)), "")
+
+
+def safety_problems(remedy: RemedyTemplate) -> Iterator[str]:
+    """Yield the problems of the check in a remedy's `requires`, and a message for each safeguard that it lacks."""
+    if remedy.requires:
+        check = remedy.requires.check
+        yield from remedy_problems(RemedyTemplate(check.text, check.step, check.command, node=check.node))
+    command = _GUEST_TOOL.sub("qm", _QUOTED_TEXT.sub("''", remedy.command))
+    dangers = (check.why for check in known_commands().guarded if re.search(check.match, command))
+    danger = next(dangers, "")
+    if danger and remedy.requires is None:
+        yield f"{remedy.step}: `{remedy.command}` needs a precondition under `requires`, because {danger}"
+    is_limited = remedy.lasting or remedy.while_down or remedy.while_same_boot or "passed" in remedy.allow
+    if remedy.step == "press" and not is_limited and re.search(known_commands().changing, command):
+        yield f"press: `{remedy.command}` needs `while`, so that it is not recommended after the problem has passed"
 
 
 def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:

@@ -268,6 +268,8 @@ def _remedy_notes(remedy: clauses.RemedyTemplate) -> Iterator[str]:
         yield f"  - Caution: {_readable(remedy.caution)}"
     if remedy.follows_check:
         yield "  - This step depends on the result of the check."
+    if remedy.requires:
+        yield f"  - Precondition: {_readable(remedy.requires.check.text)}."
     if remedy.reaches:
         yield f"  - This step needs {_readable(remedy.reaches)} to be online."
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.findings.same_steps import merge_equal_steps
+from pveforensics.grouping import group_by_key
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState
 from pveforensics.rulepack.vocabulary import HASTES
 
@@ -61,11 +62,33 @@ def order_actions(
     candidates = sorted(filter(ranking.may_be_immediate, merged), key=ranking.urgency)
     actions = _choose_actions([step for step in candidates if not _is_caution(step)], ranking.rules)
     caution = _choose_caution([step for step in candidates if _is_caution(step)], ranking)
-    immediate = [*actions, *caution]
+    immediate = [*_put_checks_first(sorted(actions, key=_is_not_protective)), *caution]
+    others = _put_checks_first([step for step in merged if step not in immediate])
     return (
         *(replace(step, immediate=True) for step in immediate),
-        *(replace(step, immediate=False) for step in merged if step not in immediate),
+        *(replace(step, immediate=False) for step in others),
     )
+
+
+def _is_not_protective(step: AdvisedStep) -> bool:
+    """Return False for a step that only holds off a loss of data. It is harmless, and cannot wait for any check."""
+    return (step.remedy.step, step.haste) != ("hold", "overwritten")
+
+
+def _put_checks_first(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    """Return the steps in their order, except that each check moves ahead of the first change for one of its findings.
+
+    A step that brings a node back stays ahead, because the checks may need that node.
+    """
+    checks = (step for step in steps if step.remedy.step == "look")
+    checks_by_finding = group_by_key((name, check) for check in checks for name in check.findings)
+    ordered: list[AdvisedStep] = []
+    for step in steps:
+        if step.remedy.step in ("press", "later") and step.remedy.restores != "node":
+            for name in step.findings:
+                ordered += checks_by_finding.pop(name, ())
+        ordered.append(step)
+    return list({id(step): step for step in ordered}.values())
 
 
 class _StepRanking:
@@ -90,11 +113,12 @@ class _StepRanking:
         """Return for each finding id the urgency that its checks inherit. A smaller number is more urgent.
 
         A step marked `follows_check` can be taken only after a check, so the check must be as urgent as the most urgent
-        of these steps. A finding without such a step has no entry.
+        of these steps. A finding without such a step has no entry. A precondition brings a check of its own.
         """
         urgencies: dict[str, int] = {}
         for step in steps:
-            for name in step.findings if step.remedy.follows_check else ():
+            follows_check_of_rule = step.remedy.follows_check and step.remedy.requires is None
+            for name in step.findings if follows_check_of_rule else ():
                 urgencies[name] = min(urgencies.get(name, _AFTER_ROOT_CAUSE), self._own_urgency(step.haste, name))
         return urgencies
 
@@ -251,14 +275,27 @@ def _can_join_chosen(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
     A step that depends on a check can join only after a check of its finding. At most one long-term (`later`) step is
     chosen, and no step is chosen twice.
     """
-    checked = {name for each in chosen if each.remedy.step == "look" for name in each.findings}
-    if step in chosen or (step.remedy.follows_check and checked.isdisjoint(step.findings)):
+    if step in chosen or (step.remedy.follows_check and not any(_is_check_for(step, other) for other in chosen)):
         return False
     return step.remedy.step != "later" or all(each.remedy.step != "later" for each in chosen)
 
 
+def _is_check_for(step: AdvisedStep, other: AdvisedStep) -> bool:
+    """Return whether `other` is the check of a step's precondition or, if it has none, a check of one of its findings."""
+    if other.remedy.step != "look":
+        return False
+    if step.remedy.requires is not None:
+        return other.remedy.command == step.remedy.requires.check.command
+    return not set(step.findings).isdisjoint(other.findings)
+
+
 def _is_second_check(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: dict[str, str]) -> bool:
-    """Return whether the step is a check, and a check from the same rule has already been chosen."""
+    """Return whether the step is a check, and a check from the same rule has already been chosen.
+
+    The check of a precondition does not count, because it leads to a change or stands in for one.
+    """
+    if step.remedy.requires is not None:
+        return False
     checked = {rules.get(_main_finding(each)) for each in chosen if each.remedy.step == "look"}
     return step.remedy.step == "look" and rules.get(_main_finding(step)) in checked
 

@@ -8,9 +8,22 @@ from msgspec.structs import replace
 
 from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.later_boots import has_booted_since
+from pveforensics.findings.preconditions import PreconditionEvidence
 from pveforensics.findings.recovery_steps import ENDS_A_NODE, write_recovery_steps
 from pveforensics.findings.same_steps import split_nodes
-from pveforensics.model import AdvisedStep, AtEnd, Finding, GuestState, History, NodeState, Remedy, join_names
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import (
+    AdvisedStep,
+    AtEnd,
+    Course,
+    Ending,
+    Finding,
+    GuestState,
+    History,
+    NodeState,
+    Remedy,
+    join_names,
+)
 from pveforensics.rulepack.vocabulary import HASTES
 
 _WRITES_TO_ETC_PVE = re.compile(
@@ -20,6 +33,9 @@ _WRITES_TO_ETC_PVE = re.compile(
     r"|\bpvesh (?:create|set|delete) |\b(?:cp|mv|rm|sed -i|tee)\b[^;|&]* /etc/pve/|> ?/etc/pve/"
 )
 """Commands that change a file below /etc/pve, which is read-only on a node without quorum (pve-cluster:src/pmxcfs)."""
+
+_NEEDS_OWNER = re.compile(r"(?:(?:qm|pct) (?:guest )?[a-z_-]+|pvesr schedule-now) (?P<vmid>\d+)\b")
+"""Commands that work only on the node that has the configuration of the guest."""
 
 
 def give_advice(
@@ -55,6 +71,8 @@ class _Adviser:
         self._boots = history.boots
         self._versions = _major_versions(history)
         self._forbidden = _forbidden_commands(findings)
+        self._preconditions = PreconditionEvidence(history, at_end)
+        self._owners = _owners_by_vmid(history, at_end)
 
     def adapt_remedies(self, finding: Finding) -> Iterator[Remedy]:
         """Yield the remedies that apply, with a caution on those that cannot work yet."""
@@ -101,15 +119,27 @@ class _Adviser:
         )
 
     def _applicable(self, finding: Finding) -> Iterator[Remedy]:
-        """Yield the remedies that are still needed, not forbidden and fit the version, with a caution about quorum."""
-        for remedy in finding.remedies:
+        """Yield the remedies that are still needed, not forbidden and fit the version, with a caution about quorum.
+
+        A remedy whose precondition is not established gives way to the check that would establish it.
+        """
+        for remedy in map(self._on_owner_of_guest, finding.remedies):
             node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
-            is_obsolete = self._is_obsolete(remedy, finding)
-            if not is_obsolete and not self.is_forbidden(remedy, finding.id) and self._fits_version(remedy, node):
-                yield _add_caution(remedy, self._quorum_caution(remedy, node))
+            is_needed = not self._is_obsolete(remedy, finding) and self._fits_version(remedy, node)
+            if is_needed and not self.is_forbidden(remedy, finding.id):
+                cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
+                yield from self._preconditions.guard(cautioned, finding)
+
+    def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
+        """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
+        command = _NEEDS_OWNER.match(remedy.command)
+        owner = self._owners.get(command["vmid"]) if command else None
+        return replace(remedy, node=owner) if owner else remedy
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
-        """Return whether a remedy applies only until a reboot or until its guests run, and that has happened."""
+        """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
+        if remedy.lasting and _has_recovered(finding):
+            return True
         if remedy.while_same_boot:
             return has_booted_since(finding, self._boots)
         return remedy.while_down and self._are_guests_running(finding)
@@ -167,6 +197,18 @@ class _Adviser:
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
         return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+
+
+def _has_recovered(finding: Finding) -> bool:
+    """Return whether the logs show a recovery. `write_remedies` has already acted on later command output."""
+    return finding.course is not Course.EVENT and finding.end is not None and finding.ending is Ending.RECOVERY
+
+
+def _owners_by_vmid(history: History, at_end: AtEnd) -> dict[str, str]:
+    """Return the node of each guest at the end of the logs, or else the node that has its configuration."""
+    nodes = {**history.guest_nodes, **{guest.guest: guest.node for guest in at_end.guests if guest.node}}
+    known = {node.name for node in at_end.nodes} - {UNKNOWN_NODE}
+    return {guest.partition(":")[2]: node for guest, node in nodes.items() if node in known}
 
 
 def _major_versions(history: History) -> dict[str, str]:

@@ -4,10 +4,12 @@ import re
 import shlex
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.step_text import write_step_text
-from pveforensics.model import NO_FIELDS, Remedy
+from pveforensics.model import NO_FIELDS, Precondition, Remedy
 from pveforensics.rulepack.clauses import PLACEHOLDER, WORDS, RemedyTemplate
 from pveforensics.timebase import SECOND, Instant
 
@@ -30,7 +32,7 @@ def write_remedies(
     return tuple(each for each in written if each.text)
 
 
-def _write(template: RemedyTemplate, wording: SentenceWords) -> Remedy:
+def _write(template: Remedy, wording: SentenceWords) -> Remedy:
     """Return the remedy of a template with its placeholders filled in. Commands with unknown values are omitted."""
     node = (template.node and wording.value(template.node)) or ""
     caution = write_step_text(template.caution, wording)
@@ -50,7 +52,13 @@ def _write(template: RemedyTemplate, wording: SentenceWords) -> Remedy:
         while_same_boot=template.while_same_boot,
         follows_check=template.follows_check,
         reaches=wording.value(template.reaches) or "",
+        lasting=template.lasting,
+        requires=_write_precondition(template.requires, wording) if template.requires else None,
     )
+
+
+def _write_precondition(template: Precondition, wording: SentenceWords) -> Precondition:
+    return replace(template, check=_write(template.check, wording), otherwise=wording.fill(template.otherwise))
 
 
 def fill_command(template: str, wording: SentenceWords) -> str:

@@ -38,7 +38,12 @@ def split_nodes(where: str, known: Collection[str]) -> list[str]:
 
 def _action_on_node(step: AdvisedStep) -> Hashable:
     """Return a key that is equal for steps with the same node and the same command or, without one, the same text."""
-    return step.remedy.node, step.remedy.command or step.remedy.text
+    return step.remedy.node, step.remedy.command or step.remedy.text, _withheld_step(step)
+
+
+def _withheld_step(step: AdvisedStep) -> str:
+    """Return the step that a check stands in for. Equal checks for different steps differ in what they say to do next."""
+    return step.remedy.requires.withheld if step.remedy.requires else ""
 
 
 def _check_at_any_time(step: AdvisedStep) -> Hashable:
@@ -47,7 +52,7 @@ def _check_at_any_time(step: AdvisedStep) -> Hashable:
     Reading the journal before each of ten crashes is one action, with the time of the most important crash.
     """
     remedy = step.remedy
-    return remedy.node, remedy.text, _TIME_IN_COMMAND.sub("", remedy.command)
+    return remedy.node, remedy.text, _TIME_IN_COMMAND.sub("", remedy.command), _withheld_step(step)
 
 
 def _group_by(steps: Iterable[AdvisedStep], key: Callable[[AdvisedStep], Hashable]) -> list[list[AdvisedStep]]:
@@ -153,7 +158,7 @@ def _merge_across_nodes(
         # A check is identified by its command alone. Other texts are compared with their node names masked.
         is_plain_check = remedy.step == "look" and remedy.command
         text = "" if is_plain_check else _name_pattern(nodes).sub("\0", remedy.text)
-        return scope(step), remedy.step, bool(remedy.node), remedy.command, text
+        return scope(step), remedy.step, bool(remedy.node), remedy.command, text, _withheld_step(step)
 
     merged = []
     for group in _group_by(steps, key):
@@ -198,7 +203,7 @@ def _absorb_any_node(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
 
     def key(step: AdvisedStep) -> Hashable:
         if step.remedy.node == ANY_NODE and step.remedy.command in first_node:
-            return first_node[step.remedy.command], step.remedy.command
+            return first_node[step.remedy.command], step.remedy.command, _withheld_step(step)
         return _action_on_node(step)
 
     return _merge_by(steps, key)

@@ -249,11 +249,10 @@ class Example(Struct, frozen=True):
 class RemedyTemplate(Remedy, frozen=True):
     """A remedy as it is written in its rule, with placeholders.
 
-    It is given only if the fields of the rule's first step pass `where`, and with `lasting` only while the problem
-    persists. `allow` names the lint checks that do not apply, each with its reason.
+    It is given only if the fields of the rule's first step pass `where`. `allow` names the lint checks that do not
+    apply, each with its reason.
     """
 
-    lasting: bool = False
     where: Where = ()
     allow: Mapping[str, str] = NO_FIELDS
     explained: bool | None = None

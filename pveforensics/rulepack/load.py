@@ -1,5 +1,6 @@
 """Loads and validates signatures, rules, questions and benign messages. A table lists the keys of each."""
 
+import functools
 import re
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
@@ -8,7 +9,8 @@ from typing import Any, TypeVar
 from msgspec.structs import replace
 
 from pveforensics.errors import RulePackError
-from pveforensics.model import Course, Criticality, FindingKind, GuestEffect, Headline
+from pveforensics.model import Course, Criticality, FindingKind, GuestEffect, Headline, Precondition, Remedy
+from pveforensics.resources import rules_folder
 from pveforensics.rulepack import fields, yamlfile
 from pveforensics.rulepack.clause_reader import (
     parse_clause,
@@ -190,6 +192,39 @@ def _remedies(word: str) -> Callable[[Any, YamlPlace], tuple[RemedyTemplate, ...
     return fields.parse_list(parse)
 
 
+_PRECONDITION: Table = {
+    "id": fields.parse_identifier,
+    **dict.fromkeys(("text", "expect"), Required(fields.parse_sentence)),
+    **dict.fromkeys(("on", "otherwise"), fields.parse_sentence),
+    "command": fields.parse_text,
+    "quotes_command": fields.parse_flag,
+}
+
+
+def _precondition(value: Any, origin: YamlPlace) -> Precondition:
+    """Parse a precondition, which is written as its check."""
+    values = fields.parse_mapping(_PRECONDITION, value, origin)
+    check = Remedy(
+        values.pop("text"), "look", values.pop("command", ""), node=values.pop("on", ""), expect=values.pop("expect")
+    )
+    return Precondition(check, **values)
+
+
+@functools.cache
+def shipped_preconditions() -> dict[str, Precondition]:
+    """Return the preconditions that rules can name, by id. Raises RulePackError with file, line and key."""
+    entries = file_entries(rules_folder() / "preconditions.yaml")
+    return {entry["id"]: _precondition(entry, origin) for entry, origin in entries}
+
+
+def _requirement(value: Any, origin: YamlPlace) -> Precondition:
+    """Parse `requires`, which is the id of a shipped precondition or a check of the rule's own."""
+    if isinstance(value, YamlMapping):
+        return replace(_precondition(value, origin), id="")
+    shipped = shipped_preconditions()
+    return shipped[fields.parse_one_of(shipped)(value, origin)]
+
+
 _REMEDY: Table = {
     "text": Required(fields.parse_sentence),
     "on": fields.parse_sentence,
@@ -199,6 +234,7 @@ _REMEDY: Table = {
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
     "haste": fields.parse_one_of(HASTES),
     "follows_check": fields.parse_flag,
+    "requires": _requirement,
     "explained": fields.parse_flag,
     "reaches": fields.parse_sentence,
     "allow": fields.parse_named_texts,

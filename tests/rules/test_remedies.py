@@ -8,20 +8,24 @@ from pathlib import Path
 
 import pytest
 import yaml
+from msgspec.structs import replace
 
-from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
+from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import RemedyTemplate
+from pveforensics.rulepack.errors import error_meanings
 from pveforensics.whatif.fixes.texts import fix_templates
 
 FORMS = yaml.safe_load((Path(__file__).parent.parent / "fixtures" / "command-forms.yaml").read_text())
 KEYWORDS = {"while", "do", "done", "then", "else", "fi", "if", "for", "in", "true", "false", "!"}
+RULES = load_pack(examples=False).rules
 REMEDIES = [
-    pytest.param(remedy.command, id=f"{rule.id}-{number}")
-    for rule in load_pack(examples=False).rules
+    pytest.param(step.command, id=f"{rule.id}-{number}-{step.step}")
+    for rule in RULES
     for number, remedy in enumerate(rule.remedies)
-    if remedy.command
+    for step in (remedy, remedy.requires and remedy.requires.check)
+    if step and step.command
 ]
 
 
@@ -98,6 +102,19 @@ def test_the_commands_of_whatif_follow_the_rules_for_remedies(key):
             assert list(unknown_parts(command)) == []
             assert list(remedy_problems(RemedyTemplate(template.text, command=command, node=template.on))) == []
             assert template.caution or not why_dangerous(command)
+
+
+def test_the_remedies_of_known_errors_have_the_safeguards_of_a_rule():
+    # A remedy of an error lasts as long as the step that it replaces.
+    remedies = [replace(remedy, lasting=True) for meaning in error_meanings() for remedy in meaning.press]
+    assert [problem for remedy in remedies for problem in safety_problems(remedy)] == []
+
+
+def test_a_step_that_follows_a_check_has_one():
+    for rule in RULES:
+        has_check = any(remedy.step == "look" for remedy in rule.remedies)
+        unguarded = [remedy.text for remedy in rule.remedies if remedy.follows_check and remedy.requires is None]
+        assert has_check or not unguarded, (rule.id, unguarded)
 
 
 def test_invalid_command_syntax_is_detected():

@@ -49,6 +49,13 @@ class DivergenceRule(StrEnum):
     NEWER_THAN_SOURCE = "l"
 
 
+_DATA_ONLY_ON_TARGET = (
+    DivergenceRule.SNAPSHOT_ONLY_ON_TARGET,
+    DivergenceRule.WRITTEN_ON_TARGET,
+    DivergenceRule.NEWER_THAN_SOURCE,
+)
+
+
 class CopyAtNode(NamedTuple):
     """A volume as one node lists it.
 
@@ -115,7 +122,10 @@ class CopyFault(NamedTuple):
 
 
 def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield the `diverged` and `orphan` states of `volume:<name>@<target>`. The field `rule` identifies the check."""
+    """Yield the `diverged` and `orphan` states of `volume:<name>@<target>`, and the `replica` state of each job.
+
+    The field `rule` identifies the check that a volume failed.
+    """
     started = {resource.sid: resource for resource in estate.resources or () if resource.should_run}
     for guest in estate.guests.values():
         ha_nodes = set()
@@ -130,8 +140,11 @@ def _faults_on_target(view: TimelineIndex, estate: Estate, guest: Guest, target:
     """Yield the diverged and orphaned copies of a guest's disks on one node. `ha` is `yes` if HA may choose it."""
     job = next((job for job in estate.jobs_of(guest.vmid) if job.target == target and not job.removing), None)
     if job is not None:
-        for pair, fault in _faults_of_job(list(_volume_pairs(view, estate, guest, job))):
+        pairs = list(_volume_pairs(view, estate, guest, job))
+        faults = list(_faults_of_job(pairs))
+        for pair, fault in faults:
             yield _diverged(pair, fault, ha)
+        yield _replica_state(estate, guest, job, pairs, [fault for _, fault in faults])
     has_no_job = job is None and estate.jobs is not None
     for disk, volume, lines in _copies_without_job(estate, guest, target, on_zfs=has_no_job):
         fields = {
@@ -146,10 +159,41 @@ def _faults_on_target(view: TimelineIndex, estate: Estate, guest: Guest, target:
         yield Interval(f"volume:{volume}@{target}", "orphan", None, None, fields, lines)
 
 
+def _replica_state(
+    estate: Estate, guest: Guest, job: ReplicationJob, pairs: Sequence[VolumePair], faults: Sequence[CopyFault]
+) -> Interval:
+    """Return the `replica` state of a job. `unchanged` says whether the next run destroys nothing on the target.
+
+    It is `yes` only if the lists of both nodes show that for every disk. A missing list or column leaves it unknown.
+    """
+    disks = _replicated_disks(guest)
+    is_listed = bool(disks) and all(estate.holds(job.target, disk) is not None for disk in disks)
+    if any(fault.sure and fault.rule in _DATA_ONLY_ON_TARGET for fault in faults):
+        unchanged = "no"
+    elif is_listed and not faults and all(map(_is_exact_copy, pairs)):
+        unchanged = "yes"
+    else:
+        unchanged = "unknown"
+    fields = {"jobid": job.id, "guest": guest.sid, "target": job.target, "unchanged": unchanged}
+    lines = distinct_lines(job.evidence, *(pair.away.listing.evidence.get(pair.dataset) for pair in pairs))
+    return Interval(f"job:{job.id}@{guest.node}", "replica", None, None, fields, lines)
+
+
+def _is_exact_copy(pair: VolumePair) -> bool:
+    """Return whether a replica without faults is known to equal a snapshot that the source also has."""
+    written = pair.away.listing.datasets.get(pair.dataset, {}).get("written", "")
+    source_has_its_run = pair.away.newest in pair.home.runs
+    return source_has_its_run and _SIZE.fullmatch(written) is not None and not pair.sync.running
+
+
+def _replicated_disks(guest: Guest) -> list[Disk]:
+    return [disk for disk in guest.disks if disk.replicated and disk.kind not in ("cdrom", "cloudinit")]
+
+
 def _volume_pairs(view: TimelineIndex, estate: Estate, guest: Guest, job: ReplicationJob) -> Iterator[VolumePair]:
     """Yield the source and the replica of each replicated disk that exists on the job's target."""
-    for disk in guest.disks:
-        if not disk.replicated or disk.kind in ("cdrom", "cloudinit") or not estate.holds(job.target, disk):
+    for disk in _replicated_disks(guest):
+        if not estate.holds(job.target, disk):
             continue
         dataset = estate.dataset(disk)
         home = _copy_at(view, estate, guest.node, dataset, job)

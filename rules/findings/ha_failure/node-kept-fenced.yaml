@@ -29,6 +29,7 @@ press:
   - text: "Restart pve-ha-lrm on {node} to release its lock, so that HA can complete the fencing"
     on: "{node}"
     command: "systemctl restart pve-ha-lrm"
+    while: lasting
     caution: "Do this only while no HA guest is running on {node}."
 why: |
   A node in the fence state is not available as a recovery target. The reduced capacity often goes unnoticed until the

@@ -26,20 +26,17 @@ find:
   - {as: expiry, event: [watchdog_expired, watchdog_client_died], on: other, between: [twice.start - 5m, twice.start], pick: last, optional: true}
 guests: "{twice.fields.guest}"
 look:
-  - text: "Check whether {guests} is still running on both {node} and {twice.fields.other}"
-    on: "both nodes"
-    command: "{tool} status {vmid}"
-    expect: "only one node shows `running`. If both do, stop the instance that is not in use immediately."
   - text: "Check which watchdog {twice.fields.other} uses and whether it is configured to reset the node"
     on: "{twice.fields.other}"
     command: "cat /etc/default/pve-ha-manager; grep -r . /etc/modprobe.d/ | grep -i -e watchdog -e wdt"
 hold:
   - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
 press:
-  - text: "Stop one instance of {guests} now if it is still running on both {node} and {twice.fields.other}. Keep the one that is in use"
+  - text: "Stop the instance of {guests} that is not in use, on {node} or {twice.fields.other}"
+    requires: guest-runs-twice
     haste: overwritten
     while: lasting
-  - text: "Check the file systems and databases of {guests}, and restore the last backup from before {twice.start} if they are damaged"
+  - text: "Check the file systems and databases of {guests}. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
     haste: doubtful
 later:
   - text: "Configure the watchdog of {twice.fields.other} to reset the node (`action=power_cycle` or `action=reset` for an IPMI watchdog), and test it"

@@ -45,8 +45,10 @@ press:
     on: "any node"
     caution: "Note the guest's settings in `ha-manager config` first. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
     command: "ha-manager remove {error.fields.sid}"
-  - text: "If a guest in the error state ({guests}) is stopped, fix the error in its task log, disable the HA service to clear the error state, then set `--state started`"
-    follows_check: true
+    allow: {passed: "a running guest can be in the error state, and the check shows whether it still is"}
+  - text: "Fix the error in the task log, disable the HA service of each stopped guest ({guests}) to clear its error state, then set `--state started`"
+    requires: guest-stopped
+    while: down
     on: "any node"
     caution: "Do this only if the guest is stopped, because HA shuts down a running guest."
     command: "ha-manager set {error.fields.sid} --state disabled"

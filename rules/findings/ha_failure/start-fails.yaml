@@ -56,6 +56,7 @@ press:
     on: "any node"
     caution: "HA stops the guest if it has started in the meantime."
     command: "ha-manager set {fail.fields.sid} --state disabled"
+    requires: guest-stopped
 why: |
   HA relocates a guest that fails to start until the relocation limit is reached. It then puts the guest into the error
   state.

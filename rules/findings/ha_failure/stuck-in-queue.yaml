@@ -32,6 +32,7 @@ press:
   - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node, so that a master is elected within about two minutes"
     on: "every node"
     command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"
+    while: lasting
 why: |
   One pve-ha-crm instance acts as the HA master. Only the master starts managing new services and recovers those of a
   failed node.

@@ -1,7 +1,7 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] Keep {back.fields.node_before} powered off, or the replication job[[ {back.fields.jobid}]] disabled, until that data is backed up."
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] Until that data is saved, keep the replication job[[ {back.fields.jobid}]] disabled and do not let the guest migrate back."
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
@@ -25,12 +25,12 @@ look:
     command: "pvesr status"
     expect: "`LastSync` is earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
 hold:
-  - text: "Disable the replication job of {back.fields.guest} before {back.fields.node_before} rejoins the cluster, because its next run overwrites the newest data there"
+  - text: "Disable the replication job of {back.fields.guest}, because its next run overwrites the newest data on {back.fields.node_before} as soon as that node is reachable"
     on: "any node"
-    caution: "The replica is not updated until you enable the job again."
+    caution: "A migration runs even a disabled job. Do not migrate the guest to {back.fields.node_before}, and turn off failback if HA prefers that node."
     command: "pvesr disable {back.fields.jobid}"
     haste: overwritten
-    forbids: ["pvesr enable {back.fields.jobid}", "pvesr schedule-now {back.fields.jobid}"]
+    forbids: ["pvesr enable {back.fields.jobid}", "pvesr schedule-now {back.fields.jobid}", "migrate {vmid}"]
   - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up"
 press:
   - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
@@ -38,7 +38,7 @@ press:
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
   returns, regardless of its schedule. That run rolls back the disks there and discards everything written between the
-  last sync and the failure.
+  last sync and the failure. A migration to the old node runs the job too, even if the job is disabled.
 not_to_confuse:
   - "A guest on shared storage, which is recovered with all its data."
 references:

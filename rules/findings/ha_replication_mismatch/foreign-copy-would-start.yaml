@@ -30,6 +30,7 @@ hold:
   - text: "Do not shut down {place.fields.home} until this is fixed, because HA could start {guests} from the wrong disk without any error"
 press:
   - text: "Rename the leftover disks of {guests} on {place.fields.nodes} with the prefix `old-`"
+    follows_check: true
     caution: "Do this only on nodes where the guest is not running. Otherwise, the guest loses its active disk."
 why: |
   HA moves the configuration of a guest and starts it without verifying the contents of its disks. A volume left by a

@@ -35,6 +35,7 @@ press:
   - text: "Remove drive {place.fields.disk} with the local image from {guests}, then start the guest again"
     on: "the node of {guests}"
     command: "qm set {place.fields.vmid} --delete {place.fields.disk}"
+    while: lasting
     where: {moved_there: "yes", row: "14"}
     haste: off
 later:

@@ -31,8 +31,8 @@ look:
 hold:
   - text: "Do not reboot {place.fields.home} until the replica is current, because HA could start {guests} from outdated data"
 press:
-  - text: "If the job is failing, fix the error in its log, and if it is disabled, compare the source and the replica before you enable it"
-    follows_check: true
+  - text: "Fix the error in the log of the replication job, or enable the job if it is disabled"
+    requires: replica-unchanged
 why: |
   HA starts a guest from the replica on the recovery node, regardless of its age. While a job is disabled or failing,
   everything written since the last sync would be missing after a recovery.

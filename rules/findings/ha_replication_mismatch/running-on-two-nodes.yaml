@@ -20,17 +20,17 @@ merge: 1h
 find:
   - {as: twice, state: guest.doubled, where: {by: ""}, on: same}
 guests: "{twice.fields.guest}"
-look:
-  - text: "Check whether {twice.fields.guest} is still running on both {twice.node} and {twice.fields.other}"
-    on: "both nodes"
-    command: "{tool} status {vmid}"
-    expect: "only one node shows `running`. If both do, stop the instance that is not in use immediately."
+look: []
 hold:
   - text: "Disable all replication jobs of {twice.fields.guest} (see `pvesr list`), and do not start another instance until you know which data is correct"
     haste: overwritten
-    forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1"]
+    forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1", "migrate {vmid}"]
 press:
-  - text: "Check the file systems and databases on shared disks and restore the last backup from before {twice.start} if they are damaged, and back up replicated disks on both nodes before you choose one"
+  - text: "Stop the instance of {twice.fields.guest} that is not in use, on {twice.node} or {twice.fields.other}"
+    requires: guest-runs-twice
+    haste: overwritten
+    while: lasting
+  - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
     haste: doubtful
 why: |
   The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved

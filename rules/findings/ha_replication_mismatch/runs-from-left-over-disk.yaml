@@ -30,6 +30,7 @@ hold:
     haste: overwritten
 press:
   - text: "Shut down {old.fields.guest} before it writes more data, then start it on {old.fields.node_before} from its current disk"
+    caution: "Move only the configuration file in /etc/pve/nodes. Do not migrate the guest, because a migration copies the outdated disk."
     haste: overwritten
 later:
   - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or restrict it to its node with a strict HA rule"

@@ -32,7 +32,7 @@ look:
     haste: off
     text: "Check that the disk of {guests} is still on {moved.fields.from}"
     on: "{moved.fields.from}"
-    command: "{tool} config {vmid}; lvs; zfs list"
+    command: "lvs | grep -- -{vmid}-disk-; zfs list | grep -- -{vmid}-disk-"
 hold:
   - while: down
     haste: off
@@ -51,12 +51,14 @@ press:
     text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
     on: "any node"
     command: "mv /etc/pve/nodes/*/lxc/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/lxc/"
+    requires: guest-stopped
     where: {guest: {contains: "ct:"}}
   - while: down
     haste: off
     text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
     on: "any node"
     command: "mv /etc/pve/nodes/*/qemu-server/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/qemu-server/"
+    requires: guest-stopped
     where: {guest: {contains: "vm:"}}
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA

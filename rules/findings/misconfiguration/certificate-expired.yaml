@@ -26,6 +26,7 @@ press:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
+    while: lasting
     where: {file: {not: pveproxy-ssl.pem}}
   - text: "Renew or replace the custom certificate (`pvenode acme cert renew` or `pvenode cert set`)"
     where: {file: pveproxy-ssl.pem}

@@ -28,6 +28,12 @@ hold:
   - text: "Do not restart corosync on {bomb.node} before both files match, because it would start with the outdated configuration"
 press:
   - text: "Increase `config_version` in /etc/pve/corosync.conf by one on a quorate node, which distributes the file to all reachable nodes"
+    requires:
+      text: "Check that corosync accepts the configuration in /etc/pve"
+      on: "{bomb.node}"
+      command: "corosync -t -c /etc/pve/corosync.conf && diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
+      expect: "corosync reports no error, and every difference is intended."
+      otherwise: "correct the file first, because corosync would not start with it on any node."
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
   The files can differ if a node was down or had no quorum during a change, or if its local file was edited manually.

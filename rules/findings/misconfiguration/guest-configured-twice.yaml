@@ -26,6 +26,7 @@ hold:
   - text: "Do not start guest {twice.fields.vmid} on any node until one of the two configurations is removed"
 press:
   - text: "Move the unused configuration from /etc/pve to a directory under /root"
+    follows_check: true
     caution: "Do not delete any disks. Both configurations may refer to the only copy."
 why: |
   A guest ID must be unique in a cluster. Duplicates can result from a manually copied file or from a node that joined

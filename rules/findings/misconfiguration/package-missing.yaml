@@ -33,6 +33,7 @@ press:
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f"
+    while: lasting
 why: |
   A wrong repository or `apt autoremove` can remove parts of Proxmox VE. Running services usually keep working until
   their next start.

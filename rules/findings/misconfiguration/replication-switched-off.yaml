@@ -22,11 +22,12 @@ look:
     expect: "`LastSync` shows when the replica was last updated."
 hold: []
 press:
-  - text: "If the job was not disabled to protect data, compare the newest snapshots on both nodes, then enable it again"
-    follows_check: true
+  - text: "Enable replication job {bomb.fields.what} again, unless it is meant to stay disabled"
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
     command: "pvesr enable {bomb.fields.what}"
+    requires: replica-unchanged
+    while: lasting
     where: {others: ""}
     haste: unprotected
 later:
@@ -34,6 +35,8 @@ later:
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
     command: "pvesr enable {bomb.fields.what}"
+    requires: replica-unchanged
+    while: lasting
     where: {others: {not: ""}}
 why: |
   The replica of a disabled job remains on the target node and becomes outdated. A failover to that node starts the

@@ -26,6 +26,7 @@ hold:
   - text: "Do not create snapshots on {bomb.fields.storage}, and do not restore or replicate to it"
 press:
   - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
+    caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
 why: |
   When a storage fills up, backups and replication to it fail. On thin-provisioned storage, all its guests can also get
   write errors or hang at the same time.

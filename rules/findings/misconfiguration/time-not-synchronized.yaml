@@ -27,6 +27,7 @@ press:
     on: "{node}"
     caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."
     command: "systemctl enable --now chrony"
+    while: lasting
 why: |
   Ceph, TLS, HA and log correlation depend on synchronized clocks. Unsynchronized clocks can drift by seconds per day,
   and a later correction can make the clock jump.

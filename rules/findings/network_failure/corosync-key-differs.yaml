@@ -41,6 +41,7 @@ hold:
     while: lasting
 press:
   - text: "Copy /etc/corosync/authkey from a quorate node to {node}, and then restart corosync on {node}"
+    caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     while: lasting
 why: |

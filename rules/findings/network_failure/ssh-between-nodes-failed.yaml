@@ -27,6 +27,7 @@ press:
   - text: "Update the SSH host keys and certificates of the cluster on {node}"
     on: "{node}"
     command: "pvecm updatecerts"
+    while: lasting
     where: {host: ""}
   - text: "Check that the SSH service is running on {refused.fields.host} and that no firewall blocks it"
     where: {host: {not: ""}}

@@ -36,6 +36,7 @@ hold:
   - text: "Do not start the guest on the target or destroy any volume until you have identified the existing volume there"
 press:
   - text: "After you have confirmed that the disk on {node} is the correct one, rename the volume on the target with the prefix `old-`, then repeat the transfer"
+    follows_check: true
     caution: "Rename the volume only on the target. On {node}, the guest would lose its only current disk."
 why: |
   Replication sends a full sync if the source and the target have no common snapshot. A full sync does not overwrite an

@@ -28,7 +28,10 @@ look:
 hold:
   - text: "Do not start the guest that uses {split.fields.disk} on the other node or destroy either replica until you know which one is correct"
 press:
-  - text: "Decide which replica is correct, back up the other one, then reconnect the other one with `--discard-my-data`"
+  - text: "Reconnect the outdated replica with `--discard-my-data`"
+    requires:
+      text: "Decide which replica of {split.fields.disk} is correct, and back up the other one"
+      expect: "you have a tested backup of the replica that will be discarded."
     caution: "Everything written to the discarded replica since the split is lost."
     haste: doubtful
 why: |

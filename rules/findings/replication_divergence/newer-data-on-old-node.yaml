@@ -29,10 +29,10 @@ look:
 hold:
   - text: "Disable the replication job of {lost.fields.guest}, because its next run destroys the newer data on {lost.fields.target}"
     on: "any node"
-    caution: "The replica is not updated until you enable the job again."
+    caution: "A migration runs even a disabled job. Do not migrate the guest to {lost.fields.target}, and turn off failback if HA prefers that node."
     command: "pvesr disable {lost.fields.jobid}"
     haste: overwritten
-    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}"]
+    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}", "migrate {vmid}"]
   - text: "Do not start {lost.fields.guest} on {lost.fields.target} until you have decided which data is correct"
 press:
   - text: "While replication of {lost.fields.guest} is disabled, rename its disks on {lost.fields.target} with the prefix `old-` to preserve their data, then enable the job again"

@@ -37,6 +37,7 @@ hold:
   - text: "Do not start the guest from the replica or destroy either side until you know which one is correct"
 press:
   - text: "Keep the correct disk, rename the one on the other node with the prefix `old-`, then run a full sync"
+    follows_check: true
     caution: "On the wrong node, the guest loses its only current disk."
 why: |
   Replication sends the changes since the last common snapshot. Without one, the replica is no longer updated, and HA

@@ -30,8 +30,9 @@ hold:
   - text: "If snapshot {lost.fields.snapshot} is still needed, disable replication job {lost.fields.jobid} before its next run[[ at {lost.fields.next_run}]]"
     follows_check: true
     on: "any node"
-    caution: "The replica is not updated until you enable the job again."
+    caution: "A migration runs even a disabled job. Do not migrate the guest to {lost.fields.target}, and turn off failback if HA prefers that node."
     command: "pvesr disable {lost.fields.jobid}"
+    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}", "migrate {vmid}"]
 press: []
 why: |
   Each replication run makes the replica identical to its source. Snapshots that exist only on the replica are removed

@@ -90,14 +90,14 @@ hold:
   - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
     while: lasting
 press:
-  - text: "Fix the error shown in the replication log, then run the job again"
-    on: "{node}"
-    command: "pvesr schedule-now {job.fields.jobid}"
+  - text: "Fix the error shown in the replication log"
     explained: false
+    while: lasting
   - text: "Run the job again once the cause is fixed"
-    explained: true
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
+    requires: replica-unchanged
+    while: lasting
 why: |
   A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
   start from the replica.

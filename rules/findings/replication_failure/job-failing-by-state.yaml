@@ -35,14 +35,14 @@ look:
     expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
 hold: []
 press:
-  - text: "Fix the error shown in the replication log, then run the job again"
-    on: "{node}"
-    command: "pvesr schedule-now {job.fields.jobid}"
+  - text: "Fix the error shown in the replication log"
     explained: false
+    while: lasting
   - text: "Run the job again once the cause is fixed"
-    explained: true
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
+    requires: replica-unchanged
+    while: lasting
 why: |
   A failed run does not update the replica. After three consecutive failures, the job is retried only every 30 minutes.
 not_to_confuse:

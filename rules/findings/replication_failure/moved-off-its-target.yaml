@@ -23,6 +23,7 @@ look:
 hold: []
 press:
   - text: "Add a replication job for the guest on its new node, or migrate the guest back"
+    requires: replica-unchanged
 why: |
   Replication runs from the node that hosts the guest. After a migration to a node that is not a replication target, the
   existing replicas may no longer be updated.

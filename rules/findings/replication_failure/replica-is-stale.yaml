@@ -31,9 +31,13 @@ look:
 hold:
   - text: "Do not reboot {node} until a replication run has succeeded, because HA could start {job.fields.guest} from the outdated replica"
 press:
-  - text: "Fix the error shown in the replication log, then run the job again"
+  - text: "Fix the error shown in the replication log"
+    while: lasting
+  - text: "Run the job again once the cause is fixed"
     on: "{node}"
     command: "pvesr schedule-now {job.fields.jobid}"
+    requires: replica-unchanged
+    while: lasting
 why: |
   A job is not retried while its target is down, so its failure count can stay low. The time of the last successful sync
   shows how current the replica is.

@@ -24,9 +24,11 @@ look:
     expect: "the file begins with `{` and contains valid JSON. In that case, no further action is required."
 hold: []
 press:
-  - text: "Move the corrupted replication state file aside, so that it is recreated and each job continues from its newest common snapshot"
+  - text: "If the replication state file is corrupted, move it aside, so that it is recreated and each job continues from its newest common snapshot"
     on: "{node}"
-    command: "mv /var/lib/pve-manager/pve-replication-state.json /root/"
+    command: "mv --backup=numbered /var/lib/pve-manager/pve-replication-state.json /root/"
+    follows_check: true
+    while: lasting
 why: |
   The state file is rewritten in every replication cycle. A reset during that write, or a full root file system, can
   leave it truncated.

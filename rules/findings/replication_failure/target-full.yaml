@@ -40,6 +40,7 @@ hold:
     while: lasting
 press:
   - text: "Free up space in the full pool, usually on the replication target, by deleting volumes and snapshots that are no longer needed"
+    caution: "Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data."
     on: "both nodes"
     command: "zpool list && zfs list -o space -s used"
     while: lasting

@@ -23,9 +23,12 @@ look:
     expect: "every job shows `ok`. A job in the `error` state does not run until you enable it again."
 hold: []
 press:
-  - text: "Fix the error that pve-zsync reported, then enable the job again"
+  - text: "Fix the error that pve-zsync reported"
+  - text: "Enable the job again once the cause is fixed"
     on: "{node}"
     command: "pve-zsync enable --source {job.fields.source} --name {job.fields.name}"
+    requires: replica-unchanged
+    while: lasting
     allow: {program: "pve-zsync is installed because the node runs its jobs"}
 why: |
   pve-zsync sets a failed job to the `error` state. Cron still starts the job, but it transfers nothing until it is

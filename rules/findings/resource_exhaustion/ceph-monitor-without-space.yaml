@@ -30,6 +30,7 @@ press:
   - text: "Free up space by running `apt clean` and moving old logs elsewhere, then start the monitor"
     on: "{node}"
     command: "systemctl reset-failed ceph-mon@{node} && systemctl start ceph-mon@{node}"
+    while: lasting
 why: |
   A Ceph monitor shuts down when its file system has 5% or less free space (`mon_data_avail_crit`), because a full disk
   could damage its database.

@@ -38,6 +38,7 @@ press:
     on: "{node}"
     caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
     command: "systemctl restart pve-cluster"
+    while: lasting
 why: |
   pmxcfs, logs and locks need free space on the root file system. If it is full, the node cannot change its
   configuration, and an armed HA watchdog can reset the node.

@@ -28,6 +28,7 @@ press:
     on: "{node}"
     caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
     command: "systemctl restart pve-cluster"
+    while: lasting
 why: |
   pmxcfs cannot write its database when the root file system is full. /etc/pve then becomes read-only, guests cannot be
   changed or started, and an armed HA watchdog can reset the node.

@@ -41,6 +41,7 @@ press:
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f"
+    while: lasting
 why: |
   Partly installed packages can leave services and libraries at different versions. The affected services can fail at
   their next start, which is often the next reboot.

@@ -28,6 +28,7 @@ press:
   - text: "Fix the cause in the quoted error, then renew the certificate"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
+    while: lasting
 why: |
   A failed renewal has no effect until the node certificate or the cluster CA expires.
 not_to_confuse:

@@ -31,6 +31,7 @@ look:
 hold: []
 press:
   - text: "Copy /etc/corosync/corosync.conf from a quorate node to {node} if its version is older, and then start corosync on {node}"
+    caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     while: lasting
 why: |

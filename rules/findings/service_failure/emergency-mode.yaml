@@ -51,6 +51,7 @@ press:
   - text: "Fix the failed unit, usually by correcting or removing a mount in /etc/fstab, then continue the boot"
     on: "the console of {node}"
     command: "mount -o remount,rw / && systemctl daemon-reload && systemctl default"
+    while: lasting
 later:
   - text: "Add the `nofail` option to mounts that {node} does not need in order to boot"
 why: |

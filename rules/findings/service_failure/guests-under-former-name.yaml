@@ -31,12 +31,16 @@ press:
   - text: "Move the VM configurations to the new node name, which makes the VMs available immediately"
     on: "{node}"
     command: "mv /etc/pve/nodes/{renamed.fields.former}/qemu-server/*.conf /etc/pve/nodes/{node}/qemu-server/"
+    follows_check: true
+    while: lasting
     caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
     haste: "off"
     where: {types: {has: qemu-server}}
   - text: "Move the container configurations to the new node name, which makes the containers available immediately"
     on: "{node}"
     command: "mv /etc/pve/nodes/{renamed.fields.former}/lxc/*.conf /etc/pve/nodes/{node}/lxc/"
+    follows_check: true
+    while: lasting
     caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
     haste: "off"
     where: {types: {has: lxc}}

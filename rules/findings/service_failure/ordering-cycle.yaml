@@ -29,6 +29,7 @@ press:
   - text: "Remove the dependency that closes the cycle (often a network mount in /etc/fstab), then start the skipped unit"
     on: "{node}"
     command: "systemctl daemon-reload && systemctl start {cycle.fields.unit}"
+    while: lasting
 why: |
   systemd breaks an ordering cycle by skipping one of its units, and it can choose a different one at each boot. A node
   can then appear healthy although a pool, mount or service is missing.

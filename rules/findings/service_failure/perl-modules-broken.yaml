@@ -37,6 +37,7 @@ press:
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f && apt-get dist-upgrade"
+    while: lasting
 why: |
   Broken Perl modules do not normally affect guests that are already running.
   The Proxmox VE services share their Perl modules. Running services keep the old modules in memory, but a service that

@@ -27,6 +27,7 @@ press:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
+    while: lasting
 why: |
   pveproxy cannot accept connections without its certificate and key. A common cause is that /etc/pve is unavailable
   because pve-cluster is down or the host name was changed.

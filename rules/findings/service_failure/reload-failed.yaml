@@ -29,6 +29,7 @@ press:
   - text: "Fix the error in the journal of {error.fields.unit}, then reload the service"
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
+    while: same_boot
     where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: networking.service}

@@ -34,6 +34,7 @@ press:
   - text: "Continue the normal boot"
     on: "the console of {node}"
     command: "systemctl default"
+    while: lasting
     caution: "This also starts the cluster services and the guests."
 why: |
   The other nodes treat a node in rescue mode as offline. It stays in this mode until an administrator continues the

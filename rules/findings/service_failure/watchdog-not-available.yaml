@@ -36,6 +36,7 @@ press:
   - text: "Stop and disable any other service that holds the watchdog device, then start watchdog-mux and the HA services"
     on: "{node}"
     command: "systemctl start watchdog-mux && systemctl start pve-ha-crm pve-ha-lrm"
+    while: lasting
 why: |
   HA runs guests only on nodes that can fence themselves. Only one process can hold the watchdog device, and the HA
   services exit if watchdog-mux cannot open it.

@@ -34,6 +34,7 @@ hold:
   - text: "Do not delete backups of the affected guests, because newer backups can contain the damage or fail"
 press:
   - text: "Restore the listed files and disks from a backup that predates the damage"
+    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
 later:
   - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"
 why: |

@@ -30,6 +30,7 @@ press:
   - text: "Rescan the disks on {node}, and run `multipathd resize map` if multipath is used (guests can keep running)"
     on: "{node}"
     command: "echo 1 | tee /sys/class/scsi_device/*/device/rescan"
+    while: lasting
     haste: off
 why: |
   A node reads the size of a LUN when it logs in. After a LUN is enlarged, only nodes that rescan it can access the

@@ -50,7 +50,10 @@ look:
 hold:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"
 press:
-  - text: "After the underlying disk or storage works again, unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
+  - text: "Unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
+    requires:
+      text: "Check that the disk or storage below the file system works, and save an image or the important data"
+      expect: "the kernel logs no new I/O errors, and the data is saved elsewhere."
 why: |
   After a serious error, the kernel can shut a file system down or remount it read-only. If this affects the root file
   system, the node stops writing logs and its cluster services fail.

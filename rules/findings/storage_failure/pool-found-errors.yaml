@@ -42,6 +42,8 @@ hold:
   - text: "Do not clear the error counters until you have used them to identify the disk"
 press:
   - text: "Restore any damaged files from a backup"
+    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
+    follows_check: true
   - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
     follows_check: true
 why: |

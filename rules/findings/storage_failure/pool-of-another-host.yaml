@@ -30,7 +30,13 @@ hold:
   - text: "Do not force the import while the other system is running and can access the disks, because importing a pool on two systems destroys it"
     forbids: ["zpool import -f"]
 press:
-  - text: "Export the pool on the other system, or force the import once if that system no longer exists"
+  - text: "Import the pool, and force the import once if the other system no longer exists"
+    requires:
+      text: "Check that no other system has the pool imported, and export it there if one does"
+      on: "every system that can access the disks"
+      command: "timeout -k 5 20 zpool list"
+      expect: "no system lists the pool."
+      otherwise: "do not import it, because a pool that is imported twice is destroyed."
 why: |
   The label of a ZFS pool records the system that last imported it. After the disks are moved or the node is
   reinstalled, the label no longer matches, and ZFS refuses the import.

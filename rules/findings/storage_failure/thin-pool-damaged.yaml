@@ -35,6 +35,12 @@ hold:
   - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
 press:
   - text: "Stop the guests on the pool, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
+    requires:
+      text: "Check that the disks below the thin pool are healthy"
+      on: "{node}"
+      command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
+      expect: "no physical disk of the volume group has I/O errors."
+      otherwise: "copy the failing disk to a healthy one first, because a repair writes to it."
 why: |
   Only the metadata of a thin pool records which blocks belong to which volume. An incorrect repair can destroy all
   disks in the pool.

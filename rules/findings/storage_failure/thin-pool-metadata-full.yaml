@@ -34,6 +34,7 @@ hold:
   - text: "Do not start guests or create snapshots on this pool"
 press:
   - text: "Stop the guests on the pool, deactivate it, run `lvconvert --repair` and `lvextend --poolmetadatasize`, then activate it and check the guest file systems"
+    follows_check: true
     haste: off
 later:
   - text: "Remove snapshots that are no longer needed, because each one uses metadata space regardless of the free data space"

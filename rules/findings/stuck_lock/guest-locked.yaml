@@ -26,10 +26,10 @@ find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
 guests: "{lock.fields.guest}"
 look:
-  - text: "Check whether the guest is still locked and which tasks could hold the lock"
+  - text: "Check whether the guest is still locked"
     on: "{node}"
-    command: "{tool} config {vmid} | grep ^lock; pvesh get /cluster/tasks"
-    expect: "the output has no `lock:` line. If a backup, migration or snapshot of the guest is running, wait for it to finish."
+    command: "{tool} config {vmid} | grep ^lock"
+    expect: "the output has no `lock:` line."
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
@@ -37,6 +37,9 @@ press:
     on: "{node}"
     caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
+    requires: lock-stale
+    follows_check: true
+    while: lasting
 why: |
   A lock that remains after its task has ended prevents the guest from being started, migrated, changed or backed up. A
   reboot of the node removes only backup locks.

@@ -20,11 +20,7 @@ confidence: 0.85
 per: node
 find:
   - {as: place, state: guest.placement, where: {about: lock}, on: same}
-look:
-  - text: "List the tasks on all nodes"
-    on: "any node"
-    command: "pvesh get /cluster/tasks"
-    expect: "no backup, migration or snapshot of {guests} is running. Otherwise, wait for it to finish."
+look: []
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
@@ -32,6 +28,9 @@ press:
     on: "{place.fields.home}"
     caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
+    requires: lock-stale
+    follows_check: true
+    while: lasting
 why: |
   HA recovery removes the locks of backups, migrations, snapshots and clones. Other locks remain and prevent the guest
   from starting, so the HA service enters the error state.

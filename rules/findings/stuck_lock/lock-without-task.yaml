@@ -38,11 +38,7 @@ per: node
 find:
   - {as: lock, state: lock.set, where: {held: "no"}, on: same}
 guests: "{lock.fields.guest}"
-look:
-  - text: "Check whether a task for {lock.fields.guest} is still running on any node"
-    on: "any node"
-    command: "pvesh get /cluster/tasks"
-    expect: "no running task is listed for {lock.fields.guest}, which confirms that the lock is stale."
+look: []
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
 press:
@@ -50,6 +46,9 @@ press:
     on: "{node}"
     caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{lock.fields.tool} unlock {lock.fields.vmid}"
+    requires: lock-stale
+    follows_check: true
+    while: lasting
 why: |
   A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery
   removes most locks, but not those of create, disk and restore operations.

@@ -15,14 +15,16 @@ per: node
 merge: 0s
 find:
   - {as: left, event: task.disk_left, on: same}
-look:
-  - text: "Check whether disk {left.fields.volume} still exists and whether a guest configuration refers to it"
-    on: "{node}"
-    command: "timeout -k 5 20 pvesm list {left.fields.storage}; grep -r -- {left.fields.volume} /etc/pve/nodes"
+look: []
 hold:
   - text: "Do not delete disk {left.fields.volume} if a guest refers to it, because a new guest may have reused the VMID"
 press:
-  - text: "Remove disk {left.fields.volume} in the content view of its storage if no guest refers to it"
+  - text: "Remove disk {left.fields.volume} in the content view of its storage"
+    requires:
+      text: "Check whether disk {left.fields.volume} still exists and whether a guest configuration refers to it"
+      on: "{node}"
+      command: "timeout -k 5 20 pvesm list {left.fields.storage}; grep -r -- {left.fields.volume} /etc/pve/nodes"
+      expect: "the storage lists the disk, and no configuration file mentions it."
 why: |
   A task can end with `OK` although it could not remove a disk. The leftover disk uses space and can conflict with a new
   guest that has the same VMID.

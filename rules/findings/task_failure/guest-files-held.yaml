@@ -35,6 +35,7 @@ press:
   - text: "Thaw the file systems of {guests}"
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-thaw"
+    while: lasting
   - text: "If the guest agent does not respond and the guest cannot write, reset {guests}, which loses any unwritten data"
     follows_check: true
 why: |

@@ -26,6 +26,7 @@ press:
   - text: "Start {guests} once the cause is fixed"
     on: "{node}"
     command: "{tool} start {vmid}"
+    while: down
     haste: off
 why: |
   A backup in stop mode shuts the guest down and starts it again. It does not retry a start that fails.

@@ -34,6 +34,7 @@ look:
 hold: []
 press:
   - text: "Fix the error that stopped the migration[[ (“{task.fields.reason}”)]], then migrate the guest again"
+    acts: ["migrate {vmid}"]
     explained: false
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |

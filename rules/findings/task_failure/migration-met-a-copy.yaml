@@ -32,7 +32,8 @@ look:
 hold:
   - text: "Do not remove the volume on {node}, because the guest uses it"
 press:
-  - text: "Rename the volume on the target, or remove it after you have confirmed that it is not needed, then migrate the guest again"
+  - text: "Rename the volume on the target with the prefix `old-`, which preserves its data, then migrate the guest again"
+    follows_check: true
 why: |
   An aborted migration, or a guest that previously ran on a node, can leave volumes there. They block manual and HA
   migrations to that node until they are removed.

@@ -34,6 +34,8 @@ press:
   - text: "Keep {fallen.fields.guest} stopped until you know whether it causes the crashes"
     on: "any node"
     command: "ha-manager set {fallen.fields.guest} --state disabled"
+    requires: guest-stopped
+    while: down
     caution: "This command shuts the guest down if it is running."
     haste: again
 later:

@@ -1,8 +1,10 @@
 """Lint checks for the commands that an admin would type during an incident."""
 
 import pytest
+from msgspec.structs import replace
 
-from pveforensics.authoring.remedy_lint import programs_of, remedy_problems
+from pveforensics.authoring.remedy_lint import programs_of, remedy_problems, safety_problems
+from pveforensics.model import Precondition, Remedy
 from pveforensics.rulepack.clauses import RemedyTemplate
 
 
@@ -65,3 +67,27 @@ def test_programs_are_found_behind_pipes_loops_and_timeouts():
         "echo",
         "id",
     )
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["pvesr schedule-now {job.fields.jobid}", "{tool} unlock {vmid}", "ha-manager set vm:7 --state disabled"],
+)
+def test_a_step_that_can_destroy_data_needs_a_precondition(command):
+    step = RemedyTemplate("text", "press", command, node="any node", lasting=True)
+    [problem] = safety_problems(step)
+    assert "`requires`" in problem
+    assert list(safety_problems(replace(step, requires=Precondition(Remedy("Check it", "look"))))) == []
+
+
+def test_the_check_of_a_precondition_must_be_read_only():
+    check = Remedy("Check it", "look", "zfs destroy tank/old", node="any node")
+    [problem] = safety_problems(RemedyTemplate("text", requires=Precondition(check)))
+    assert "not read-only" in problem
+
+
+def test_a_correction_says_how_long_it_applies():
+    step = RemedyTemplate("text", "press", "systemctl restart pveproxy", node="{node}")
+    [problem] = safety_problems(step)
+    assert "`while`" in problem
+    assert list(safety_problems(replace(step, while_same_boot=True))) == []

@@ -3,7 +3,7 @@
 from facts import at
 
 from pveforensics.findings.actions import order_actions
-from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Remedy
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Precondition, Remedy
 
 
 def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
@@ -107,3 +107,19 @@ def test_a_check_at_several_times_has_the_time_of_the_leading_incident():
 def test_steps_with_unknown_findings_or_haste_are_kept():
     steps = [AdvisedStep(Remedy("one"), "", ()), AdvisedStep(Remedy("two", "look"), "soon", ("f-0",))]
     assert sorted(texts(order_actions(steps, [], ["f-0"], AtEnd()))) == ["one", "two"]
+
+
+def test_a_check_comes_before_the_more_urgent_change_for_its_finding_but_not_before_a_protective_step():
+    remedies = (
+        Remedy("change", haste="overwritten"),
+        Remedy("protect", "hold", "pvesr disable 100-0", haste="overwritten"),
+        Remedy("check", "look"),
+    )
+    assert texts(order(finding("a", *remedies))) == ["protect", "check", "change"]
+
+
+def test_a_change_is_immediate_only_with_the_check_of_its_precondition():
+    check = Remedy("tasks", "look", "pvesh get /cluster/tasks", haste="cause")
+    unlock = Remedy("unlock", command="qm unlock 7", haste="off", follows_check=True, requires=Precondition(check))
+    others = [Remedy(f"check {number}", "look", haste="off") for number in range(3)]
+    assert "unlock" not in texts(order(finding("a", check, unlock, *others)), immediate=True)

@@ -103,7 +103,10 @@ def test_a_guest_that_is_still_down_gets_a_step_unless_one_starts_it_or_forbids_
     down = [GuestAtEnd("vm:107", GuestState.DOWN, "beta")]
     _, (node, guest) = advise(finding("lost", "node_lost", node="beta"), guests=down, beta=NodeState.DOWN)
     assert (node.haste, guest.remedy.text) == ("off", "Start VM 107, which is still down, once beta is online again")
-    for remedy in (Remedy("Start", command="qm start 107"), Remedy("Wait", "hold", forbids=("qm start 107",))):
+    for remedy in (
+        Remedy("Start", command="qm start 107", node="beta"),
+        Remedy("Wait", "hold", forbids=("qm start 107",)),
+    ):
         _, steps = advise(finding("lost", "node_lost", remedy, node="beta"), guests=down, beta=NodeState.ONLINE)
         assert [step.remedy for step in steps] == [remedy]
 

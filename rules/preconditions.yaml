@@ -1,0 +1,34 @@
+# What must hold before a step that can destroy data is recommended. A step names an entry under `requires`.
+# Each entry is the check that establishes the precondition. pveforensics/findings/preconditions.py has the evidence that
+# does so without the check. The placeholders are those that describe a finding as a whole.
+
+# A replication run makes the target equal to the source. After an HA recovery, the target has the newest data.
+- id: replica-unchanged
+  text: "Check that the replica[[ of {guests}]] holds no data of its own, because the next replication run overwrites it"
+  on: "the replication target"
+  command: "zfs list -t all -o name,written,creation[[ | grep -- -{vmid}-disk-]]"
+  expect: "each disk has a `WRITTEN` of 0 (a few KiB for a container), and the source also has its newest snapshot."
+  otherwise: "keep the job disabled until you have saved the data of the replica."
+
+- id: lock-stale
+  text: "Check that the task that set the lock is no longer running on any node"
+  on: "any node"
+  command: "pvesh get /cluster/tasks"
+  expect: "no backup, migration or snapshot of the locked guest is running, which confirms that the lock is stale."
+  otherwise: "wait for the task to finish."
+  quotes_command: true
+
+- id: guest-stopped
+  text: "Check whether the affected guests[[ ({guests})]] are stopped"
+  on: "any node"
+  command: "pvesh get /cluster/resources --type vm"
+  expect: "their status is `stopped`."
+  quotes_command: true
+
+# `qm status` and `pct status` fail on a node that does not own the configuration, so only the process shows a second instance.
+- id: guest-runs-twice
+  text: "Check whether {guests} is still running on two nodes"
+  on: "every node"
+  command: "ps -eo lstart,args | grep -E '[k]vm -id|[l]xc-start' | cut -c 1-80"
+  expect: "two nodes list a process with the ID of the guest."
+  otherwise: "do not stop the guest, because it is the only instance."

@@ -1,0 +1,133 @@
+"""A step that can destroy data is recommended only with evidence that it is safe, however little the bundle has."""
+
+import random
+import tarfile
+from pathlib import Path
+
+import pytest
+from cluster_story import write_tree
+from less_evidence import guarded_commands
+
+from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.clauses import Example
+
+PACK = load_pack()
+RECORDED = Path(__file__).parents[1] / "fixtures" / "recorded"
+RUN_JOB = "pvesr schedule-now 100-0"
+SNAPSHOT = "rpool/data/vm-100-disk-0@__replicate_100-0_1773453300__"
+FAILING_JOB = {
+    "alpha/var/log/syslog": (
+        "Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - "
+        "command '/usr/bin/ssh -e none -o 'BatchMode=yes' root@10.0.0.2 pvesr prepare-local-job 100-0' "
+        "failed: exit code 255\n"
+    )
+}
+LOCKED_START = {
+    "alpha/var/log/syslog": (
+        "Mar 14 02:30:05 alpha pvedaemon[900]: <root@pam> end task "
+        "UPID:alpha:00000F00:00001000:69B4C82D:qmstart:100:root@pam: VM is locked (snapshot)\n"
+    )
+}
+GUEST = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
+
+
+def analyzed(files, base=""):
+    return case_of_example(Example(name="composed", base=base, files=files, fires=True), PACK)
+
+
+def listing(written, *snapshots):
+    rows = [f"rpool/data/vm-100-disk-0  {written}  volume", *(f"{name}  0  snapshot" for name in snapshots)]
+    return "\n".join(["NAME  WRITTEN  TYPE", "rpool  96K  filesystem", *rows, ""])
+
+
+def with_replica(written, *own_snapshots):
+    return {
+        **FAILING_JOB,
+        "alpha/zfs-list.txt": listing("4M", SNAPSHOT),
+        "beta/zfs-list.txt": listing(written, SNAPSHOT, *own_snapshots),
+    }
+
+
+def commands(case):
+    return [step.remedy.command for step in case.steps]
+
+
+def checks_in_place_of(case, command):
+    remedies = (step.remedy for step in case.steps)
+    return [remedy for remedy in remedies if remedy.requires and remedy.requires.withheld == command]
+
+
+def test_a_job_is_run_again_if_its_replica_is_unchanged():
+    case = analyzed(with_replica("0"), "replicated-ha-guest")
+    assert RUN_JOB in commands(case)
+    assert checks_in_place_of(case, RUN_JOB) == []
+
+
+@pytest.mark.parametrize("replica", [("8M",), ("0", "rpool/data/vm-100-disk-0@rescue")])
+def test_a_job_is_disabled_instead_if_its_replica_has_data_of_its_own(replica):
+    case = analyzed(with_replica(*replica), "replicated-ha-guest")
+    assert "pvesr disable 100-0" in commands(case)
+    assert RUN_JOB not in commands(case)
+    assert checks_in_place_of(case, RUN_JOB) == []
+
+
+@pytest.mark.parametrize("missing", ["alpha/zfs-list.txt", "beta/zfs-list.txt"])
+def test_without_both_lists_the_check_takes_the_place_of_the_run(missing):
+    files = {path: text for path, text in with_replica("0").items() if path != missing}
+    case = analyzed(files, "replicated-ha-guest")
+    [check] = checks_in_place_of(case, RUN_JOB)
+    assert (check.step, check.node) == ("look", "beta")
+    assert RUN_JOB not in (*commands(case), check.expect)
+    assert "run the job again" in check.expect
+
+
+def test_a_lock_that_only_a_log_shows_is_removed_only_after_the_check():
+    case = analyzed(LOCKED_START)
+    [check] = checks_in_place_of(case, "qm unlock 100")
+    assert "qm unlock 100" not in commands(case)
+    assert "on alpha is `qm unlock 100`" in check.expect
+
+
+def test_a_lock_that_is_gone_from_the_configuration_is_not_removed():
+    case = analyzed(LOCKED_START, "guest-on-zfs")
+    assert "qm unlock 100" not in commands(case)
+    assert checks_in_place_of(case, "qm unlock 100") == []
+
+
+def test_a_command_for_a_guest_names_the_node_that_has_it_now():
+    moved = {**LOCKED_START, GUEST.replace("nodes/alpha", "nodes/gamma"): "lock: snapshot\nmemory: 512\nname: web\n"}
+    [check] = checks_in_place_of(analyzed(moved, "three-nodes"), "qm unlock 100")
+    assert "on gamma is `qm unlock 100`" in check.expect
+
+
+@pytest.mark.parametrize(
+    ("example", "command"),
+    [
+        ("the rule prefers the fenced node", "ha-manager set vm:100 --failback 0"),
+        ("the group lists only the fenced node", "ha-manager groupset first --nofailback 1"),
+    ],
+)
+def test_failback_is_turned_off_before_the_old_node_is_touched(example, command):
+    [rule] = (rule for rule in PACK.rules if rule.id == "failback-overwrites-data")
+    [chosen] = (candidate for candidate in rule.examples if candidate.name == example)
+    assert commands(case_of_example(chosen, PACK))[:2] == ["pvesr disable 100-0", command]
+
+
+def recorded_files(name):
+    """Return the files of a recording, without the manifests that would report the others as missing."""
+    with tarfile.open(RECORDED / name / "cluster.tgz") as archive:
+        contents = {member.name: archive.extractfile(member).read() for member in archive if member.isfile()}
+    return {path: data for path, data in contents.items() if "manifest" not in path.lower()}
+
+
+KINDS_OF_EVIDENCE = ("zfs", "pvesr", "replicat", "/journal", "/etc/pve/", "config.db", "pve1/", "pve2/", "pve3/")
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_no_part_of_the_evidence_leads_to_the_run_that_destroys_the_newest_data(seed, tmp_path):
+    removed = random.Random(seed).sample(KINDS_OF_EVIDENCE, 1 + seed % 3)
+    files = recorded_files("fenced-newer-data-on-old-node")
+    write_tree({path: data for path, data in files.items() if not any(kind in path for kind in removed)}, tmp_path)
+    assert not {RUN_JOB, "pvesr enable 100-0"} & guarded_commands(analyze([str(tmp_path)], PACK)), removed
