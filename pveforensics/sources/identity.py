@@ -53,7 +53,7 @@ def name_nodes(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> No
     for document in documents:
         node_of_path.setdefault(document.path, _node_of_document(document, folders, aliases, members, nodes))
     _attribute_loose_documents(documents, node_of_path)
-    for name in nodes:
+    for name in (*nodes, *_nodes_under_ha(documents)):
         aliases.setdefault(name.lower(), name)
     ids = _names_by_node_id(documents, members, aliases, node_of_path)
     nodes = tuple(dict.fromkeys((*nodes, *(ids[nodeid] for nodeid in sorted(ids)), *_nodes_under_ha(documents))))

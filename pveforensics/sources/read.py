@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, TypeGuard
@@ -18,8 +19,10 @@ from pveforensics.errors import InputError
 from pveforensics.model import REMARK, BundleInfo, NotRead
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.archives import read_archives, sample_of_long_file
+from pveforensics.sources.documents import SURE_ENOUGH, score_document
 from pveforensics.sources.documents.containers import (
     DATABASE,
+    IN_JSON,
     REPORT,
     SEVERAL,
     documents_of_config_db,
@@ -28,14 +31,17 @@ from pveforensics.sources.documents.containers import (
 )
 from pveforensics.sources.documents.cut_lists import mark_cut, mark_partial_etc_pve
 from pveforensics.sources.documents.known_paths import find_known_path
-from pveforensics.sources.documents.page import LONGEST_DOCUMENT
+from pveforensics.sources.documents.page import LARGEST_JSON, LONGEST_DOCUMENT
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
+from pveforensics.sources.documents.stored_outputs import find_stored_outputs
+from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan.line_batches import OpenSink
-from pveforensics.sources.member_reader import MemberReader, MemberReading, try_to_read
+from pveforensics.sources.member_reader import LOG_SCORE, MemberReader, MemberReading, try_to_read
 from pveforensics.sources.members import MadeMember, ReadableBundle, TextMember
 from pveforensics.sources.readings import Document, ScannedLog
 from pveforensics.sources.saved_text.office_files import is_side_part, workbook_part
 from pveforensics.sources.saved_text.own_outputs import is_own_output
+from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 from pveforensics.sources.saved_text.workbooks import sheets_of_workbook
 from pveforensics.sources.waiting_parts import MOST_WAITING, WaitingParts
 from pveforensics.sources.workers import map_in_processes
@@ -156,9 +162,20 @@ class _ReadingCollector:
             return []
         if kind == SEVERAL and not self._reader.is_collected(member):
             return [self._reader.read(part) for part in _parts_of_nodes(member)]
+        if kind == IN_JSON:
+            return self._read_with_stored_outputs(member)
         if kind == REPORT:
             return [_read_system_report(member, self.oversized)]
         return [] if kind == SIDE_PART else [self._reader.read(member)]
+
+    def _read_with_stored_outputs(self, member: TextMember) -> list[MemberReading]:
+        """Read a JSON document itself, which yields its log lines, and each command output in its strings."""
+        text = member.head(LARGEST_JSON)
+        whole = self._reader.read(member)
+        if is_own_output(text[:HEAD]) or len(text) >= LARGEST_JSON:
+            return [whole]
+        readings = (self._reader.read(part) for part in _stored_outputs(member, text))
+        return _join_with_parts(whole, [part for part in readings if part.skipped is None])
 
     def finish(self) -> list[MemberReading]:
         """Return the readings of the members that waited for their companions."""
@@ -262,6 +279,35 @@ def _parts_of_nodes(member: TextMember) -> Iterator[TextMember]:
         yield MadeMember(path, part, member.mtime, node or member.node_hint)
     if not parts:
         yield member
+
+
+def _join_with_parts(whole: MemberReading, parts: Sequence[MemberReading]) -> list[MemberReading]:
+    """Return the readings of a JSON document and of the outputs in it, so that nothing is read twice.
+
+    An output that makes up nearly all of the document has already been read as that document, but without its node.
+    """
+    if whole.document is None:
+        is_superseded = bool(parts) and whole.skipped is not None and not whole.skipped.damage
+        return list(parts) if is_superseded else [whole, *parts]
+    alike = [part.document for part in parts if part.document and part.document.kind == whole.document.kind]
+    adds_to_whole = len(alike) > 1 or any(document.node_hint != whole.document.node_hint for document in alike)
+    if adds_to_whole:
+        return list(parts) if whole.scan is None else [whole._replace(document=None), *parts]
+    return [whole, *(part for part in parts if part.document and part.document not in alike)]
+
+
+def _stored_outputs(member: TextMember, text: bytes) -> Iterator[TextMember]:
+    """Yield each output in a JSON document as a file below it, except for prose and syslog lines."""
+    seen: Counter[str] = Counter()
+    for node, name, output in find_stored_outputs(text):
+        path = "/".join(filter(None, (member.path, node, name)))
+        seen[path] += 1
+        path += f" ({seen[path]})" if seen[path] > 1 else ""
+        data = output.encode("utf-8", "replace")
+        head = data[:HEAD]
+        is_other_log = not re.search(WHOLE_LINE, output[:HEAD]) and recognize(head, path).score >= LOG_SCORE
+        if is_other_log or score_document(path, head) >= SURE_ENOUGH:
+            yield MadeMember(path, data, member.mtime, node or member.node_hint)
 
 
 def _describe_problem(path: str, problem: str) -> NotRead:

@@ -84,3 +84,90 @@ def test_lock_timeouts_name_each_guest_and_storage(case_of):
     locks = {(finding.guests, finding.storages) for finding in case.findings if finding.rule == "lock-file-timeout"}
     assert locks == {(("vm:510", "ct:511"), ()), ((), ("fast",))}
     assert "Not confirmed" not in case.summary.headline
+
+
+@pytest.mark.parametrize("prefix", ["{vmid}: ", ""])
+def test_each_guest_in_a_backup_mail_has_its_own_reason(case_of, prefix):
+    errors = {
+        530: "tar: /mnt/pve/nas/dump/vzdump-lxc-530.tmp: Cannot open: Permission denied",
+        531: "zstd: error 70 : Write error : cannot write block : No space left on device",
+    }
+    lines = (
+        "2026-03-14 0{hour}:00:00 INFO: Starting Backup of VM {vmid} (lxc)",
+        "2026-03-14 0{hour}:01:00 INFO: {error}",
+        "2026-03-14 0{hour}:01:20 INFO: resume vm",
+        "2026-03-14 0{hour}:01:21 INFO: cleanup temporary 'vzdump' snapshot",
+        "2026-03-14 0{hour}:01:30 ERROR: Backup of VM {vmid} failed - command 'tar cpf -' failed: exit code 2",
+    )
+    case = case_of(
+        "".join(
+            f"{prefix}{line}\n".format(vmid=vmid, error=error, hour=vmid - 529)
+            for vmid, error in errors.items()
+            for line in lines
+        )
+    )
+    failures = {finding.guests: finding for finding in case.findings if finding.class_ == "task_failure"}
+    assert set(failures) == {("ct:530",), ("ct:531",)}
+    assert "Permission denied" in failures["ct:530",].summary
+    assert "No space left" in failures["ct:531",].summary
+    assert any("tmpdir" in remedy.text for remedy in failures["ct:530",].remedies)
+
+
+HA_STATUS = """quorum OK
+master alpha (active, Sat Mar 14 02:00:01 2026)
+lrm alpha (active, Sat Mar 14 02:00:02 2026)
+lrm beta (idle, Sat Mar 14 02:00:03 2026)
+service vm:540 (alpha, started)
+service vm:541 ({home}, started)
+"""
+STORAGE_CFG = "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n\nzfspool: fast\n\tpool fast\n\tcontent images\n"
+JOB_HEADING = "JobID Enabled Target LastSync NextSync Duration FailCount State\n"
+JOB = "540-0 Yes local/beta 2026-03-14_02:00:00 2026-03-14_02:15:00 2.5 0 OK\n"
+REPLICATION_CFG = "local: 540-0\n\ttarget beta\n\tsource alpha\n"
+
+
+@pytest.mark.parametrize(
+    ("caption", "jobs", "home", "unprotected"),
+    [
+        ("Here are the jobs.", JOB_HEADING + JOB, "alpha", {"vm:541"}),
+        ("Here are the jobs.", JOB_HEADING + JOB, "beta", set()),
+        ("This is what `pvesr status` shows on alpha.", JOB_HEADING, "alpha", {"vm:540", "vm:541"}),
+        ("## Contents of /etc/pve/replication.cfg", REPLICATION_CFG, "beta", {"vm:541"}),
+    ],
+)
+def test_outputs_and_files_in_notes_need_no_prompt(case_of, caption, jobs, home, unprotected):
+    blocks = {"Our storage.cfg:": STORAGE_CFG, caption: jobs, "HA looks fine to me.": HA_STATUS.format(home=home)}
+    case = case_of("".join(f"{text}\n\n```\n{block}```\n\n" for text, block in blocks.items()), "notes.md")
+    mismatches = (finding for finding in case.findings if finding.class_ == "ha_replication_mismatch")
+    assert {guest for finding in mismatches for guest in finding.guests} == unprotected
+
+
+POOL = """  pool: fast
+ state: DEGRADED
+config:
+
+\tNAME        STATE     READ WRITE CKSUM
+\tfast        DEGRADED     0     0     0
+\t  mirror-0  DEGRADED     0     0     0
+\t    sde     ONLINE       0     0     0
+\t    sdf     UNAVAIL      0     0     0
+"""
+CRON = "".join(f"Mar 14 0{hour}:17:01 pve2 CRON[90{hour}]: (root) CMD (true)\n" for hour in range(6))
+COMMANDS = [{"cmd": "journalctl", "stdout": CRON}, {"cmd": "zpool status", "stdout": POOL}]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        json.dumps({"hostname": "pve2.example.com", "log": CRON, "pools": POOL}, indent=1),
+        json.dumps({"node": "pve2", "checks": COMMANDS}),
+        json.dumps({"pve1": {"cat /etc/pve/storage.cfg": STORAGE_CFG}, "pve2": {"zfs": POOL.splitlines()}}),
+        json.dumps({"host": "pve2", "stdout": POOL}),
+        "\n".join(json.dumps({"host": "pve2", **command}) for command in COMMANDS),
+    ],
+)
+def test_outputs_in_json_strings_are_read(case_of, text):
+    case = case_of(text, "check.json")
+    (pool,) = (finding for finding in case.findings if finding.class_ == "storage_failure")
+    assert pool.nodes == ("pve2",)
+    assert "fast" in case.summary.headline

@@ -51,7 +51,7 @@ def _judge_guest(view: TimelineIndex, estate: Estate, status: Snapshot, row: Map
     if not storages or any(storage.shared or storage.type not in _LOCAL_TYPES for storage, _ in storages):
         return None
     can_replicate = any(storage.type == "zfspool" for storage, _ in storages)
-    job_lines = _prove_no_job(view, estate, vmid, home) if can_replicate else ()
+    job_lines = _prove_no_job(view, estate, status, vmid, home) if can_replicate else ()
     if job_lines is None:
         return None
     # Only storage.cfg shows whether a directory other than `local` is marked as shared.
@@ -86,7 +86,9 @@ def _find_guest_storages(view: TimelineIndex, estate: Estate, sid: str) -> _Stor
     return [(storage, line) for storage, line in known if storage.type != "pbs"]
 
 
-def _prove_no_job(view: TimelineIndex, estate: Estate, vmid: str, home: str) -> tuple[Evidence, ...] | None:
+def _prove_no_job(
+    view: TimelineIndex, estate: Estate, status: Snapshot, vmid: str, home: str
+) -> tuple[Evidence, ...] | None:
     """Return the evidence that a guest has no replication job, or None if it has a job or may have one.
 
     The proof is the job configuration or a complete `pvesr status` from the guest's node `home`. Only the latter is
@@ -96,7 +98,17 @@ def _prove_no_job(view: TimelineIndex, estate: Estate, vmid: str, home: str) -> 
     if estate.jobs_of(vmid) or any(row["job"].partition("-")[0] == vmid for dump in dumps for row in dump.rows):
         return None
     # `pvesr status` lists only the jobs of the guests on the node where it runs.
-    own = [dump for dump in dumps if dump.node == home and "is_cut" not in dump.fields]
+    own = [dump for dump in dumps if _node_of_jobs(dump, status) == home and "is_cut" not in dump.fields]
     if not own and estate.jobs is None:
         return None
     return tuple(line for dump in own for line in dump.evidence[:1])
+
+
+def _node_of_jobs(jobs: Snapshot, status: Snapshot) -> str:
+    """Return the node on which `pvesr status` ran. If the output names no HA node, that is where its guests run."""
+    if any(row["name"] == jobs.node for row in status.rows if row["type"] == "lrm"):
+        return jobs.node
+    vmids = {row["job"].partition("-")[0] for row in jobs.rows if "mail" not in row}
+    services = (row for row in status.rows if row["type"] == "service")
+    homes = {row["node"] for row in services if row["name"].partition(":")[2] in vmids}
+    return homes.pop() if len(homes) == 1 else jobs.node

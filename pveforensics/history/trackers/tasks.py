@@ -304,7 +304,8 @@ def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]
     """Add the lines of the guests whose backup failed and, if the task names no guest, those guests and the reason."""
     if not failed:
         return task
-    task = replace(task, evidence=tuple(dict.fromkeys((*task.evidence, *first_lines(failed, 4))))[:4])
+    by_position = {(line.path, line.line): line for line in (*task.evidence, *first_lines(failed, 4))}
+    task = replace(task, evidence=tuple(by_position.values())[:4])
     if task.guest:
         return task
     guests = " ".join(dict.fromkeys(name_guest(view, event.fields["vmid"]) for event in failed))

@@ -11,10 +11,12 @@ from pveforensics.sources.documents import config_db, read_document
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.foreign_database import is_database
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
+from pveforensics.sources.documents.stored_outputs import may_store_outputs
 from pveforensics.sources.readings import Document, UndatedSnapshot
 from pveforensics.timebase import SECOND
 
 DATABASE, REPORT, SEVERAL = "config.db", "pvereport", "outputs of several nodes"
+IN_JSON = "outputs in JSON"
 FAILED = "report_failure"
 """The kind of snapshot for a command that failed while the report was generated."""
 SECTION = "pvereport section"
@@ -22,14 +24,16 @@ SECTION = "pvereport section"
 
 
 def kind_of_container(head: bytes) -> str:
-    """Return `config.db`, `config.db-wal`, `pvereport`, `outputs of several nodes`, or an empty string."""
+    """Return `config.db`, `config.db-wal`, `pvereport`, `SEVERAL`, `IN_JSON`, or an empty string."""
     if is_database(head, "tree"):
         return DATABASE
     if config_db.is_wal(head):
         return f"{DATABASE}-wal"
     if is_report(head):
         return REPORT
-    return SEVERAL if parts_of_nodes(head) else ""
+    if parts_of_nodes(head):
+        return SEVERAL
+    return IN_JSON if may_store_outputs(head) else ""
 
 
 def documents_of_config_db(path: str, data: bytes, wal: bytes, mtime: float | None) -> tuple[Document, ...]:

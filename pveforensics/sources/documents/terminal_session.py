@@ -6,7 +6,7 @@ from itertools import takewhile
 
 from msgspec.structs import replace
 
-from pveforensics.sources.documents.dumps.command_output import node_of_prompts, prompt_command
+from pveforensics.sources.documents.dumps.command_output import caption_command, node_of_prompts, prompt_command
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
 from pveforensics.sources.readings import ScannedLog, TimeHint
@@ -22,8 +22,11 @@ _SHOWN = (
 )
 """Commands that print a file unchanged, each with the path of that file."""
 
+_PROSE = re.compile(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
+"""A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
 
-def _path_shown_by(command: str) -> str:
+
+def path_shown_by(command: str) -> str:
     """Return the path of the file that a command prints, or an empty string if it prints no known file."""
     bare = re.sub(r"^sudo |\s+2>\S+$|;\s*$", "", command)
     for pattern, path in _SHOWN:
@@ -34,19 +37,22 @@ def _path_shown_by(command: str) -> str:
 
 def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
     """Yield a page for each file that a session prints, with the node of its prompt. Line numbers are preserved."""
-    prompts = [
-        (index, *typed)
-        for index, line in enumerate(page.lines)
-        if "#" in line or "$" in line
-        if (typed := prompt_command(line))
-    ]
+    prompts = [(index, *typed) for index, line in enumerate(page.lines) if (typed := _introduced_command(line))]
     ends = [*(index for index, _, _ in prompts[1:]), len(page.lines)]
     # Without any prompt, `ends` has one element too many.
     for (index, node, command), end in zip(prompts, ends, strict=False):
-        if path := _path_shown_by(command):
+        if path := path_shown_by(command):
             lines = page.lines[index + 1 : end]
+            if not prompt_command(page.lines[index]):
+                lines = tuple(takewhile(lambda line: not _PROSE.match(line), lines))
             data = "\n".join((*lines, "")).encode("utf-8", "surrogatepass")
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
+
+
+def _introduced_command(line: str) -> tuple[str, str] | None:
+    """Return the node and the command of a prompt, or of a sentence that takes its place."""
+    may_be_prompt = "#" in line or "$" in line
+    return (prompt_command(line) if may_be_prompt else None) or caption_command(line)
 
 
 _MOST_LINES = 100

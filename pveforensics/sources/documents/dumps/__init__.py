@@ -3,6 +3,7 @@
 from pveforensics.sources.documents.dumps import (
     api_lists,
     arrays,
+    backup_mail,
     bmc_records,
     ceph,
     certificates,
@@ -63,6 +64,7 @@ READERS = tuple(
         timedatectl,
         load_records,
         task_files,
+        backup_mail,
         packages,
         unit_status,
         processes,

@@ -9,7 +9,7 @@ from msgspec import Struct, field
 
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
-from pveforensics.sources.documents.page import DocumentPage
+from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
 from pveforensics.sources.readings import DOUBTFUL, DocumentReading, UndatedSnapshot
 
 _HOST = r"[A-Za-z0-9][\w.-]*"
@@ -36,6 +36,16 @@ _COMMAND = LazyPattern(
     r"|zfs list|zpool (?:list|status)|(?:qm|pct) (?:list|config)|pveversion|lvs\b|df\b|cat /|ha-manager (?:group)?config|smartctl\b|dmesg\b|ceph\b|pvesh get|systemctl\b)"
 )
 _BARE_PROMPT = LazyPattern(rf"\s*[#$]\s+(?P<command>{_COMMAND.pattern}.*?)\s*$")
+_CAPTION = LazyPattern(r"(?:#{2,6} |\*\*)\S.*|(?:[-*] |\d\. )?[A-Za-z`/].*(?::\**|`.*)\s*$")
+"""A heading, or a sentence that ends in a colon or contains code. In notes, such a line takes the place of a prompt."""
+_CAPTION_COMMAND = LazyPattern(
+    rf"`[#$]? ?(?P<quoted>{_COMMAND.pattern}[^`]*)`|(?P<bare>(?:qm|pct) config \d+|(?:pve[cs][mr]|ha-manager|zpool|zfs|qm|pct) (?:status|list|(?:group|rules )?config)\b)"
+)
+_CAPTION_FILE = LazyPattern(
+    r"(?P<path>/etc/[\w./-]*\w)|\b(?P<name>(?:storage|resources|groups|rules|replication|jobs|datacenter)\.cfg|corosync\.conf)\b"
+)
+_CAPTION_NODE = LazyPattern(rf"\b[Oo]n (?:node |host )?[`*]*(?P<host>{_WHOLE_HOST})")
+_LONGEST_CAPTION = 200
 _MARK = LazyPattern(r"(?<!\s)\s+(?:←|<-|⇐|✅|❌|⚠|\N{RIGHTWARDS ARROW}|# <).*$")
 _QUOTE = LazyPattern(r"^(?:\s*[>|]\s?)+|^\s*#+ +(?=[A-Z][\w ]{2,30}: )")
 _LOOKED_AT = 5000
@@ -61,6 +71,23 @@ def prompt_command(line: str) -> tuple[str, str] | None:
     if found and _COMMAND.search(found["command"]):
         return found["host"] or "", found["command"].strip()
     return None
+
+
+def caption_command(line: str) -> tuple[str, str] | None:
+    """Return the node (possibly empty) and the command that a sentence or heading introduces, or None.
+
+    A file name stands for the command that prints the file. Any word may follow "on", so the node is doubtful.
+    """
+    if len(line) > _LONGEST_CAPTION or not _CAPTION.match(line) or LOG_LINE.match(line):
+        return None
+    if found := _CAPTION_COMMAND.search(line):
+        command = found["quoted"] or found["bare"]
+    elif found := _CAPTION_FILE.search(line):
+        command = f"cat {found['path'] or '/' + found['name']}"
+    else:
+        return None
+    location = _CAPTION_NODE.search(line)
+    return f"{DOUBTFUL}{location['host']}" if location else "", command.strip()
 
 
 def node_asked(line: str) -> str:
@@ -139,7 +166,7 @@ class CommandOutput:
     def __iter__(self) -> Iterator[str]:
         """Yield the non-blank lines without mail marks, and track the command and the node."""
         for line in self.as_written():
-            prompt = prompt_command(line)
+            prompt = prompt_command(line) or caption_command(line)
             self.text = strip_mail_marks(line)
             if prompt is None:
                 node, self.command = _node_of_heading(line), None

@@ -40,7 +40,10 @@ def read(page: DocumentPage) -> DocumentReading:
     `OK`, `SYNCING`, or the error with its continuation lines.
     """
     output, error_lines_to_read = CommandOutput(page), 0
+    node = ""
     for text in output:
+        if _HEAD.match(text) or _ROW.match(text):
+            node = output.node
         if output.command is not None or _HEAD.match(text):
             error_lines_to_read = 0
         elif found := _ROW.match(text):
@@ -52,6 +55,7 @@ def read(page: DocumentPage) -> DocumentReading:
         elif error_lines_to_read:
             error_lines_to_read -= 1
             output.rows[-1]["state"] = f"{output.rows[-1]['state']} {text.strip()}"[:500]
+    output.node = node  # A later command in the page may have run on another node.
     return output.table(KIND)
 
 
