@@ -247,7 +247,7 @@ def _cluster_log(page: DocumentPage) -> CommandOutput:
     output = CommandOutput(page)
     if b'"msg"' in page.data:
         for entry in entries_of(page.parse_json()):
-            if entry.keys() >= {"uid", "time", "msg"}:
+            if entry.keys() >= {"uid", "time", "msg"} and isinstance(entry["msg"], str):
                 output.find(entry["msg"], entry["msg"])
                 output.add(as_texts(entry))
         # The lines are searched only if parsing the file as JSON gave no entry.
