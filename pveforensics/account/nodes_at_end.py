@@ -124,6 +124,8 @@ class _Node:
         loss = _last_open(self.index, f"node:{self.name}", "unreachable")
         if loss is None or loss.start is None or self._logged_after(loss.start):
             return None
+        if self._ran_commands_after(loss.start):
+            return None
         if self.index.has_current_log(self.name) and self._stopped_corosync():
             return None  # Its own log says why it left.
         if loss.fields.get("side") == "inquorate":
@@ -138,6 +140,12 @@ class _Node:
     def _logged_after(self, loss: Instant) -> bool:
         """Return whether the log continues for longer than a node that is about to be fenced can write."""
         return self.log_end is not None and self.log_end.us - loss.us > 2 * _LAST_LINES_US
+
+    def _ran_commands_after(self, loss: Instant) -> bool:
+        """Return whether recent command output shows something working on the node after its peers lost it."""
+        since_us = max(loss.us, self.index.end.us - CURRENT_US) if self.index.end else loss.us
+        starts = (shown.start for shown in self.index.working.values() if shown.node == self.name)
+        return any(start is not None and start.us - start.error_us > since_us for start in starts)
 
     def _is_fenced_for_good(self, loss: Instant) -> bool:
         """Return whether the node's own log ends with a fence, long enough ago for it to have rejoined."""

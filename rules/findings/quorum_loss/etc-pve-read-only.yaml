@@ -34,7 +34,7 @@ look:
 hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
 press:
-  - text: "Start the other nodes if they are down, or restore the corosync link between them and {node}"
+  - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
     acts: ["reconnect nodes"]
     while: lasting
 why: |

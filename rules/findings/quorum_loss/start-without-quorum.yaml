@@ -68,7 +68,7 @@ look:
 hold:
   - text: "Do not force guests to start without quorum, because they may be running on another node"
 press:
-  - text: "Start the missing nodes, or restore their network connection. Quorum returns automatically"
+  - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
     acts: ["reconnect nodes"]
     while: lasting
 why: |

@@ -126,3 +126,20 @@ def test_a_refused_action_is_over_once_the_lock_is_gone(lock, has_recovered, tmp
     }
     [refusal] = [finding for finding in case_of(tmp_path, files).findings if finding.rule == "guest-locked"]
     assert (refusal.recovered_by is not None) == has_recovered
+
+
+@pytest.mark.parametrize(("collected_at", "is_absent"), [("10:29:00", False), ("10:20:00", True)])
+def test_a_node_that_ran_commands_after_its_peer_lost_it_is_not_absent(collected_at, is_absent, tmp_path):
+    loss = [
+        "10:28:20 corosync[5]:   [TOTEM ] A new membership (2.9) was formed. Members left: 1",
+        "10:28:20 corosync[5]:   [TOTEM ] Failed to receive the leave message. failed: 1",
+        "10:28:20 corosync[5]:   [QUORUM] Members[2]: 2 3",
+    ]
+    files = {
+        "elm/var/log/syslog": log(*loss, node="elm", until="10:29:10"),
+        "oak/var/log/syslog": log(until="10:28:50"),
+        "oak/commands/df.txt": output("df -lT", df(40), at=collected_at),
+        "oak/etc/pve/corosync.conf": COROSYNC,
+    }
+    [oak] = (node for node in case_of(tmp_path, files).at_end.nodes if node.name == "oak")
+    assert oak.absent is is_absent
