@@ -29,6 +29,11 @@ def nodes_of(findings: Sequence[Finding]) -> set[str]:
     return {node for finding in findings for node in finding.nodes}
 
 
+def objects_of(findings: Sequence[Finding]) -> set[str]:
+    """Return the guests, storages and jobs that the findings name."""
+    return {name for finding in findings for name in (*finding.guests, *finding.storages, *finding.jobs)}
+
+
 def node_of_subject(subject: str) -> str:
     """Return the node in `node:pve1` or `disk:sda@pve1`, or an empty string."""
     return subject.removeprefix("node:") if subject.startswith("node:") else subject.partition("@")[2]
@@ -82,7 +87,7 @@ def _is_part_of_other(one: FindingPair, other: FindingPair) -> bool:
         return False
     if not _have_nested_subjects(one, other):
         return False
-    objects, other_objects = _objects_of(one), _objects_of(other)
+    objects, other_objects = objects_of(one.findings), objects_of(other.findings)
     if objects and other_objects:
         return not objects.isdisjoint(other_objects)
     return _share_node(one, other)
@@ -100,7 +105,3 @@ def _includes(wide: str, narrow: str) -> bool:
     if wide.startswith("node:"):
         return node_of_subject(narrow) in ("", node_of_subject(wide))
     return wide in (CLUSTER, narrow.partition("@")[0])
-
-
-def _objects_of(pair: FindingPair) -> set[str]:
-    return {name for finding in pair.findings for name in (*finding.guests, *finding.storages, *finding.jobs)}

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
+from pveforensics.model import Ending
 from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment
 
 Spans = tuple[tuple[Instant, Instant], ...]
@@ -76,6 +77,17 @@ class ComparedReport:
     def coverage(self, nodes: Iterable[str]) -> Spans:
         """Return the times for which one of the nodes has logs."""
         return merge_spans(span for node in nodes for span in self._coverage.get(node, ()))
+
+    def has_recovered(self, finding: schema.Finding) -> bool:
+        """Return whether the report has positive evidence that a lasting failure is over."""
+        has_proof = finding.ending == Ending.RECOVERY or finding.recovered_by is not None
+        return has_proof and finding.id not in self.ongoing
+
+    def shows_working(self, thing: str, after: Instant) -> bool:
+        """Return whether command output shows that a thing, such as `pool:tank@pve1`, was working after a time."""
+        shown = (interval for interval in self.document.intervals if interval.subject == f"working:{thing}")
+        starts = filter(None, (moment_of(interval.start) for interval in shown))
+        return any(start.us > after.us for start in starts)
 
     def lines(self, ids: Iterable[str]) -> list[schema.Evidence]:
         """Return the cited lines with these ids, each once."""

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.case.schema import Evidence, Finding, Span
 from pveforensics.compare.pairing import FindingPair, nodes_of, pair_findings
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words, times_words
+from pveforensics.compare.recoveries import DATA_LOST_RULE, DATA_SAVED_RULE, has_ended, join_outcomes
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, find_blindness, find_witnesses
@@ -33,7 +34,7 @@ class RowVerdict(msgspec.Struct, frozen=True):
 
 def compare_findings(old: ComparedReport, new: ComparedReport) -> list[Row]:
     """Return one row for each problem in either report, the most urgent first."""
-    pairs = pair_findings(old.document.findings, new.document.findings)
+    pairs = join_outcomes(pair_findings(old.document.findings, new.document.findings))
     rows = sorted((_PairJudge(pair, old, new).row() for pair in pairs), key=_urgency)
     return [replace(row, id=f"r{number}") for number, row in enumerate(rows, 1)]
 
@@ -69,6 +70,9 @@ class _PairJudge:
         self.predates_old_end = not pair.old and not later
         self.before = pair.old
         self.after = pair.new if self.predates_old_end else tuple(later)
+        self.outcome = _judge_outcome(pair, old, new)
+        if self.outcome is not None:
+            self.after = () if self.outcome.status == "repaired" else pair.new
 
     def row(self) -> Row:
         """Return the row, without its id."""
@@ -111,6 +115,8 @@ class _PairJudge:
         return last.us > self.old_end.us + _SAME_MOMENT_S * SECOND
 
     def _verdict(self) -> RowVerdict:
+        if self.outcome is not None:
+            return self.outcome
         if self.before and self.after:
             return self._judge_in_both()
         return self._judge_only_old() if self.before else self._judge_only_new()
@@ -212,6 +218,21 @@ class _PairJudge:
             findings=[finding.id for finding in findings],
             occurrences=[Span(start=each.start, end=each.end) for each in findings if each.start or each.end],
         )
+
+
+def _judge_outcome(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> RowVerdict | None:
+    """Return the verdict on a failure whose end the new report shows, or None for any other."""
+    if pair.old and pair.new and pair.old[0].rule != pair.new[0].rule:
+        why = f"{pair.new[0].title.rstrip('. ')}."
+        if pair.new[0].rule == DATA_SAVED_RULE:
+            return RowVerdict("repaired", "Resolved", why)
+        if pair.new[0].rule == DATA_LOST_RULE:
+            return RowVerdict("worse", "Worse (overwritten)", "Replication has since overwritten the newer data.")
+    if has_ended(pair, old, new):
+        return RowVerdict(
+            "repaired", "Resolved", "It was ongoing in the old bundle. The new one shows that it has ended."
+        )
+    return None
 
 
 def _unknown(blindness: Blindness) -> RowVerdict:

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 import msgspec
 
 from pveforensics.case.schema import Finding, Source
-from pveforensics.compare.pairing import node_of_subject, nodes_of
+from pveforensics.compare.pairing import node_of_subject, nodes_of, objects_of
 from pveforensics.compare.reports import ComparedReport
-from pveforensics.findings.checks import BOOT_END_CLASSES
-from pveforensics.model import Outcome
+from pveforensics.findings.checks import BOOT_END_CLASSES, overlapping_classes
+from pveforensics.model import Course, Outcome
 from pveforensics.wording import list_nodes, sort_names
 
 SYSTEM_LOGS = frozenset({"syslog", "journal"})
@@ -67,6 +67,9 @@ def find_blindness(
     # The logs would have shown an event even if they have no sign of its component, or only lesser messages.
     if not is_state and witnesses and any(check.searched for check in other.checks[rule]):
         return _has_similar_finding(findings, other, label) or _has_same_symptom(findings, origin, other, label)
+    # A check that found nothing is not listed as passed next to a related finding, but it did run.
+    if is_state and all(check.searched for check in other.checks[rule]):
+        return _has_related_problem(findings, other, label)
     # A fence whose last lines never reached the disk looks like any other reset.
     if findings[0].class_ in BOOT_END_CLASSES and (blindness := _has_similar_finding(findings, other, label)):
         return blindness
@@ -86,6 +89,23 @@ def _has_similar_finding(findings: Sequence[Finding], other: ComparedReport, lab
         is_wider = includes_nodes and finding.subject.startswith("cluster:")
         is_similar = finding.class_ in classes and finding.rule != findings[0].rule
         if is_similar and (is_same_thing or is_wider) and finding.criticality != "info":
+            return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
+    return None
+
+
+def _has_related_problem(findings: Sequence[Finding], other: ComparedReport, label: str) -> Blindness | None:
+    """Return the blindness of a report with an unresolved finding that may describe the same state in another way."""
+    classes = overlapping_classes(findings[0].class_)
+    subjects = {finding.subject for finding in findings}
+    objects = objects_of(findings)
+    for finding in other.document.findings:
+        if finding.class_ not in classes or finding.criticality == "info" or other.has_recovered(finding):
+            continue
+        if finding.course == Course.EVENT and finding.id not in other.ongoing:
+            continue
+        its_objects = objects_of([finding])
+        shared = objects & its_objects if objects and its_objects else nodes_of(findings) & set(finding.nodes)
+        if shared or finding.subject in subjects:
             return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
     return None
 

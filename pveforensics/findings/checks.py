@@ -246,6 +246,11 @@ def _has_check_or_component(rule: Rule) -> bool:
     return bool(rule.check or rule.component)
 
 
+def overlapping_classes(class_: str) -> set[str]:
+    """Return a class together with those that can describe the same failure from another side."""
+    return {class_}.union(*(group for group in _TABLES["overlapping_classes"] if class_ in group))
+
+
 def _find_contradicting_finding(rule: Rule, findings: Sequence[Finding], rules: Mapping[str, Rule]) -> Finding | None:
     """Return a finding that would contradict the row "passed" for this rule, or None.
 
@@ -254,8 +259,7 @@ def _find_contradicting_finding(rule: Rule, findings: Sequence[Finding], rules: 
     """
     if not _has_check_or_component(rule):
         return None
-    groups = [group for group in _TABLES["overlapping_classes"] if rule.class_ in group]
-    overlapping = set(_TABLES["risks"].get(rule.id, ())).union(*groups) - {rule.class_}
+    overlapping = overlapping_classes(rule.class_).union(_TABLES["risks"].get(rule.id, ())) - {rule.class_}
     opposites = [finding for finding in findings if _is_same_kind(rule, rules[finding.rule])]
     opposites += (finding for finding in findings if finding.class_ in overlapping)
     opposites += (finding for finding in findings if rule.class_ in _TABLES["causes"].get(_claimed_cause(finding), ()))

@@ -1,4 +1,4 @@
-"""Finds what dated command output shows to be working: pools, storages, services, quorum and unlocked guests.
+"""Finds what dated command output shows to be working: pools, storages, services, quorum, jobs and unlocked guests.
 
 This is the only place that decides what "fine now" means. `findings/later_output.py` ends older failures with it.
 """
@@ -49,6 +49,7 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         *_units(view),
         *_writing_pmxcfs(view),
         *_members(view),
+        *_replication_jobs(estate),
         *_guest_locks(view, estate, intervals),
     )
     for thing, of_thing in group_by_key((reading.thing, reading) for reading in readings).items():
@@ -144,6 +145,16 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
             lines = lines_of_rows(dump, row)
             yield _OutputReading(f"quorum@{node}", is_quorate, dump.at, lines)
             yield _OutputReading(f"member@{node}", is_quorate and len(rows) > 1, dump.at, lines)
+
+
+def _replication_jobs(estate: Estate) -> Iterator[_OutputReading]:
+    """Yield `job:<id>`, which worked at the start of its last run if its replication state shows no failure since."""
+    ids = {(job.vmid, job.target): job.id for job in estate.jobs or ()}
+    for sync in estate.syncs:
+        job_id = sync.jobid or ids.get((sync.vmid, sync.target))
+        if job_id and sync.evidence is not None:
+            is_working = not sync.failures and not sync.error
+            yield _OutputReading(f"job:{job_id}", is_working, sync.last if is_working else None, (sync.evidence,))
 
 
 def _guest_locks(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:

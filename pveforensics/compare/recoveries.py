@@ -1,0 +1,44 @@
+"""Decides whether a failure that was ongoing in the old report has ended, which silent logs alone do not show."""
+
+from collections.abc import Sequence
+
+from pveforensics.compare.pairing import FindingPair
+from pveforensics.compare.reports import ComparedReport
+from pveforensics.model import Course
+
+DATA_AT_RISK_RULE = "came-back-with-old-data"
+DATA_SAVED_RULE = "newer-data-set-aside"
+DATA_LOST_RULE = "newer-data-was-overwritten"
+
+
+def join_outcomes(pairs: Sequence[FindingPair]) -> list[FindingPair]:
+    """Pair data that was at risk on an old node with the new finding that says whether it was saved or lost."""
+    outcomes = {
+        pair.new[0].subject: pair
+        for pair in pairs
+        if not pair.old and pair.new[0].rule in (DATA_SAVED_RULE, DATA_LOST_RULE)
+    }
+    joined = []
+    for pair in pairs:
+        is_no_longer_at_risk = not pair.new and pair.old[0].rule == DATA_AT_RISK_RULE
+        if is_no_longer_at_risk and (outcome := outcomes.pop(pair.old[0].subject, None)):
+            joined.append((pair, outcome))
+    replaced = [part for both in joined for part in both]
+    others = [pair for pair in pairs if pair not in replaced]
+    return [*others, *(FindingPair(risk.old, outcome.new) for risk, outcome in joined)]
+
+
+def has_ended(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
+    """Return whether a lasting failure was ongoing in the old report, and the new report shows its recovery.
+
+    If the new logs no longer reach back to the failure, command output must show that what failed is working. A failure
+    that has come back since is judged by how often it occurs.
+    """
+    ongoing = [finding for finding in pair.old if finding.id in old.ongoing]
+    if not ongoing or any(finding.course == Course.EVENT for finding in ongoing):
+        return False
+    if pair.new:
+        return len(pair.new) <= len(pair.old) and all(map(new.has_recovered, pair.new))
+    if old.end is None or not all(finding.needs_working for finding in ongoing):
+        return False
+    return all(new.shows_working(thing, old.end) for finding in ongoing for thing in finding.needs_working)
