@@ -20,6 +20,10 @@ _KINDS_OF_FULL_COPY = frozenset({"storage_cfg", "ha_resources", "guest_config"})
 """A copy of /etc/pve that has all of these kinds of files is assumed to be complete."""
 
 
+_KINDS_OF_RECURSIVE_COPY = frozenset({"lrm_status", "vmlist"})
+"""The daemons keep these files for themselves. Nobody selects them by hand, so they come with the whole directory."""
+
+
 def copy_of_file(dump: Snapshot) -> str:
     """Return the root directory of the copy of /etc/pve to which a file belongs."""
     path = dump.evidence[0].path if dump.evidence else ""
@@ -60,6 +64,10 @@ class CopiesOfEtcPve:
         # If a copy is complete, a file that it lacks does not exist.
         self.has_whole_database = any(dump.fields.get("whole") == "yes" for dump in databases)
         self.is_whole = self.has_whole_database or any(_is_full_copy(root, own) for root, own in files.items())
+        self.has_recursive_copy = any(
+            _is_full_copy(root, own) and any(dump.kind in _KINDS_OF_RECURSIVE_COPY for dump in own)
+            for root, own in files.items()
+        )
         ranked = sorted(files, key=lambda root: (-len(files[root]), -versions.get(root, 0), root))
         self._dumps_by_kind = group_by_key((dump.kind, dump) for root in ranked for dump in files[root])
 

@@ -72,6 +72,14 @@ def test_only_a_readable_file_shows_that_there_is_no_job(tmp_path: Path, jobs: s
     assert "etc-pve-read-only" not in rules
 
 
+@pytest.mark.parametrize("jobs", [None, "cat: /etc/pve/replication.cfg: Permission denied\n"])
+def test_a_recursive_copy_without_the_file_has_no_job(tmp_path: Path, jobs: str | None) -> None:
+    status = '{"mode":"active","results":{},"state":"active","timestamp":1773450000}'
+    files = {**ETC_PVE, "nodes/alpha/lrm_status": status, **({"replication.cfg": jobs} if jobs else {})}
+    rules = rules_of(tmp_path, {f"etc/pve/{name}": text for name, text in files.items()})
+    assert ("no-disk-on-candidate" in rules) == (jobs is None)
+
+
 @pytest.mark.parametrize(
     ("then", "is_lost"), [("loop take too long (31 seconds)", True), ("status change wait_for_quorum => slave", False)]
 )

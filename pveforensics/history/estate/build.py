@@ -61,7 +61,7 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         nodes=nodes,
         guests=guests,
         storages=_storages(copies),
-        jobs=_jobs(copies, {guest.vmid: guest.node for guest in guests.values()}),
+        jobs=_jobs(view, copies, {guest.vmid: guest.node for guest in guests.values()}),
         resources=_ha_resources(copies),
         groups=groups,
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
@@ -258,7 +258,7 @@ def _storage(row: Mapping[str, str], line: Evidence | None) -> Storage:
     return Storage(row["_id"], row["_type"], nodes, is_set(row, "shared"), is_set(row, "disable"), dict(row), line)
 
 
-def _jobs(copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[ReplicationJob, ...] | None:
+def _jobs(view: TimelineIndex, copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[ReplicationJob, ...] | None:
     """Return the replication jobs from replication.cfg or else `pvesr list`, or None if they are unknown.
 
     Like the scheduler, this reverses a job whose guest is on the target node (ReplicationConfig.pm). `homes` maps VMIDs
@@ -270,7 +270,7 @@ def _jobs(copies: CopiesOfEtcPve, homes: Mapping[str, str]) -> tuple[Replication
         rows = [_as_job_section(row) for row in listed.rows]
         lines = [(row, evidence_of_row(listed, row)) for row in rows]
     if lines is None:
-        return () if _has_no_replication_file(copies) else None
+        return () if _has_no_replication_file(view, copies) else None
     return tuple(_replication_job(row, line, homes) for row, line in lines)
 
 
@@ -291,18 +291,20 @@ def _replication_job(row: Mapping[str, str], line: Evidence | None, homes: Mappi
     return ReplicationJob(row["_id"], vmid, target, source, schedule, is_set(row, "disable"), is_being_removed, line)
 
 
-def _has_no_replication_file(copies: CopiesOfEtcPve) -> bool:
+def _has_no_replication_file(view: TimelineIndex, copies: CopiesOfEtcPve) -> bool:
     """Return whether the bundle proves that replication.cfg does not exist, which means that there are no jobs.
 
-    A complete config.db proves it. A directory that was copied by hand may lack any file, so a copy of /etc/pve counts
-    only together with an empty `pvesr status` or the collector's manifest.
+    A complete config.db proves it, and so does a recursive copy of /etc/pve. Files that were selected by hand may lack
+    any other, so they count only together with an empty `pvesr status` or the collector's manifest.
     """
-    if copies.all("replication_cfg"):
-        return False  # The file exists, although it is cut.
+    if copies.all("replication_cfg") or any(file.path.endswith("replication.cfg") for file in view.timeline.sources):
+        return False  # The file exists, although it is cut or unreadable.
     statuses = copies.all("pvesr_status")
     if any(dump.rows for dump in statuses):
         return False  # `pvesr status` lists only configured jobs, so a row shows that the file exists.
     is_confirmed = bool(statuses or copies.all("collect_manifest"))
+    has_recorded_runs = any(dump.rows for dump in copies.all("replication_state"))
+    is_confirmed = is_confirmed or (copies.has_recursive_copy and not has_recorded_runs)
     return copies.has_whole_database or (copies.is_whole and is_confirmed)
 
 
