@@ -7,9 +7,11 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.ha_dumps import DEAD, DEAD_AFTER_S
 from pveforensics.history.trackers.services import unit_of
-from pveforensics.model import Interval, Snapshot
+from pveforensics.model import Interval, NodeClock, Snapshot
+from pveforensics.timebase import Instant
 
-_BAD_DAEMON_STATES = (DEAD, "lost_agent_lock", "wait_for_agent_lock", "detected time drift", "unable to read")
+_DRIFT = "detected time drift"
+_BAD_DAEMON_STATES = (DEAD, "lost_agent_lock", "wait_for_agent_lock", _DRIFT, "unable to read")
 """How the bad states of the master and the LRMs begin (pve-ha-manager:src/PVE/API2/HA/Status.pm)."""
 _BAD_GUEST_STATES = ("fence", "recovery", "freeze")
 _PLANNED_MODES = ("restart mode", "shutdown mode")
@@ -48,12 +50,29 @@ def _is_recent(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> b
     """Return whether an HA daemon that `ha-manager status` flags as dead has in fact written its status recently.
 
     The timestamp in `row` is compared with the newest one among the daemons that are not flagged. If it is at most a
-    minute older, the daemon is working and the flag only results from a difference between the clocks.
+    minute older, the daemon is working and the flag only results from a difference between the clocks. The same holds if
+    another node shows that the clock of this output is ahead.
     """
-    written = row_time(view, dump.node, row.get("at", ""))
-    others = (row_time(view, dump.node, each.get("at", "")) for each in dump.rows if DEAD not in each["status"])
+    if _is_clock_ahead(view, dump.node):
+        return True
+    written = _time_of_update(view, dump, row)
+    others = (_time_of_update(view, dump, other) for other in dump.rows if DEAD not in other["status"])
     now = max(filter(None, others), default=None)
     return now is not None and written is not None and now.seconds_since(written) <= DEAD_AFTER_S
+
+
+def _is_clock_ahead(view: TimelineIndex, node: str) -> bool:
+    """Return whether `ha-manager status` on another node finds the timestamp of this node's LRM in the future."""
+    rows = (row for dump in view.dumps("ha_status") if dump.node != node for row in dump.rows if row["type"] == "lrm")
+    return any(view.resolve(row["name"]) == node and row["status"].startswith(_DRIFT) for row in rows)
+
+
+def _time_of_update(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Instant | None:
+    """Return a daemon's timestamp on the common clock. It has the time zone of the output, but the daemon's clock."""
+    shown = row_time(view, dump.node, row.get("at", ""))
+    reader = view.timeline.clocks.get(dump.node, NodeClock())
+    writer = view.timeline.clocks.get(view.resolve(row.get("name", "")), NodeClock())
+    return shown.plus((reader.offset_s or 0) - (writer.offset_s or 0)) if shown is not None else None
 
 
 def _ha_guests(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:

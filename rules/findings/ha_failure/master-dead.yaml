@@ -54,6 +54,19 @@ examples:
         master beta (old timestamp - dead?, Sat Mar 14 01:00:00 2026)
         service vm:100 (alpha, started)
     expect: {fires: {nodes: [beta]}}
+  - name: the clock of the node that shows the status is ahead
+    files:
+      alpha/status.txt: |
+        quorum OK
+        master beta (old timestamp - dead?, Sat Mar 14 02:10:00 2026)
+        lrm alpha (active, Sat Mar 14 02:14:18 2026)
+        service vm:100 (alpha, started)
+      beta/status.txt: |
+        quorum OK
+        master beta (active, Sat Mar 14 02:10:00 2026)
+        lrm alpha (detected time drift!, Sat Mar 14 02:14:18 2026)
+        service vm:100 (alpha, started)
+    expect: {fires: false}
   - name: HA has no guests
     files:
       alpha/status.txt: |
