@@ -24,6 +24,10 @@ SAME_CLOCK_S = 1.0
 MOST_DOUBT_S = 60.0
 """No order is claimed within the errors of two clocks. Larger errors than this do not widen the range of a link."""
 
+_HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
+_NODE_LOSS_CLASSES = ("fencing", "unclean_boot", "kernel_crash", "node_lost")
+_REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has rejoined, this long after its boot.
+
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
 CONTEXT_S = 60.0  # An informational finding belongs to an incident if it is at most this far from it.
@@ -57,8 +61,8 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
         for leads in paths if effect.start is not None else ():
             if effect.class_ not in leads.effects or not effect.rule.startswith(leads.effect_rules):
                 continue
-            for cause in (cause for class_ in leads.causes for cause in _near_causes(leads, by_class[class_], effect)):
-                if _may_have_led_to(leads, cause, effect) and effect.id not in reach(cause.id, causes_of):
+            for cause in _possible_causes(leads, by_class, effect):
+                if effect.id not in reach(cause.id, causes_of):
                     causes_of[effect.id].add(cause.id)
                     links.append(Link(cause.id, effect.id, _link_reason(leads, cause, effect)))
     for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths)):
@@ -66,6 +70,27 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
             causes_of[link.effect].add(link.cause)
             links.append(link)
     return links
+
+
+def _possible_causes(leads: CausalPath, by_class: Mapping[str, Sequence[Finding]], effect: Finding) -> list[Finding]:
+    """Return the findings that can have led to an effect along a path.
+
+    What HA does follows the loss of a node. If one node was back before another one was lost, it follows the later loss.
+    """
+    near = (cause for class_ in leads.causes for cause in _near_causes(leads, by_class[class_], effect))
+    causes = [cause for cause in near if _may_have_led_to(leads, cause, effect)]
+    if effect.class_ not in _HA_CLASSES:
+        return causes
+    losses = [cause for cause in causes if cause.class_ in _NODE_LOSS_CLASSES and start_us(cause) < start_us(effect)]
+    superseded = {loss.id for loss in losses if any(_was_over_before(loss, later) for later in losses)}
+    return [cause for cause in causes if cause.id not in superseded]
+
+
+def _was_over_before(loss: Finding, later: Finding) -> bool:
+    """Return whether a lost node had been back for some time when another node was lost."""
+    if loss.end is None or not set(loss.nodes).isdisjoint(later.nodes):
+        return False
+    return start_us(later) - loss.end.us > _REJOIN_S * SECOND
 
 
 def _links_to_statuses(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> Iterator[Link]:

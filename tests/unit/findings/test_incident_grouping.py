@@ -80,6 +80,14 @@ def test_a_replication_failure_explains_old_data_only_if_it_came_first():
     assert not links(finding("job-failed", 620, guests=("vm:1",)), recovered)
 
 
+@pytest.mark.parametrize(("back", "is_linked"), [(120, False), (400, True)])
+def test_a_node_that_was_back_before_the_next_loss_does_not_explain_what_ha_does(back, is_linked):
+    earlier = finding("boot-without-shutdown", 0)
+    earlier = replace(earlier, end=earlier.start.plus(back))
+    found = links(earlier, finding("fenced-by-peers-word", 450, node="beta"), finding("start-fails", 600, node="gamma"))
+    assert (("boot-without-shutdown", "start-fails") in found) is is_linked
+
+
 def test_the_mechanism_fits_the_pair():
     (hung,) = links(finding("tasks-hang", 0), finding("guest-not-answering", 20)).values()
     (twice,) = links(finding("lost-quorum", 0), finding("recovered-without-fence", 120, node="beta")).values()
