@@ -207,11 +207,16 @@ def write_headline(
         failure = (Phrase(qualifier), *failure)
     short = (*failure, Phrase("."))
     full = short if explanation is None else _with_reason(failure, explanation, qualifier)
-    impacts = [*_impact_options(index, view, impact), *_other_ongoing_failure(index, view, explanation)]
+    on_guests = list(_impact_options(index, view, impact))
+    on_others = list(_other_ongoing_failure(index, view, explanation))
+    has_grave_impact = any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact)
+    # Data that can still be saved matters more than a downtime that is over.
+    is_data_at_risk = any(index.findings[key].impact.effect == "data_lost" for key in index.case.at_end.ongoing)
+    impacts = on_others + on_guests if is_data_at_risk and not has_grave_impact else on_guests + on_others
     extras = list(_other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     extras += _failed_operation(index, view, explanation)
     options = [(*full, second) for second in impacts]
-    if any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact):
+    if has_grave_impact or is_data_at_risk:
         options += [(*short, second) for second in impacts]
     extra_options = [(*full, second) for second in extras]
     # The log's own words and a known bug explain more than a guest that the first sentence already names.

@@ -3,9 +3,15 @@
 import functools
 from pathlib import Path
 
+import msgspec
 import pytest
 from invariants import find_contradictions
+from msgspec.structs import replace
 
+from pveforensics.case.document import case_document
+from pveforensics.case.schema import Document
+from pveforensics.compare.document import make_comparison
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
@@ -51,3 +57,59 @@ def test_only_the_isolated_node_went_down(name):
     findings = recorded_case(name).findings
     (reset,) = (finding for finding in findings if finding.class_ in ("fencing", "unclean_boot"))
     assert (reset.rule, reset.nodes, reset.causes[0].cause) == ("self-fence", ("pve1",), "network")
+
+
+def rules_of(name):
+    return {finding.rule for finding in recorded_case(name).findings}
+
+
+def advised_commands(name):
+    return [step.remedy.command for step in recorded_case(name).steps]
+
+
+@pytest.mark.parametrize("name", ["fenced-newer-data-on-old-node", "fenced-newer-data-pvereport"])
+def test_the_newest_data_is_protected_from_the_run_back(name):
+    assert "VM 100 is missing its newest data" in recorded_case(name).summary.headline
+    assert "pvesr disable 100-0" in advised_commands(name)
+    assert "pvesr schedule-now 100-0" not in advised_commands(name)
+
+
+def test_the_journals_alone_show_that_the_newest_data_is_on_the_old_node():
+    journals = sorted((RECORDED / "fenced-newer-data-pvereport").glob("*-journal.txt"))
+    case = analyze([str(path) for path in journals], PACK)
+    (at_risk,) = (finding for finding in case.findings if finding.rule == "came-back-with-old-data")
+    assert (at_risk.jobs, at_risk.id in case.at_end.ongoing) == (("100-0",), True)
+
+
+def test_no_data_is_at_risk_after_replication_has_run_back():
+    case = recorded_case("risk-after-an-old-recovery")
+    assert "came-back-with-old-data" not in rules_of("risk-after-an-old-recovery")
+    assert "pvesr disable 100-0" not in advised_commands("risk-after-an-old-recovery")
+    assert not any(interval.fields.get("data_age_s") for interval in case.history.intervals)
+
+
+def test_a_replica_without_a_snapshot_has_diverged_but_was_not_modified():
+    rules = rules_of("snapshot-destroyed-on-target")
+    assert "replica-diverged" in rules
+    assert "replica-was-written-to" not in rules
+
+
+def test_a_repaired_replica_has_recovered():
+    summary = recorded_case("divergence-repaired").summary
+    assert (summary.status, recorded_case("snapshot-destroyed-on-target").summary.status) == ("recovered", "ongoing")
+
+
+@pytest.mark.parametrize("has_old_logs", [True, False])
+def test_the_comparison_shows_the_repair(has_old_logs):
+    old, new = (
+        msgspec.convert(case_document(recorded_case(name)), Document)
+        for name in ("snapshot-destroyed-on-target", "divergence-repaired")
+    )
+    if not has_old_logs:
+        new = replace(new, findings=[finding for finding in new.findings if finding.kind == "state"])
+    rows = make_comparison(ComparedReport(old, "old"), ComparedReport(new, "new")).rows
+    assert {row.rule: row.status for row in rows if row.status != "still_there"} == {
+        "no-common-snapshot": "repaired",
+        "replica-diverged": "repaired",
+        "job-failing-by-state": "repaired",
+    }

@@ -180,3 +180,14 @@ def test_a_run_after_the_loss_is_not_data_of_the_recovered_guest():
     }
     (back,) = [each for each in case(files, rules=False).history.intervals if each.state == "restored"]
     assert back.fields["age"] == ""
+
+
+def test_a_later_run_that_finds_no_common_snapshot_is_a_fault_of_its_own():
+    error = "alpha pvescheduler[1501]: 100-0: got unexpected replication job error - "
+    log = (
+        f"Mar 14 01:00:05 {error}command 'pvesm export tank:vm-100-disk-0 zfs -' failed: got signal 9\n"
+        f"Mar 14 01:05:05 {error}No common base snapshot on volume(s) tank:vm-100-disk-0\n"
+    )
+    found = case({"alpha/var/log/syslog": log})
+    ongoing = [finding for finding in found.findings if finding.id in found.at_end.ongoing]
+    assert [(finding.rule, finding.start.iso()[11:19]) for finding in ongoing] == [("no-common-snapshot", "01:05:05")]

@@ -1,0 +1,100 @@
+"""What became of the data that only the old node had after an HA recovery: at risk, overwritten or set aside."""
+
+import msgspec
+import pytest
+from pve import EPOCH, case, job, snap, tree, vm
+
+from pveforensics.case.document import case_document
+from pveforensics.case.schema import Document
+from pveforensics.compare.reports import ComparedReport
+from pveforensics.compare.rows import compare_findings
+
+DISK = "rpool/data/vm-100-disk-0"
+GUID = "1111111111111111111"
+RECOVERED = """\
+Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+Mar 14 01:00:30 beta systemd[1]: Started x.service.
+Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+Mar 14 01:10:50 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'recovery' to 'started'  (node = beta)
+Mar 14 01:12:12 beta pve-ha-lrm[2062]: service status vm:100 started
+"""
+RETURNED = "Mar 14 01:20:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'online'\n"
+MUCH_LATER = "".join(f"Mar 14 0{hour}:00:00 beta CRON[2101]: (root) CMD (true)\n" for hour in (2, 3, 4))
+RAN_BACK = snap(DISK, EPOCH + 3600, GUID)
+
+
+def failed_run(time="01:13:00", job_id="100-3", target="alpha", last_sync=0):
+    command = f"/usr/bin/ssh -o 'HostKeyAlias={target}' root@192.0.2.1 -- pvesr prepare-local-job {job_id} x:y"
+    error = f"command '{command} --last_sync {last_sync}' failed: exit code 255"
+    return f"Mar 14 {time} beta pvescheduler[1501]: {job_id}: got unexpected replication job error - {error}\n"
+
+
+def configured(*disks, **files):
+    guest = vm(**{f"scsi{number}": f"local-zfs:vm-100-disk-{number}" for number in disks or (0,)})
+    return {**tree(guest, home="beta", jobs=job(), **files), "beta/var/log/syslog": RECOVERED}
+
+
+def restored(files):
+    states = [state for state in case(files, rules=False).history.intervals if state.state == "restored"]
+    return states[0].fields if states else None
+
+
+@pytest.mark.parametrize(
+    ("later", "expected"),
+    [
+        ("", None),
+        (failed_run(target="gamma"), None),
+        (failed_run(job_id="100-1", target="gamma") + failed_run(), "no"),
+        (failed_run() + RETURNED, "no"),
+        (failed_run() + RETURNED + MUCH_LATER, "possibly"),
+        (RETURNED + MUCH_LATER + failed_run("04:05:00"), "no"),
+        (RETURNED + failed_run("03:50:00", last_sync=EPOCH + 3600), "yes"),
+    ],
+)
+def test_a_journal_shows_the_job_and_whether_it_has_run_back(later, expected):
+    fields = restored({"beta/var/log/syslog": RECOVERED + later})
+    assert (fields and (fields["jobid"], fields["overwritten"])) == (expected and ("100-3", expected))
+
+
+def test_a_start_on_a_local_pool_implies_a_replica_if_the_jobs_are_unknown():
+    files = configured()
+    del files["alpha/etc/pve/replication.cfg"]
+    fields = restored(files)
+    assert (fields["overwritten"], fields["job_basis"]) == ("no", "assumed")
+
+
+def test_a_migration_back_overwrites_the_data():
+    task = "<root@pam> end task UPID:{}:000F4240:05F5E100:69B4B900:{}:100:root@pam: OK\n"
+    files = configured(alpha__var__log__syslog="Mar 14 01:25:10 alpha qm[9]: " + task.format("alpha", "qmstart"))
+    files["beta/var/log/syslog"] += "Mar 14 01:25:40 beta pve-ha-lrm[9]: " + task.format("beta", "qmigrate")
+    assert restored(files)["overwritten"] == "yes"
+
+
+@pytest.mark.parametrize(
+    ("listing", "disks", "saved"),
+    [
+        (snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID) + RAN_BACK, (0,), "yes"),
+        (snap("rpool/rescue", EPOCH, GUID) + RAN_BACK, (0,), "yes"),
+        (snap("rpool/data/old-vm-100-disk-0", EPOCH - 86_400, GUID) + RAN_BACK, (0,), "no"),
+        (snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID) + RAN_BACK, (0, 1), "no"),
+        (snap("backup/vm-100-disk-0", EPOCH, GUID) + snap(DISK, EPOCH, GUID), (0,), "no"),
+        ("NAME USED AVAIL REFER MOUNTPOINT\nrpool/data/old-vm-100-disk-0 2G 9G 2G -\n", (0,), "likely"),
+    ],
+)
+def test_only_the_disks_from_the_time_of_the_failure_count_as_saved(listing, disks, saved):
+    files = configured(*disks, alpha__zfs=listing, beta__zfs=snap(DISK, EPOCH, GUID))
+    assert restored(files)["saved"] == saved
+
+
+@pytest.mark.parametrize(
+    ("renamed", "status"), [(snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID), "repaired"), ("", "worse")]
+)
+def test_a_comparison_says_whether_the_data_was_saved(renamed, status):
+    old, new = (
+        ComparedReport(msgspec.convert(case_document(case(configured(alpha__zfs=listing))), Document), "")
+        for listing in (snap(DISK, EPOCH, GUID), renamed + RAN_BACK)
+    )
+    rows = [row for row in compare_findings(old, new) if row.rule.startswith(("came-back", "newer-data"))]
+    assert [row.status for row in rows] == [status]
