@@ -1,23 +1,34 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] Until that data is saved, keep the replication job[[ {back.fields.jobid}]] disabled and do not let the guest migrate back."
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
   now: "is missing its newest data"
   because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+phrases:
+  back.fields.job_basis:
+    shown: "using its replica on {back.fields.node_after}"
+    assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle does not show the job"
+  back.fields.overwritten:
+    "no": "Until that data is backed up, keep the replication job[[ {back.fields.jobid}]] disabled, and do not let the guest migrate back to {back.fields.node_before}."
+    possibly: "It is unknown whether that has happened since {back.fields.node_before} returned, because a successful run is not logged in the journal. `pvesr status` on {back.fields.node_after} would show it."
 check: "Data age after HA recovery"
 component: replication
 course: fault
 impact: {effect: data_lost, text: "Recovered from an older replica"}
 criticality: catastrophic
 severity_reason: "the newest data was left on the old node, where replication overwrites it"
+criticality_when:
+  - {to: high, because: "the newest data was left on the old node, where replication may since have overwritten it", when: {state: guest.restored, where: {guest: "{back.fields.guest}", overwritten: possibly}, on: same, between: [back.start, back.start]}}
 confidence: 0.9
+confidence_when:
+  - {add: -0.1, because: "no file in the bundle shows the replication job", when: {state: guest.restored, where: {guest: "{back.fields.guest}", job_basis: assumed}, on: same}}
 per: node
 find:
-  - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}}, on: same}
+  - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}
 jobs: "{back.fields.jobid}"
 look:
   - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"

@@ -13,9 +13,12 @@ component: replication
 course: fault
 criticality: high
 severity_reason: "the transfer cannot succeed until the existing volume is renamed or removed"
+criticality_when:
+  - {to: low, because: "the job has succeeded since", when: {state: job.failed, where: {jobid: "{sync.fields.jobid}", recovered: "yes"}, on: same, between: [way.start - 2m, way.end + 2m]}}
 confidence: 0.85
 per: node
 merge: 1d
+end: sync.end
 find:
   - {as: way, event: replication.target_conflict, on: same}
   # A migration or a manual import is refused in the same words, so only a failed job shows that this was replication.

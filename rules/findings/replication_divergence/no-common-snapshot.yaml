@@ -1,21 +1,23 @@
 id: no-common-snapshot
 class: replication_divergence
 title: "The replica of {guests} has diverged from its source"
-summary: "Replication[[ job {lost.fields.jobid}]][[ on {node}]] could not continue from a common snapshot[[ at {lost.start}]]: “{lost.quote}”. The replica is not updated until this is resolved, usually by a new full sync."
+summary: "Replication[[ job {lost.fields.jobid}]][[ on {node}]] could not continue from a common snapshot[[ at {lost.start}]]: “{lost.quote}”. Such a replica is not updated until that is resolved, usually by a new full sync.[[ The job has succeeded since, at {fixed.fields.succeeded_at}.]]"
 headline:
   subject: "Replication of {guests}"
   says: "failed"
   since: "has been failing"
   now: "is failing"
-  because: "the source and the replica have no usable common snapshot"
+  because: "the job found no usable common snapshot on the source and the replica"
 phrases:
   guests: {"": "a guest[[ on {node}]]"}
 check: "Common replication snapshots"
 component: replication
 course: fault
-impact: {effect: unknown, text: "Replica cannot be updated"}
+impact: {effect: unknown, text: "Replica not updated"}
 criticality: catastrophic
 severity_reason: "the replica can no longer be updated, so a failover would use old data"
+criticality_when:
+  - {to: medium, because: "the replica was not updated for a time, but the job has succeeded since", when: {state: job.failed, where: {jobid: "{lost.fields.jobid}", recovered: "yes"}, on: same, between: [lost.start, lost.end + 1m]}}
 confidence: 0.93
 per: node
 merge: 1d
@@ -26,6 +28,7 @@ find:
       - {event: replication.divergence, on: same}
   # A missing snapshot is only a warning, because the run goes on if it finds an older one.
   - {as: went_on, absence: {event: replication.run_ok, where: {jobid: "{lost.fields.warned_job}"}, on: same, between: [lost.end, lost.end + 1d]}, coverage: best_effort}
+  - {as: fixed, state: job.failed, where: {jobid: "{lost.fields.jobid}", recovered: "yes"}, on: same, between: [lost.start, lost.end + 1m], optional: true}
 jobs: "{lost.fields.jobid}"
 guests: ["{lost.fields.sid}", "vm:{lost.fields.vmid}", "ct:{lost.fields.ctid}"]
 look:

@@ -1,13 +1,17 @@
 id: replica-was-written-to
 class: replication_divergence
 title: "The replica of {lost.fields.guest} on {lost.fields.target} was modified"
-summary: "ZFS reports {lost.fields.written} written to the replica of {lost.fields.volume} since its last snapshot. Either the guest was started on {lost.fields.target}, or the replica was changed directly."
+summary: "ZFS reports {lost.fields.written} written to the replica of {lost.fields.volume} since its last snapshot. {lost.fields.former_home}"
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
   says: "was modified"
   since: "has held changes of its own"
   now: "holds changes of its own"
   consequence: "The next replication run discards those changes."
+phrases:
+  lost.fields.former_home:
+    "yes": "The guest ran on {lost.fields.target} until HA recovered it, so these are likely its last writes there."
+    "no": "Either the guest was started on {lost.fields.target}, or the replica was changed directly."
 check: "Writes to replicas"
 component: replication
 course: fault

@@ -108,7 +108,7 @@ def test_a_guest_that_came_back_says_how_old_its_data_is_and_what_must_not_run()
     found = back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260)})
     came = the(found, "came-back-with-old-data")
     assert came.title == "VM 100 (web) was recovered on beta with data up to 14 min 20 s old"
-    assert "Keep alpha powered off, or the replication job 100-0 disabled" in came.summary
+    assert "keep the replication job 100-0 disabled, and do not let the guest migrate back to alpha" in came.summary
     assert ("fenced-by-peers-word", "came-back-with-old-data") in led_to(found)
     ticket = markdown_summary(case_document(found))
     assert ticket.index("pvesr disable 100-0") < ticket.index("2. **")
