@@ -10,6 +10,7 @@ from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
+from pveforensics.sources.documents import read_document
 
 PACK = load_pack((), examples=False)
 
@@ -171,3 +172,15 @@ def test_outputs_in_json_strings_are_read(case_of, text):
     (pool,) = (finding for finding in case.findings if finding.class_ == "storage_failure")
     assert pool.nodes == ("pve2",)
     assert "fast" in case.summary.headline
+
+
+@pytest.mark.parametrize(
+    "notes",
+    [
+        "I checked `/etc/pve/replication.cfg` and it looked fine.\nThen we went home.\n",
+        "We edited `/etc/hostname` yesterday\nreboot\n",
+        "unable to parse /etc/pve/qemu-server/540.conf:\nvm 540 - bad line\nmemory: x\n",
+    ],
+)
+def test_a_mention_of_a_file_is_not_its_content(notes):
+    assert read_document("notes.md", notes.encode(), None) is None

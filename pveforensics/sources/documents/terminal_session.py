@@ -24,6 +24,7 @@ _SHOWN = (
 
 _PROSE = re.compile(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
 """A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
+_SETTING = re.compile(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
 
 
 def path_shown_by(command: str) -> str:
@@ -44,9 +45,18 @@ def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
         if path := path_shown_by(command):
             lines = page.lines[index + 1 : end]
             if not prompt_command(page.lines[index]):
-                lines = tuple(takewhile(lambda line: not _PROSE.match(line), lines))
+                lines = _settings_below_caption(lines)
+                if not lines:
+                    continue
             data = "\n".join((*lines, "")).encode("utf-8", "surrogatepass")
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
+
+
+def _settings_below_caption(lines: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the lines up to the next sentence if they are settings. A mere mention of a file shows nothing of it."""
+    block = tuple(takewhile(lambda line: not _PROSE.match(line), lines))
+    filled = [line for line in block if line.strip()]
+    return block if len(filled) > 1 and all(map(_SETTING.match, filled)) else ()
 
 
 def _introduced_command(line: str) -> tuple[str, str] | None:
