@@ -57,7 +57,11 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
-    if is_guest_missing or not all(has_recovered(index, finding) for finding in view.group):
+    # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.
+    is_data_in_doubt = any(
+        finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE for finding in view.findings
+    )
+    if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, finding) for finding in view.group):
         return Status.UNKNOWN
     return Status.RECOVERED
 

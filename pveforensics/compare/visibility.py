@@ -186,7 +186,13 @@ def _lacks_logs(
     is_one_enough = all(map(_is_link, findings)) or nodes_of(findings).isdisjoint(witnesses)
     if not blind or (is_one_enough and len(blind) < len(witnesses)):
         return None
-    return _describe_unchecked(rule, blind, other, label)
+    blindness = _describe_unchecked(rule, blind, other, label)
+    collected = {source.node for source in other.document.sources if source.kind == "collect_manifest"}
+    has_all_logs = all(has_counterpart(source, other) for source in sources if source.node in blind)
+    # The same logs would be too short again if they were collected at once.
+    if blindness.collect and collected.issuperset(blind) and has_all_logs:
+        return Blindness(blindness.why, "Collect a bundle with later logs.")
+    return blindness
 
 
 def _describe_unchecked(rule: str, nodes: Sequence[str], report: ComparedReport, label: str) -> Blindness:

@@ -81,6 +81,14 @@ def test_the_journals_alone_show_that_the_newest_data_is_on_the_old_node():
     assert (at_risk.jobs, at_risk.id in case.at_end.ongoing) == (("100-0",), True)
 
 
+def test_hours_of_silence_do_not_show_what_became_of_the_newest_data(tmp_path):
+    for journal in (RECORDED / "fenced-newer-data-pvereport").glob("*-journal.txt"):
+        node = journal.name.partition("-")[0]
+        later = (f"Dec 26 {hour}:00:01 {node} CRON[77]: (root) CMD (true)\n" for hour in (14, 15, 16))
+        (tmp_path / journal.name).write_text(journal.read_text() + "".join(later))
+    assert analyze([str(tmp_path)], PACK).summary.status == "unknown"
+
+
 def test_no_data_is_at_risk_after_replication_has_run_back():
     case = recorded_case("risk-after-an-old-recovery")
     assert "came-back-with-old-data" not in rules_of("risk-after-an-old-recovery")
