@@ -209,9 +209,9 @@ def write_headline(
     full = short if explanation is None else _with_reason(failure, explanation, qualifier)
     on_guests = list(_impact_options(index, view, impact))
     on_others = list(_other_ongoing_failure(index, view, explanation))
-    has_grave_impact = any(row.data_age_s or (row.ongoing and row.effect == "down") for row in impact)
+    has_grave_impact = any(map(_is_grave, impact))
     # Data that can still be saved matters more than a downtime that is over.
-    is_data_at_risk = any(index.findings[key].impact.effect == "data_lost" for key in index.case.at_end.ongoing)
+    is_data_at_risk = _is_data_at_risk(index)
     impacts = on_others + on_guests if is_data_at_risk and not has_grave_impact else on_guests + on_others
     extras = list(_other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     extras += _failed_operation(index, view, explanation)
@@ -222,6 +222,15 @@ def write_headline(
     # The log's own words and a known bug explain more than a guest that the first sentence already names.
     options = options + extra_options if not view.head.headline.known else extra_options + options
     return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _is_grave(row: ImpactRow) -> bool:
+    """Return whether a guest is still down or was restarted with old data."""
+    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
+
+
+def _is_data_at_risk(index: CaseIndex) -> bool:
+    return any(index.findings[key].impact.effect == "data_lost" for key in index.case.at_end.ongoing)
 
 
 def _with_reason(failure: Sentence, explanation: Explanation, qualifier: str) -> Sentence:

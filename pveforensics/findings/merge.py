@@ -151,9 +151,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     best = max(findings, key=lambda finding: finding.confidence)
     worst = max(findings, key=lambda finding: finding.criticality.rank)
     primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
-    latest = [finding for finding in reversed(findings) if finding.end == end]
-    # A state and its last message end together, but only the state knows of a recovery.
-    last = next((finding for finding in latest if finding.ending is Ending.RECOVERY), latest[0])
+    last = _last_to_end(findings, end)
     primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
     return FindingDraft(
         replace(
@@ -180,6 +178,12 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
         times=sum(draft.times for draft in group),
         members=tuple(group),
     )
+
+
+def _last_to_end(findings: list[Finding], end: Instant | None) -> Finding:
+    """Return the finding with this end. A state and its last message end together, but only the state can recover."""
+    latest = [finding for finding in reversed(findings) if finding.end == end]
+    return next((finding for finding in latest if finding.ending is Ending.RECOVERY), latest[0])
 
 
 def _led_by_worst(rule: Rule, draft: FindingDraft) -> FindingDraft:

@@ -324,11 +324,7 @@ def _recovery_fields(
     """Return the fields of a job that has succeeded since the last failure in `failed`, or none if it has not.
 
     The job's replication state decides if the bundle has it. The next best evidence is a success in the log or a
-    snapshot on the target.
-
-    Without either, success is inferred if the errors simply stopped (`closed_by` is `quiet`) and the job is still
-    enabled, because a failed run is retried. That inference does not hold if the errors suggest that the target was
-    down and the target was indeed unavailable then.
+    snapshot on the target, and the last is that the errors have stopped.
     """
     since = _last_failure(failed)
     if since is None:
@@ -339,17 +335,28 @@ def _recovery_fields(
     if any(sync.failures for sync in states):
         return {}
     successes = [sync.last for sync in states if sync.last is not None]
-    successes += [at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid]
+    successes += _logged_successes(view, node, jobid)
     if job is not None and not states:
         successes += runs_copied_to(estate, job.target, jobid)
     if later := [at for at in successes if at.us > since.us]:
         return {"recovered": "yes", "succeeded_at": min(later).utc_words()}
-    if states or failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
-        return {}
-    was_target_down = failed.fields.get("cause") in TARGET_MAY_BE_DOWN and _was_unavailable(
-        intervals, job.target, since
-    )
-    return {} if was_target_down else {"recovered": "yes"}
+    return {"recovered": "yes"} if not states and _does_silence_show_success(intervals, failed, job, since) else {}
+
+
+def _logged_successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
+    return [at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid]
+
+
+def _does_silence_show_success(
+    intervals: Sequence[Interval], failed: Interval, job: ReplicationJob | None, since: Instant
+) -> bool:
+    """Return whether the errors of an enabled job have stopped, which shows a success because a failed run is retried.
+
+    That does not hold if the errors suggest that the target was down, and the target was indeed unavailable then.
+    """
+    if failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
+        return False
+    return failed.fields.get("cause") not in TARGET_MAY_BE_DOWN or not _was_unavailable(intervals, job.target, since)
 
 
 def _current_states(estate: Estate, jobid: str, node: str, job: ReplicationJob | None) -> list[ReplicationState]:

@@ -87,11 +87,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         # If the event has no field for the error, it is in the text of the line.
         text = event.evidence[0].text if event.evidence else ""
         error = event.fields.get("error") or text.partition("replication job error - ")[2]
-        reason = {"error": _without_middle(error), "cause": replication_cause(error), "target": ""}
-        target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
-        # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
-        if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_BOOT_GRACE_S))):
-            reason |= {"cause": "target_stopped", "target": target}
+        reason = _reason_fields(view, at, error)
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         key = (f"job:{jobid}@{node}", "failed")
         if (earlier := episodes.going_on.get(key)) and _is_another_fault(earlier, at, reason["cause"]):
@@ -101,6 +97,16 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:
+    """Return the `error` and `cause` of a failed run, and its `target` if that node had been shut down."""
+    reason = {"error": _without_middle(error), "cause": replication_cause(error), "target": ""}
+    target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
+    # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
+    if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_BOOT_GRACE_S))):
+        reason |= {"cause": "target_stopped", "target": target}
+    return reason
 
 
 def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
