@@ -1095,6 +1095,11 @@
   when: It is expected while the OSD or its node is restarted intentionally. Otherwise, the OSD or its network failed.
   look: [ceph, osds]
   rules: [ceph-unhealthy]
+- kinds: [storage.ceph_flags_of_part]
+  verdict: depends
+  when: It is expected during maintenance. A forgotten `noout` keeps Ceph from rebuilding the data of an OSD that fails.
+  look: [ceph, osds]
+  rules: [ceph-told-not-to-heal]
 - kinds: [storage.ceph_health]
   where: {code: [OSDMAP_FLAGS, OSD_DOWN, OSD_HOST_DOWN, MON_DOWN, PG_DEGRADED]}
   verdict: depends

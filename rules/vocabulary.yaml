@@ -165,7 +165,7 @@ states:
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
-    unmounted: {fields: storage path, shown_by: df}
+    unmounted: {fields: storage path mount mount_known, shown_by: df}
 
   memory:
     exhausted: {fields: comm pid scope guest place unit asked victim limit limit_unit dated}
@@ -200,7 +200,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost flags ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
+    unhealthy: {fields: how detail who lost flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     skewed: {fields: detail who count closed_by}

@@ -250,11 +250,13 @@ class FactIndex:
     def lasts_until(self, match: FactMatch, start: Instant) -> float:
         """Return the microsecond until which a state without an end is known to have lasted.
 
-        That is the end of the node's complete logs, or of the log that would have shown the end of the state.
+        That is the end of the node's complete logs, or of the log that would have shown the end of the state. A log
+        without coverage, such as that of the Ceph cluster, shows the state until its last line about it.
         """
         logs = {self._log_of.get(evidence.path, "") for evidence in match.evidence[:4]}
         ends = [high for log in logs for low, high in self._logs.get(log, ()) if low - SECOND <= start.us <= high]
-        return max((start.us, self.extent.get(match.node, (0, start.us))[1], *ends))
+        cited = [line.at.us for line in match.evidence if line.at is not None]
+        return max((start.us, self.extent.get(match.node, (0, start.us))[1], *ends, *cited))
 
 
 def _find_cut_settings(settings: Iterable[Interval]) -> dict[str, set[str]]:

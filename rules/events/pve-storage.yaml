@@ -1163,6 +1163,20 @@
         what: 'no active mgr'
   not:
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] overall HEALTH_OK'
+- id: ceph-flags-of-part
+  kind: storage.ceph_flags_of_part
+  says: Flags such as `noout` are set for one OSD or host.
+  program: "*"
+  match: '(?P<what>(?:osd\.\d+|host [\w.-]+) has flags no[a-z,]+)'
+  versions: Ceph 14 and later
+  source: 'ceph/ceph:src/osd/OSDMap.cc (check_health)'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN]     host beta has flags noin,noout'
+      fields:
+        what: 'host beta has flags noin,noout'
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN]     osd.7 (root=default,host=beta) is down'
 - id: ceph-pool-quota
   kind: storage.ceph_health
   says: A Ceph pool has reached its configured quota and no longer accepts writes.

@@ -146,9 +146,9 @@ def _server_that_was_off(
 
 def _storages_on_device(view: TimelineIndex, estate: Estate, node: str, device: str) -> list[str]:
     """Return the storages whose directory is on the device, according to the node's mounts."""
-    mounts = {
-        row["mount"].rstrip("/"): row["device"] for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows
-    }
+    rows = (row for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows)
+    # An entry of fstab such as `UUID=...` does not show the device, and must not hide a line that does.
+    mounts = {row["mount"].rstrip("/"): row["device"] for row in rows if "=" not in row["device"]}
     found = []
     for storage in (estate.storages or {}).values():
         path = storage.options.get("path", "").rstrip("/")

@@ -35,11 +35,33 @@ def track(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterato
         full_disk = _backup_that_filled_up(view, node)
         storage_option = _STORAGE.search(full_disk.job.fields["cmd"]) if full_disk else None
         storage = manual_mounts.get(storage_option["id"]) if storage_option else None
-        if full_disk and storage and (proof := _find_proof(view, node, storage.mounted_by_hand, full_disk.since)):
-            since, job, line = full_disk
-            fields = {"storage": storage.id, "path": storage.mounted_by_hand}
+        if full_disk is None or storage is None:
+            continue
+        since, job, line = full_disk
+        path = storage.mounted_by_hand
+        mount = _mount_point_of(view, node, path)
+        if proof := _find_proof(view, node, mount or path, since):
+            fields = {
+                "storage": storage.id,
+                "path": path,
+                "mount": mount or path,
+                "mount_known": "yes" if mount else "no",
+            }
             evidence = distinct_lines(line, *job.evidence[:1], proof, storage.evidence)
             yield Interval(f"storage:{storage.id}@{node}", "unmounted", since, None, fields, evidence)
+
+
+def _mount_point_of(view: TimelineIndex, node: str, path: str) -> str:
+    """Return where the disk of a storage's directory is meant to be mounted, or an empty string if that is unknown.
+
+    This is the longest mount point at or above the path that fstab or systemd names. Without one, only a path such as
+    /mnt/backup leaves no choice.
+    """
+    mounts = {row["mount"].rstrip("/") for dump in view.snapshots_of(node, "mounts") for row in dump.rows}
+    mounts.update(event.fields["path"] for event in view.events_of(node, "storage.mount_changed"))
+    above = [mount for mount in mounts if mount and f"{path}/".startswith(f"{mount}/")]
+    is_top_level = path.count("/") == 2
+    return max(above, key=len, default=path if is_top_level else "")
 
 
 def _lists_all_mounts(dump: Snapshot) -> bool:

@@ -9,6 +9,7 @@ from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import MEANINGS, meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
@@ -228,11 +229,12 @@ def _loss_of_osds(fields: Mapping[str, str]) -> str:
 
 
 def _add_context(view: TimelineIndex, health: Interval) -> Interval:
-    """Return an unhealthy period of Ceph with three additions for the report.
+    """Return an unhealthy period of Ceph with additions for the report.
 
     If Ceph is full and its messages name no OSD, the full OSDs are taken from command output. A long list of lost OSDs
     is shortened, for example to `5 OSDs on pve1`. The fields `planned` and `maintenance` state whether planned work
-    explains the period.
+    explains the period. `noout_of` names the lost OSDs and their hosts that have a `noout` flag of their own, and
+    `only_noout_of` repeats a single such name for use in a command.
     """
     who = health.fields["who"]
     lines = health.evidence
@@ -241,6 +243,9 @@ def _add_context(view: TimelineIndex, health: Interval) -> Interval:
         full = _full_osds(view)
         who = _join_daemons(osd for osd, _ in full)
         lines = distinct_lines(*lines, *(line for _, line in full[:_MOST_DAEMONS]))
+    holders = find_noout_holders(view, health, lost)
+    if holders:
+        lines = distinct_lines(*lines[:1], *list(holders.values())[:_MOST_DAEMONS], *lines[1:])
     if int(health.fields["osds_down"] or 0) > len(lost) and health.fields["how"] in _OF_LOST_OSDS:
         lost = []  # Only some of the OSDs are named, so their number is stated instead.
     elif len(lost) > _MOST_DAEMONS:
@@ -249,7 +254,12 @@ def _add_context(view: TimelineIndex, health: Interval) -> Interval:
         lost = [f"{len(lost)} OSDs{location}"]
     maintenance = find_maintenance(view, health)
     planned = {"planned": "yes" if maintenance else "no", "maintenance": maintenance}
-    return replace(health, fields={**health.fields, "who": who, "lost": ", ".join(lost), **planned}, evidence=lines)
+    fields = {**health.fields, "who": who, "lost": ", ".join(lost), **planned}
+    fields |= {
+        "noout_of": join_names(tuple(holders), None),
+        "only_noout_of": "".join(holders) if len(holders) == 1 else "",
+    }
+    return replace(health, fields=fields, evidence=lines)
 
 
 def _clocks_of(view: TimelineIndex, node: str) -> Iterator[Interval]:

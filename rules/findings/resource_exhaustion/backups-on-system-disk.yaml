@@ -1,7 +1,7 @@
 id: backups-on-system-disk
 class: resource_exhaustion
-title: "Backups filled the system disk of {node} because nothing was mounted at {stray.fields.path}"
-summary: "The root file system of {node} filled up[[ (logged at {stray.start})]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted there, so that directory was on the system disk."
+title: "Backups filled the system disk of {node} because nothing was mounted at {stray.fields.mount}"
+summary: "The root file system of {node} filled up[[ (logged at {stray.start})]]. Storage {stray.fields.storage} writes its backups to {stray.fields.path}. No disk was mounted at {stray.fields.mount}, so that directory was on the system disk."
 course: fault
 headline:
   subject: "The system disk of {node}"
@@ -24,8 +24,8 @@ find:
 look:
   - text: "Check whether the backup disk is mounted and how much data the directory contains"
     on: "{node}"
-    command: "lsblk -f; findmnt {stray.fields.path}; du -sh {stray.fields.path}"
-    expect: "`findmnt` lists the mount. If it lists nothing and the directory is large, the backups are on the system disk."
+    command: "lsblk -f; findmnt -T {stray.fields.path}; du -sh {stray.fields.path}"
+    expect: "`findmnt` lists the backup disk. If it lists `/` and the directory is large, the backups are on the system disk."
 hold:
   - text: "Do not mount the disk until the directory is empty, because the files would be hidden and still use space on the system disk"
 press:
@@ -36,7 +36,10 @@ press:
 later:
   - text: "Configure the storage to be active only while its disk is mounted"
     on: "{node}"
-    command: "pvesm set {stray.fields.storage} --is_mountpoint yes"
+    command: "pvesm set {stray.fields.storage} --is_mountpoint {stray.fields.mount}"
+    where: {mount_known: "yes"}
+  - text: "Set `is_mountpoint` of storage {stray.fields.storage} to the mount point of its disk, which /etc/fstab shows, so that the storage is active only while the disk is mounted"
+    where: {mount_known: "no"}
 why: |
   Without `is_mountpoint`, Proxmox VE uses a directory storage even when its disk is not mounted. Backups then fill the
   root file system, which prevents pmxcfs from writing its database and the node from writing logs and HA locks.
@@ -72,6 +75,19 @@ examples:
       alpha/etc/pve/storage.cfg: |
         dir: backup
           path /mnt/backup
+          content backup
+    expect: {fires: {nodes: [alpha]}}
+  - name: the storage is a directory on the disk that fell off
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha systemd[1]: Unmounted srv-disk2.mount - /srv/disk2.
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:00:02 alpha pvescheduler[2524]: INFO: starting new backup job: vzdump 101 --mode snapshot --quiet 1 --storage backup
+        Mar 14 02:13:07 alpha pmxcfs[1411]: [database] crit: commit transaction failed: database or disk is full#010
+    files:
+      alpha/etc/pve/storage.cfg: |
+        dir: backup
+          path /srv/disk2/nightly
           content backup
     expect: {fires: {nodes: [alpha]}}
   - name: the disk was mounted again before the backup

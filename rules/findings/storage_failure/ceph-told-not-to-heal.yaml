@@ -1,7 +1,7 @@
 id: ceph-told-not-to-heal
 class: storage_failure
 title: "The noout flag kept Ceph from rebuilding the data of {health.fields.lost}"
-summary: "Ceph reported {health.fields.lost} as down while the noout flag was set. The health warnings spanned at least an hour[[ (evidence for this occurrence begins at {health.start})]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
+summary: "Ceph reported {health.fields.lost} as down while the noout flag was set[[ for {health.fields.noout_of}]]. The health warnings spanned at least an hour[[ (evidence for this occurrence begins at {health.start})]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
 course: outage
 kind: state
 headline:
@@ -10,7 +10,7 @@ headline:
   since: "has not rebuilt the data of {health.fields.lost}"
   now: "is not rebuilding the data of {health.fields.lost}"
   recovered: "cleared its health warnings"
-  because: "the noout flag was set"
+  because: "the noout flag was set[[ for {health.fields.noout_of}]]"
   reason: "the noout flag kept Ceph from rebuilding lost replicas"
   weight: 2
 check: "Ceph noout flag with OSDs down"
@@ -21,7 +21,10 @@ confidence: 0.95
 per: node
 merge: {within: 10m, on: any, edges: gap}
 find:
-  - {as: health, state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, flags: {contains: noout}}, min: 1h, on: same}
+  - as: health
+    any:
+      - {state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, flags: {contains: noout}}, min: 1h, on: same}
+      - {state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, noout_of: {not: ""}}, min: 1h, on: same}
 storages: "{health.fields.ids}"
 look:
   - text: "List the OSDs that are down, and check how much data is degraded"
@@ -35,6 +38,13 @@ press:
     on: "any node"
     caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."
     command: "timeout -k 5 20 ceph osd unset noout"
+    where: {flags: {contains: noout}}
+    while: lasting
+  - text: "Unset the `noout` flag of {health.fields.noout_of} with `ceph osd unset-group noout`, so that Ceph rebuilds the data, unless the OSD will be up again within minutes"
+    on: "any node"
+    caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."
+    command: "timeout -k 5 20 ceph osd unset-group noout {health.fields.only_noout_of}"
+    where: {noout_of: {not: ""}}
     while: lasting
   - text: "Replace the disk of {health.fields.lost} if it has failed"
     while: lasting
@@ -59,6 +69,37 @@ examples:
         Mar 14 05:00:00 alpha ceph-mon[1300]: cluster [WRN] Health detail: HEALTH_WARN noout flag(s) set; 1 osds down
         Mar 14 05:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], criticality: high, count: 1}}
+  - name: the flag is set for the host of the OSD
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha pvestatd[1820]: starting server
+        Mar 14 02:06:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [INF] osd.7 failed (root=default,host=beta) (connection refused reported by osd.1)
+        Mar 14 03:00:00 alpha ceph-mon[1300]: cluster [WRN]     host beta has flags noin,noout
+        Mar 14 05:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the flag is set for another host
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha pvestatd[1820]: starting server
+        Mar 14 02:06:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [INF] osd.7 failed (root=default,host=beta) (connection refused reported by osd.1)
+        Mar 14 03:00:00 alpha ceph-mon[1300]: cluster [WRN]     host gamma has flags noin,noout
+        Mar 14 05:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
+  - name: the flag of the host was cleared
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha pvestatd[1820]: starting server
+        Mar 14 02:06:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:13:10 alpha ceph-mon[1300]: cluster [INF] osd.7 failed (root=default,host=beta) (connection refused reported by osd.1)
+        Mar 14 03:00:00 alpha ceph-mon[1300]: cluster [WRN]     host beta has flags noin,noout
+        Mar 14 03:05:00 alpha ceph-mon[1300]: cluster [INF] Health check cleared: OSD_FLAGS (was: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set)
+        Mar 14 05:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
   - name: somebody took the flag back
     lines:
       alpha: |
