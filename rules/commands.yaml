@@ -62,7 +62,7 @@ refused:
     match: '--since[ =][''"]?-|--until[ =][''"]?-|\B-b ?-\d|\bjournalctl\b[^|;&]* -k\b|\bjournalctl\b[^|;&]*--dmesg|\$\(date\b'
     why: 'it does not cover the time of the incident. Use --since and --until with placeholders, and _TRANSPORT=kernel for kernel messages'
   - name: hang
-    match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
+    match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\blslocks\b|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
     why: 'it can hang indefinitely on an unreachable storage. Prefix it with `timeout -k 5 20`'
     steps: [look]
     in_quotes: false
@@ -74,3 +74,18 @@ refused:
     why: 'the second step must not run if the first fails. Use `&&` instead'
     steps: [press]
     in_quotes: false
+  - name: truncate
+    match: '(?:^|[|;&])\s*(?!echo\b|printf\b)[^\s|;&][^|;&>]*>\s*/etc/(?!\S+\.new(?!\S))'
+    why: 'the shell empties the file even if the program fails. Write to a `.new` file, and then move it into place with `&& mv`'
+  - name: sshd
+    match: '^(?!.*sshd-session).*\bjournalctl\b[^|;&]*(?:-t ?|--identifier[ =]|_COMM=|SYSLOG_IDENTIFIER=)sshd\b'
+    why: 'on Proxmox VE 9, `sshd-session` logs the logins. Select it too, or use `-u ssh`'
+  - name: column
+    match: '\blsblk\b[^|;&]*\b(?:MOUNTPOINTS|FSROOTS|START|ID-LINK|PARTN)\b'
+    why: 'lsblk does not have this column on Proxmox VE 7'
+  - name: mount_point
+    match: '--is_mountpoint[ =](?:yes|1|true|on)\b'
+    why: 'it takes a storage offline whose path is below its mount point. Pass the path of the mount point'
+  - name: server
+    match: '(?:\bpvesm \S+ |--storage |/mnt/pve/)\{store\.fields\.(?!ids\})'
+    why: 'this field can hold the name of a server or device. Only `ids` holds storage IDs'

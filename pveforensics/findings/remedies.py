@@ -18,6 +18,9 @@ _QUOTED = re.compile(r"""(['"])(\{[^{}]*\})\1""")
 _PLAIN = re.compile(r"[\w.:/@%+=,-]+", re.ASCII)  # A shell takes these characters literally in any position.
 # This matches the beginning of a command that has no open quote.
 _CLOSED = re.compile(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTALL)
+# This matches the beginning of a command after which a storage ID follows.
+_BEFORE_STORAGE_ID = re.compile(r"(?:\bpvesm (?:set|remove|list|alloc|prune-backups) |--storage[ =]|/mnt/pve/)$")
+_STORAGE_ID = re.compile(r"[A-Za-z][\w.-]*", re.ASCII)
 
 
 def write_remedies(
@@ -110,6 +113,9 @@ def _as_argument(value: str, command: str) -> str:
     begins_word = not command or command[-1].isspace()
     looks_like_option = begins_word and value.startswith("-")
     if not value or not value.isprintable() or looks_like_option:
+        return ""
+    # An address, a path, a phrase or a list of several storages is not an ID.
+    if _BEFORE_STORAGE_ID.search(command) and not _STORAGE_ID.fullmatch(value):
         return ""
     if _PLAIN.fullmatch(value):
         return value

@@ -45,7 +45,7 @@ guests: "{fs.fields.guests}"
 look:
   - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
-    command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINTS; dmesg --level=emerg,alert,crit,err | tail -n 50"
+    command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT; dmesg --level=emerg,alert,crit,err | tail -n 50"
     expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
 hold:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"

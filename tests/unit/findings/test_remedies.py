@@ -30,6 +30,9 @@ def words(node="alpha", **fields):
         ("qm config {x.fields.v}", "--skiplock", ""),
         ("qm config {x.fields.v}", "1\n2", ""),
         ("qm config {x.fields.unknown}", "1", ""),
+        ("pvesm set {x.fields.v} --password", "192.0.2.9", ""),
+        ("umount /mnt/pve/{x.fields.v}", "vault media", ""),
+        ("pvesm set {x.fields.v} --password", "vault-2", "pvesm set vault-2 --password"),
         ("qm config 100", "1", "qm config 100"),
     ],
 )

@@ -170,3 +170,11 @@ def test_the_reason_of_a_replication_may_be_several_lines_above_its_end():
     ]
     finding = finding_of("job-failed", "".join(f"{AT} 310-0: {line}\n" for line in lines))
     assert "dataset is busy" in finding.summary
+
+
+@pytest.mark.parametrize(("error", "because"), [(13, "password was wrong"), (126, "no Kerberos ticket")])
+def test_the_name_of_an_smb_server_is_not_taken_for_a_storage_id(error, because):
+    log = f"Mar 14 02:13:17 alpha kernel: CIFS: VFS: \\\\filer Send error in SessSetup = -{error}\n"
+    [finding] = [finding for finding in case({"alpha/syslog": log}).findings if finding.class_ == "storage_failure"]
+    assert because in finding.headline.because
+    assert not [remedy for remedy in finding.remedies if "filer" in remedy.command]
