@@ -334,8 +334,7 @@ def _recovery_fields(
     states = _current_states(estate, jobid, node, job)
     if any(sync.failures for sync in states):
         return {}
-    successes = [sync.last for sync in states if sync.last is not None]
-    successes += _logged_successes(view, node, jobid)
+    successes = _known_successes(view, node, jobid, states)
     if job is not None and not states:
         successes += runs_copied_to(estate, job.target, jobid)
     if later := [at for at in successes if at.us > since.us]:
@@ -343,8 +342,11 @@ def _recovery_fields(
     return {"recovered": "yes"} if not states and _does_silence_show_success(intervals, failed, job, since) else {}
 
 
-def _logged_successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
-    return [at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid]
+def _known_successes(view: TimelineIndex, node: str, jobid: str, states: Sequence[ReplicationState]) -> list[Instant]:
+    """Return the times of the successful runs that a job's replication states and the node's logs show."""
+    recorded = [sync.last for sync in states if sync.last is not None]
+    logged = [at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid]
+    return recorded + logged
 
 
 def _does_silence_show_success(
