@@ -582,7 +582,6 @@
       requires: lock-stale
       follows_check: true
       while: lasting
-      caution: "Do this only if no backup, migration or snapshot of the guest is running on any node. Otherwise, two operations could modify the same disks."
 
 - id: backup-lock
   means: locked

@@ -8,21 +8,21 @@
   on: "the replication target"
   command: "zfs list -t all -o name,written,creation[[ | grep -- -{vmid}-disk-]]"
   expect: "each disk has a `WRITTEN` of 0 (a few KiB for a container), and the source also has its newest snapshot."
-  otherwise: "keep the job disabled until you have saved the data of the replica."
+  otherwise: "disable the job until you have saved the data of the replica."
 
 - id: lock-stale
   text: "Check that the task that set the lock is no longer running on any node"
   on: "any node"
   command: "pvesh get /cluster/tasks"
   expect: "no backup, migration or snapshot of the locked guest is running, which confirms that the lock is stale."
-  otherwise: "wait for the task to finish."
+  otherwise: "wait for the task to finish, because two tasks could otherwise modify the same disks."
   quotes_command: true
 
 - id: guest-stopped
-  text: "Check whether the affected guests[[ ({guests})]] are stopped"
+  text: "Check the current status[[ of {guests}]]"
   on: "any node"
   command: "pvesh get /cluster/resources --type vm"
-  expect: "their status is `stopped`."
+  expect: "each affected guest is `stopped`."
   quotes_command: true
 
 # `qm status` and `pct status` fail on a node that does not own the configuration, so only the process shows a second instance.

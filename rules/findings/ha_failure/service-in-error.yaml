@@ -33,10 +33,10 @@ causes:
     decided_by: "the task log of the last start (`qmstart` or `hastart`)"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the last start, stop or migration of the guest, and the CRM log on the HA master"}
 look:
-  - text: "Check the status of {guests} and which task failed"
+  - text: "Check which task of {guests} failed"
     on: "the node of {guests}"
-    command: "{tool} status {vmid}; pvenode task list --errors 1 --vmid {vmid} --limit 10"
-    expect: "the status is `running`, in which case only the HA state needs to be cleared. If it is `stopped`, run `pvenode task log` with the UPID of the newest failed task."
+    command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
+    expect: "the list includes the failed start or stop. Run `pvenode task log` with its UPID to see the error."
 hold:
   - text: "Do not start {guests} on another node until you have confirmed that no instance is running anywhere and that the disks are available there"
 press:
@@ -45,12 +45,12 @@ press:
     on: "any node"
     caution: "Note the guest's settings in `ha-manager config` first. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
     command: "ha-manager remove {error.fields.sid}"
-    allow: {passed: "a running guest can be in the error state, and the check shows whether it still is"}
-  - text: "Fix the error in the task log, disable the HA service of each stopped guest ({guests}) to clear its error state, then set `--state started`"
+    allow: {passed: "a running guest can be in the error state"}
+  - text: "Fix the error in the task log, disable the HA service of {guests} to clear the error state, then set `--state started`"
     requires: guest-stopped
     while: down
     on: "any node"
-    caution: "Do this only if the guest is stopped, because HA shuts down a running guest."
+    caution: "That command would shut down a running guest."
     command: "ha-manager set {error.fields.sid} --state disabled"
 why: |
   HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not

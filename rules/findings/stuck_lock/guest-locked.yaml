@@ -35,7 +35,6 @@ hold:
 press:
   - text: "Remove the lock from the guest"
     on: "{node}"
-    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
     requires: lock-stale
     follows_check: true

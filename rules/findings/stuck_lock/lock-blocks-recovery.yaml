@@ -26,7 +26,6 @@ hold:
 press:
   - text: "Remove the lock so that HA can start {guests}"
     on: "{place.fields.home}"
-    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{tool} unlock {vmid}"
     requires: lock-stale
     follows_check: true

@@ -44,7 +44,6 @@ hold:
 press:
   - text: "Remove the lock from {lock.fields.guest}"
     on: "{node}"
-    caution: "Unlock the guest only if no task is running for it on any node. Otherwise, two tasks could modify the same disks."
     command: "{lock.fields.tool} unlock {lock.fields.vmid}"
     requires: lock-stale
     follows_check: true
