@@ -515,6 +515,22 @@
   only_related: true
   because: a backup failed on the node at the time when a file system ran out of space
 
+# `df` shows a full file system only at collection, so the effect must name a full disk as its cause.
+- causes: resource_exhaustion
+  effects: [service_failure, fencing]
+  cause_rules: root-full
+  effect_rules: [pmxcfs-blocked, self-fence]
+  shared: same
+  standing: true
+  logged_late: 1d
+  because: pmxcfs cannot write its database while the root file system is full
+- causes: service_failure
+  effects: service_failure
+  cause_rules: [pmxcfs-stopped, pmxcfs-not-running]
+  effect_rules: pvestatd
+  shared: same
+  within: 1m
+  because: pvestatd cannot read the configuration or send its status without pmxcfs
 - causes: resource_exhaustion
   effects: [fencing, near_miss, unclean_boot]
   except_rules: [guest-out-of, swap-not, ceph-monitor, reset-by]

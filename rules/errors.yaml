@@ -1062,6 +1062,15 @@
     - text: "Allow the container's mapped users to write to the backup storage (on NFS, map all users to one with write access), or set `tmpdir` in /etc/vzdump.conf to a local directory[[ on {node}]]"
       where: {during: backup, guests: {contains: "ct:"}}
 
+# A command-line tool waits for the result on a pipe, and reads nothing if its worker dies (PVE::RESTEnvironment).
+- id: worker-died
+  means: interrupted
+  match: 'got unexpected control message:\s*$'
+  because: "the worker process died"
+  sample: "got unexpected control message: "
+  press:
+    - text: "Check who or what killed the task, such as the OOM killer"
+
 - id: interrupted
   means: interrupted
   match: 'interrupted by signal'

@@ -13,6 +13,8 @@ causes: [  # The causes of findings, which are also used in the answers to quest
 ]
 
 files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.
+  collect_manifest: the manifest of `pveforensics collect`
+  process_waits: the process list (`ps` with wchan)
   totem: corosync.conf
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest
@@ -116,6 +118,8 @@ states:
     running: {fields: unit ended version}
     down: {fields: unit ended version restarted restarts own reason further_reason status result count closed_by}
     flagged: {fields: unit status vmid}
+    stopped: {fields: closed_by}
+    hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
     blocked: {fields: unit how sign count closed_by}
 
   modules:
@@ -161,7 +165,7 @@ states:
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up paused paused_names unusable error named_by lacks data_errors mount_error name unnamed}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up paused paused_names unusable error named_by lacks data_errors mount_error name unnamed lapsed_at}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -246,6 +250,9 @@ states:
 
   package:
     installed: {fields: package version kernel_package, shown_by: pveversion dpkg_list}
+
+  mount:
+    hung: {fields: layer storage waiting backing_up command signs, shown_by: collect_manifest process_waits}
 
   working:
     shown: {seen_by: any}

@@ -63,8 +63,11 @@ def _state_of_guest(
     is already known to be down or has started since the failure began.
     """
     state = _state_by_history(index, guest, nodes)
-    if ongoing is None and state.state is GuestState.UNKNOWN:
-        state = _state_by_listing(index, guest, nodes)
+    listed = _state_by_listing(index, guest, nodes)
+    # A start in the logs does not outrank later output that shows the guest stopped.
+    is_stopped_since = state.state is GuestState.RUNNING and listed.state is GuestState.STOPPED
+    if (ongoing is None and state.state is GuestState.UNKNOWN) or is_stopped_since:
+        state = listed
     if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
         lines = ongoing.proof or ongoing.evidence[:1]
         state = GuestAtEnd(guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)

@@ -215,6 +215,7 @@ def write_headline(
     impacts = on_others + on_guests if is_data_at_risk and not has_grave_impact else on_guests + on_others
     extras = list(_other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
     extras += _failed_operation(index, view, explanation)
+    extras += _later_planned_work(index, view)
     options = [(*full, second) for second in impacts]
     if has_grave_impact or is_data_at_risk:
         options += [(*short, second) for second in impacts]
@@ -341,6 +342,16 @@ def _failed_operation(index: CaseIndex, view: IncidentView, explanation: Explana
     is_explained = view.head.class_ == "task_failure" or explanation is not None or bool(view.head.headline.because)
     if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
         yield Phrase(f" {as_sentence(describe(tasks, index.count_nodes()))}")
+
+
+def _later_planned_work(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+    """Yield the last planned shutdown after a minor failure, because the reader may be asking about that shutdown."""
+    if view.end is None or view.head.criticality.rank > Criticality.LOW.rank or view.head.course is not Course.EVENT:
+        return
+    planned = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
+    later = [finding for finding in planned if finding.start and finding.start.us > view.end.us]
+    if later:
+        yield Phrase(f" Later, {describe(later[-1:], index.count_nodes())}.")
 
 
 def _why_service_failed(cause: Finding, spare: int) -> Iterator[Phrase]:

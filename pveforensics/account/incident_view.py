@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pveforensics.account.case_index import CaseIndex
 from pveforensics.account.failures import NODE_ENDING_CLASSES, is_problem
-from pveforensics.findings.incidents.links import start_us
+from pveforensics.findings.incidents.links import reach, start_us
+from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality, Finding, Incident
 from pveforensics.timebase import MINUTE
 
@@ -57,6 +58,7 @@ class IncidentView:
         self.findings = findings
         self.guests = [each for each in incident.guests if each.planned is not True]
         self.problems = list(filter(is_problem, findings)) or list(findings[:1])
+        self._effects = group_by_key((link.cause, link.effect) for link in incident.links)
         weights = {finding.id: self._weigh(finding) for finding in self.problems}
         self.head = max(self.problems, key=lambda each: (weights[each.id], each.confidence, -start_us(each)))
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
@@ -75,7 +77,10 @@ class IncidentView:
         """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""
         # A node that went down could not log the end of a failure that lasted until then.
         later_ends = (each for each in self.problems if each.class_ in NODE_ENDING_CLASSES)
-        ended_nodes = {node for each in later_ends if _supersedes(each, finding) for node in each.nodes}
+        # Command output dates a cause after the end that it led to, so a link counts like an earlier start.
+        effects = reach(finding.id, self._effects) - {finding.id}
+        superseding = (each for each in later_ends if _supersedes(each, finding) or each.id in effects)
+        ended_nodes = {node for each in superseding for node in each.nodes}
         may_be_over = bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)
         return weigh_finding(finding, affects_guests=bool(self.guests), may_be_over=may_be_over)
 

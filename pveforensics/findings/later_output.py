@@ -35,7 +35,7 @@ def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[s
         # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
         return replace(finding, recovered_by=failure.end, recovery_proof=failure.evidence[-1:])
     last_us = _last_sign_us(failure, finding.start, finding.end)
-    if finding.ending is Ending.RECOVERY or last_us is None:
+    if has_logged_recovery(finding) or last_us is None:
         return finding
     proof = find_proof_of_recovery(finding.needs_working, last_us, working)
     if not proof:
@@ -43,6 +43,11 @@ def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[s
     recovered_by = max(shown.end for shown in proof if shown.end is not None)
     lines = tuple(line for shown in proof for line in shown.evidence)
     return replace(finding, recovered_by=recovered_by, recovery_proof=lines)
+
+
+def has_logged_recovery(finding: Finding) -> bool:
+    """Return whether a failure ends with its recovery. The end of a failed task is the failure itself."""
+    return finding.ending is Ending.RECOVERY and finding.class_ != "task_failure"
 
 
 def is_ended_by_output(state: Interval, working: Mapping[str, Interval]) -> bool:
@@ -57,7 +62,7 @@ def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
     is_checkable = all(member.needs_working for member in members)
     things = dict.fromkeys(thing for member in members for thing in member.needs_working)
     merged = replace(merged, needs_working=tuple(things) if is_checkable else ())
-    if not all(member.recovered_by or member.ending is Ending.RECOVERY for member in members):
+    if not all(member.recovered_by or has_logged_recovery(member) for member in members):
         return replace(merged, recovered_by=None, recovery_proof=())
     recovered_by = max(filter(None, (member.recovered_by for member in members)), default=None)
     lines = dict.fromkeys(line for member in members for line in member.recovery_proof)

@@ -13,7 +13,7 @@ from pveforensics.findings.course import PROOF_LINES
 from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
-from pveforensics.findings.later_output import join_recoveries
+from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
@@ -280,7 +280,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
 
 def _with_later_output(summary: str, finding: Finding) -> str:
     """Add a recovery that only command output shows. A rule describes just the ending of its own state."""
-    if finding.recovered_by is None or finding.ending is Ending.RECOVERY:
+    if finding.recovered_by is None or has_logged_recovery(finding):
         return summary
     return f"{summary} The state that was collected later shows that this problem has ended."
 

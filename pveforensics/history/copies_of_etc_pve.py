@@ -2,7 +2,7 @@
 
 import functools
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.evidence import whole_number
@@ -54,10 +54,10 @@ def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
 
 
 class CopiesOfEtcPve:
-    """The dumps of a bundle, ordered so that those from the most complete copy of /etc/pve come first."""
+    """The dumps of a bundle, ordered so that those from the best copy of /etc/pve come first."""
 
-    def __init__(self, dumps: Sequence[Snapshot]) -> None:
-        """Rank the copies by their number of files, then by the database version, then by name."""
+    def __init__(self, dumps: Sequence[Snapshot], is_outdated: Callable[[Snapshot], bool] = lambda _: False) -> None:
+        """Rank the copies by whether they are up to date, their number of files, the database version and the name."""
         files = group_by_key((copy_of_file(dump), dump) for dump in dumps)
         databases = [dump for dump in dumps if dump.kind == "config_db" and dump.evidence]
         versions = {dump.evidence[0].path: whole_number(dump.fields.get("version")) for dump in databases}
@@ -68,7 +68,8 @@ class CopiesOfEtcPve:
             _is_full_copy(root, own) and any(dump.kind in _KINDS_OF_RECURSIVE_COPY for dump in own)
             for root, own in files.items()
         )
-        ranked = sorted(files, key=lambda root: (-len(files[root]), -versions.get(root, 0), root))
+        outdated = {root for root, own in files.items() if _ROOT.match(f"{root}/") and is_outdated(own[0])}
+        ranked = sorted(files, key=lambda root: (root in outdated, -len(files[root]), -versions.get(root, 0), root))
         self._dumps_by_kind = group_by_key((dump.kind, dump) for root in ranked for dump in files[root])
 
     def uncut(self, kind: str) -> list[Snapshot]:

@@ -246,7 +246,7 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     delay_us = _ahead_us(cause.start.us, effect)
     doubt_us = min(_doubt_us(cause, effect), MOST_DOUBT_S * SECOND)
     if leads.standing:
-        return delay_us >= -doubt_us
+        return delay_us >= -doubt_us - leads.logged_late * SECOND
     lasted_us = None if cause.end is None else cause.end.us - cause.start.us
     if lasted_us is not None and lasted_us < leads.lasted * SECOND:
         return False

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping
+from functools import partial
 from typing import TypeVar
 
 from pveforensics.history.by_node import remembered
@@ -34,6 +35,7 @@ from pveforensics.history.estate.affinity import (
 )
 from pveforensics.history.estate.replication_runs import replication_states
 from pveforensics.history.evidence import evidence_of_row, whole_number
+from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 
@@ -47,7 +49,7 @@ _Parsed = TypeVar("_Parsed")
 @remembered
 def estate_of_view(view: TimelineIndex) -> Estate:
     """Return the guests, storages, replication jobs and HA settings that the bundle shows."""
-    copies = CopiesOfEtcPve(view.timeline.snapshots)
+    copies = CopiesOfEtcPve(view.timeline.snapshots, partial(is_from_outdated_copy, view))
     guests = _guests(copies)
     groups = _ha_groups(copies)
     rule_sections = _section_lines(copies, "ha_rules")

@@ -148,6 +148,8 @@ def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -
     is_silent = result == "silent"
     if is_silent and unit == "corosync" and not view.cluster.members and len(view.timeline.snapshots) > 1:
         return None  # A standalone node does not run corosync.
+    if is_silent and _is_listed_as_stopped(view, dump.node, row["unit"]):
+        return None
     fields = {
         "unit": unit,
         "ended": "silent" if is_silent else RESULTS.get(result, "failed"),
@@ -160,6 +162,12 @@ def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -
     }
     start = row_time(view, dump.node, row.get("since", ""))
     return Interval(f"service:{unit}@{dump.node}", "down", start, None, fields, lines_of_rows(dump, row))
+
+
+def _is_listed_as_stopped(view: TimelineIndex, node: str, unit: str) -> bool:
+    """Return whether systemd shows that pve-cluster was stopped. That has its own state, and is not a failed unit."""
+    rows = (row for dump in view.snapshots_of(node, "unit_status") for row in dump.rows if row["unit"] == unit)
+    return unit == "pve-cluster.service" and any(row["active"] == "inactive" and row["since"] for row in rows)
 
 
 _ARCHIVE = re.compile(r"/(?:\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)_[^/]*$")

@@ -50,6 +50,7 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         *_writing_pmxcfs(view),
         *_members(view),
         *_replication_jobs(estate),
+        *_started_guests(intervals),
         *_guest_locks(view, estate, intervals),
     )
     for thing, of_thing in group_by_key((reading.thing, reading) for reading in readings).items():
@@ -155,6 +156,16 @@ def _replication_jobs(estate: Estate) -> Iterator[_OutputReading]:
         if job_id and sync.evidence is not None:
             is_working = not sync.failures and not sync.error
             yield _OutputReading(f"job:{job_id}", is_working, sync.last if is_working else None, (sync.evidence,))
+
+
+def _started_guests(intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `running:<guest>` for the guests whose start failed and that a guest list shows."""
+    failed_starts = (task for task in intervals if task.state == "failed" and task.fields.get("how") == "start")
+    subjects = {f"guest:{task.fields.get('guest', '')}" for task in failed_starts}
+    for listing in intervals:
+        if listing.state == "listed" and listing.subject in subjects:
+            thing = f"running:{listing.subject.removeprefix('guest:')}"
+            yield _OutputReading(thing, listing.fields["status"] == "running", listing.start, listing.evidence)
 
 
 def _guest_locks(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:

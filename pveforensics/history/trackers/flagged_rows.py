@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.ha_dumps import DEAD, DEAD_AFTER_S
@@ -20,9 +21,9 @@ _ALWAYS_RUNNING = frozenset({"pve-cluster", "pvedaemon", "pveproxy", "pveschedul
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `flagged` for HA daemons (`ha:<n>`), HA guests (`guest:<sid>@<n>`) and units (`service:<unit>@<n>`)."""
-    # If the command was run repeatedly on a node, the last output counts. Without quorum, it is a frozen copy.
+    # If the command was run repeatedly on a node, the last output counts.
     newest = {dump.node: dump for dump in view.dumps("ha_status")}
-    dumps = [dump for dump in newest.values() if dump.fields.get("quorate") != "no"]
+    dumps = [dump for dump in newest.values() if not is_outdated_status(view, dump)]
     return (
         *(state for dump in dumps for state in _ha_daemons(view, dump)),
         *(state for dump in dumps for state in _ha_guests(view, dump)),
@@ -102,6 +103,8 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
     for name, (dump, row) in newest.items():
         is_stopped = row["active"] == "inactive" and unit_of(name) in _ALWAYS_RUNNING
+        if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
+            continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"
         if is_stopped or (is_other_failure and not view.whole_coverage(node)):
             fields = {"unit": name, "status": row["active"], "vmid": _container_of(name)}

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from operator import itemgetter
 
 from msgspec.structs import replace
 
@@ -48,6 +49,16 @@ def dated_listings(view: TimelineIndex) -> Iterator[GuestWord]:
     for (guest, node), (dump, row) in _listed_as_running(view).items():
         if dump.at is not None:
             yield GuestWord(dump.at, guest, "seen", node, evidence=lines_of_rows(dump, row))
+
+
+def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestWord]:
+    """Yield the guests that their newest dated listing shows as stopped, unless another node lists them as running."""
+    dated = ((guest, (dump.at, dump, row)) for guest, dump, row in _listed_guests(view) if dump.at is not None)
+    for guest, listings in group_by_key(dated).items():
+        newest_by_node = {dump.node: (at, dump, row) for at, dump, row in sorted(listings, key=itemgetter(0))}
+        if all(row.get("status") == "stopped" for _, _, row in newest_by_node.values()):
+            at, dump, row = max(newest_by_node.values(), key=itemgetter(0))
+            yield GuestWord(at, guest, "seen", dump.node, evidence=lines_of_rows(dump, row))
 
 
 def undated_listings(view: TimelineIndex) -> Iterator[Interval]:

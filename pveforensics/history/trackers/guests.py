@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
+from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
@@ -312,8 +313,9 @@ def _ha_guests(view: TimelineIndex) -> frozenset[str]:
 
 
 def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:
-    """Return the guest configurations in the bundle, keyed by IDs such as `vm:100`."""
-    dumps = (dump for dump in view.dumps("guest_config") if dump.fields.get("vmid"))
+    """Return the guest configurations in the bundle, keyed by IDs such as `vm:100`. An up-to-date copy wins."""
+    configured = (dump for dump in view.dumps("guest_config") if dump.fields.get("vmid"))
+    dumps = sorted(configured, key=lambda dump: not is_from_outdated_copy(view, dump))
     return {f"{dump.fields.get('type', 'vm')}:{dump.fields['vmid']}": dump for dump in dumps}
 
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.guest_changes import guest_changes
@@ -121,13 +122,16 @@ def _dead_in_status(view: TimelineIndex) -> Iterator[Interval]:
 def _reliable_lrm_rows(view: TimelineIndex, dump: Snapshot) -> list[Mapping[str, str]]:
     """Return the LRM rows of a status that can be trusted.
 
-    Without quorum, the output is a frozen copy. If the quorum line is missing, only the node's own LRM is reliable.
+    Without quorum, the output is a frozen copy. If the quorum line is missing, or the node receives no updates although
+    it has quorum, only its own LRM is reliable.
     """
     quorate = dump.fields.get("quorate", "")
     lrms = [row for row in dump.rows if row["type"] == "lrm"]
-    if not quorate:
+    if quorate == "no":
+        return []
+    if not quorate or is_outdated_status(view, dump):
         return [row for row in lrms if view.resolve(row["name"]) == dump.node]
-    return lrms if quorate == "yes" else []
+    return lrms
 
 
 def _stale_lrm(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], since: Instant | None) -> Interval:

@@ -99,7 +99,9 @@ class HarmlessCauses(Struct, frozen=True):
         for boot in self._possible_boots(node, at):
             if boot.manner == "clean" and self._is_shutting_down(boot, at):
                 return "planned_stop"
-            if boot.manner != "open" and _is_between(boot.end, at, boot.next_start):
+            # After a fast reboot, the peers report the loss only when the node is already running again.
+            is_noticed_late = boot.next_start and boot.end and 0 <= at.us - boot.end.us <= _LEAVE_US
+            if boot.manner != "open" and (is_noticed_late or _is_between(boot.end, at, boot.next_start)):
                 return "planned_stop" if boot.manner == "clean" else "boot_end"
         return ""
 

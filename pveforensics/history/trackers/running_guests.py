@@ -7,7 +7,7 @@ from msgspec import Struct
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import GuestWord
-from pveforensics.history.trackers.guest_listings import undated_listings
+from pveforensics.history.trackers.guest_listings import listed_as_stopped, undated_listings
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -119,12 +119,18 @@ def running_at_end(
 def listed_at_end(
     view: TimelineIndex, listings: Iterable[GuestWord], changes: Sequence[GuestWord]
 ) -> Iterator[Interval]:
-    """Yield `guest:<sid>` listed for each guest that command output shows running after all that the logs say of it."""
+    """Yield `guest:<sid>` listed for each guest that command output shows after all that the logs say of it.
+
+    `listings` are those of running guests. A stopped guest has the `status` stopped.
+    """
     last_change_us = {word.guest: word.at.us for word in changes}
-    for listing in listings:
+    running = [(listing, "running") for listing in listings]
+    seen_running = {listing.guest for listing, _ in running}
+    stopped = [(listing, "stopped") for listing in listed_as_stopped(view) if listing.guest not in seen_running]
+    for listing, status in (*running, *stopped):
         is_latest = listing.at.us > last_change_us.get(listing.guest, 0)
         if is_latest and not _has_node_ended(view, listing.node, listing.at):
-            fields = {"node": listing.node}
+            fields = {"node": listing.node, "status": status}
             yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
     yield from undated_listings(view)
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import for_every_node, sort_times_by_name
+from pveforensics.history.by_node import for_every_node, remembered, sort_times_by_name
 from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -106,7 +106,7 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return `service:<unit>@<n>` down, `service:pve-cluster@<n>` blocked and `modules:<program>@<n>` broken."""
     explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
     outages = map(_with_further_reason, explained)
-    return (*outages, *_blocked_pmxcfs(view, node), *_broken_modules(view, node))
+    return (*outages, *blocked_pmxcfs(view, node), *_broken_modules(view, node))
 
 
 def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
@@ -415,7 +415,8 @@ HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connec
 SETTLES_US = 3 * SECOND
 
 
-def _blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
+@remembered
+def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the times when pmxcfs did not serve its clients, as `service:pve-cluster@<n>` blocked intervals.
 
     The field `how` is `stuck` if pmxcfs ran but did not work, or `refused` if clients could not connect to it. Each has

@@ -24,7 +24,7 @@ find:
     any:
       - {state: ha.flagged, where: {role: lrm}, on: same}
       - {state: ha.flagged, where: {role: master, status: {contains: "time drift"}}, on: same}
-  - {as: unexplained, absence: {state: [ha.dead, ha.lost_agent_lock, node.unreachable, node.inquorate, node.stopping, node.fence_claimed], on: same}, coverage: best_effort}
+  - {as: unexplained, absence: {state: [ha.dead, ha.lost_agent_lock, node.unreachable, node.inquorate, node.stopping, node.fence_claimed, service.stopped, service.hung], on: same}, coverage: best_effort}
   - {as: clocks, absence: {state: clock.off, on: any}, coverage: best_effort}
 look:
   - text: "Check the quorum, the clock and the journal of the HA services"

@@ -22,6 +22,12 @@ merge: 1h
 find:
   - {as: dead, state: ha.dead, on: same}
   - {as: alive, absence: {state: node.ended, where: {manner: [clean]}, on: same, between: [dead.start - 2m, dead.start + 2m]}, coverage: best_effort}
+  - as: writable  # The LRM writes its status to /etc/pve, so a failure of pmxcfs explains an outdated one.
+    absence:
+      any:
+        - {state: [service.blocked, service.stopped], where: {closed_by: ""}, on: same, between: [dead.start - 1m, dead.start + 1m]}
+        - {state: service.hung, on: same}
+    coverage: best_effort
 causes:
   - name: storage-stall
     cause: storage_stall

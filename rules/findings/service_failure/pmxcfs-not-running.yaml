@@ -24,7 +24,7 @@ find:
       - {state: service.blocked, where: {unit: pve-cluster, how: refused}, on: same}
       - {event: [pmxcfs_not_mounted, etc_pve_transport_endpoint], on: same}
   - as: alive
-    absence: {any: [{state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}, {event: [boot_started, pmxcfs_started, pmxcfs_stopping], on: same, between: [trouble.start - 30s, trouble.end + 30s]}]}
+    absence: {any: [{state: service.stopped, on: same, between: [trouble.start, trouble.start]}, {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}, {event: [boot_started, pmxcfs_started, pmxcfs_stopping], on: same, between: [trouble.start - 30s, trouble.end + 30s]}]}
     coverage: best_effort
 causes:
   - name: full

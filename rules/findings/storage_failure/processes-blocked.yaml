@@ -26,6 +26,7 @@ per: node
 merge: 1d
 find:
   - {as: list, snapshot: processes, where: {sign: [command, several, pvestatd]}, rows: {name: {not: ""}}, on: same}
+  - {as: unexplained, absence: {state: [mount.hung, service.hung], on: same}, coverage: best_effort}
 look:
   - text: "Check whether the same processes are still blocked, and in which kernel function"
     on: "{node}"
@@ -48,7 +49,7 @@ examples:
       alpha/ps.txt: |
         PID PPID STAT ELAPSED WCHAN COMMAND
         900    1 Ss     90000 do_epoll_wait pveproxy
-        7001 6990 D     14400 rpc_wait_bit_killable df
+        7001 6990 D     14400 io_schedule df
     expect: {fires: {nodes: [alpha], at_least: 0.85}}
   - name: several guests wait, with ages as clock times
     files:

@@ -24,6 +24,7 @@ STORED = re.compile(r"collect/manifest\.tsv$")
 
 _TITLE = re.compile(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = re.compile(r"# (began|ended) ")
+_ETC_PVE_TIMEOUT = re.compile(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
 _COLUMNS = "outcome\twhat\twhy"
 
 
@@ -46,7 +47,7 @@ def read(page: DocumentPage) -> DocumentReading:
             stated = find_date(line)
             fields[found[1]] = f"{stated.local} {stated.zone}".strip() if stated else ""
         elif len(cells) == 3 and line != _COLUMNS:
-            rows.append({"outcome": cells[0], "what": cells[1], "why": cells[2], "line": str(number)})
+            rows.append({**_manifest_row(*cells), "line": str(number), "text": " ".join(cells)[:300]})
     began = find_date(fields["began"])
     epoch = began.epoch_us if began else None
     snapshot = UndatedSnapshot(
@@ -58,6 +59,18 @@ def read(page: DocumentPage) -> DocumentReading:
         else ()
     )
     return DocumentReading(snapshots=(snapshot,), hints=hints)
+
+
+def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:
+    """Return a row with the `command` that ran, whether it `timed_out`, and whether it opened a file `on_etc_pve`."""
+    row = {"outcome": outcome, "what": what, "why": why, "command": "", "timed_out": "", "on_etc_pve": ""}
+    if _ETC_PVE_TIMEOUT.search(why):
+        return row | {"command": "find etc/pve", "timed_out": "yes", "on_etc_pve": "yes"}
+    if not what.startswith("commands/") or outcome not in ("ok", "failed", "limit", "hangs"):
+        return row
+    command = why.partition(": ")[0]
+    timed_out = "yes" if outcome in ("limit", "hangs") else ""
+    return row | {"command": command, "timed_out": timed_out, "on_etc_pve": "yes" if "etc/pve/" in command else ""}
 
 
 def is_original(page: DocumentPage) -> bool:

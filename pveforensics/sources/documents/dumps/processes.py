@@ -1,4 +1,4 @@
-"""Reader of process lists (`ps`) with a state column: which processes were in uninterruptible sleep."""
+"""Reader of process lists (`ps`) with a state column: which processes were blocked, and what they waited for."""
 
 import re
 from collections.abc import Iterator
@@ -9,6 +9,7 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 KIND = "processes"
+WAITS = "process_waits"
 
 _HEADING = re.compile(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
 _AGE = re.compile(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
@@ -19,6 +20,37 @@ _OLD_S = 120
 _SEVERAL = 3
 _QUICK_COMMANDS = frozenset({"df", "ls", "stat", "mount", "umount", "pvesm", "lvs", "vgs", "pvs", "blkid", "lsblk"})
 """Commands that normally finish within seconds. `mount.nfs` and its relatives count as `mount`."""
+
+_WAIT_CHANNELS = {
+    "fuse": re.compile(r"request_wait_a|_*fuse_(?!dev_)"),
+    "nfs": re.compile(r"_*(?:rpc_wait|rpc_exec|nfs4?_)"),
+    "cifs": re.compile(r"wait_for_response|wait_for_free_credits|cifs_|smb2_|SMB2_"),
+    "cephfs": re.compile(r"_*ceph_"),
+    "zfs": re.compile(r"txg_wait|zio_wait|zil_commit|dmu_tx_wait|zfs_|zvol_"),
+}
+"""The kernel functions in which a process waits for each kind of file system. A FUSE server idles in `fuse_dev_*`."""
+
+
+def read_waits(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot with the user processes that wait for a file system or were stopped by a signal.
+
+    `waits_for` is the kind of file system, or `signal`. A process that waits for FUSE or SMB is usually in state S.
+    `is_overdue` marks a command that should have finished long ago.
+    """
+    output = CommandOutput(page)
+    for process in _processes(output):
+        waits_for = _what_it_waits_for(process)
+        if waits_for and not _is_kernel_thread(process):
+            is_overdue = _is_normally_quick(_name(process)) and _age_s(process) >= _OLD_S
+            output.add({"name": _name(process), "waits_for": waits_for, "is_overdue": "yes" if is_overdue else ""})
+    return output.reading(WAITS)
+
+
+def _what_it_waits_for(process: dict[str, str]) -> str:
+    if process["STAT"].startswith("T"):
+        return "signal"
+    channel = process.get("WCHAN", "")
+    return next((layer for layer, pattern in _WAIT_CHANNELS.items() if pattern.match(channel)), "")
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -65,8 +97,11 @@ def _is_blocked(process: dict[str, str]) -> bool:
 
     Some kernel threads are in that state whenever they are idle.
     """
-    is_kernel_thread = process.get("PPID") == _KTHREADD or process["COMMAND"].startswith(("[", "kworker/", "jbd2/"))
-    return process["STAT"].startswith("D") and not is_kernel_thread and _age_s(process) >= _OLD_S
+    return process["STAT"].startswith("D") and not _is_kernel_thread(process) and _age_s(process) >= _OLD_S
+
+
+def _is_kernel_thread(process: dict[str, str]) -> bool:
+    return process.get("PPID") == _KTHREADD or process["COMMAND"].startswith(("[", "kworker/", "jbd2/"))
 
 
 def _name(process: dict[str, str]) -> str:
@@ -96,4 +131,7 @@ def _reason_to_suspect_hang(names: list[str], count: int) -> str:
     return "pvestatd" if "pvestatd" in names else ""
 
 
-READERS = (DocumentReader(KIND, score_by_lines(_HEADING), read, pasted=True),)
+READERS = (
+    DocumentReader(KIND, score_by_lines(_HEADING), read, pasted=True),
+    DocumentReader(WAITS, score_by_lines(_HEADING, sure=0.6), read_waits, pasted=True),
+)
