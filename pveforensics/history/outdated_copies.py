@@ -4,6 +4,7 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.hangs import hung_pmxcfs
+from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.services import blocked_pmxcfs
 from pveforensics.model import LAPSED_AT, Snapshot
@@ -21,10 +22,13 @@ def is_from_outdated_copy(view: TimelineIndex, dump: Snapshot) -> bool:
 
 @remembered
 def _has_outdated_copy(view: TimelineIndex, node: str) -> bool:
-    """Return whether the last thing known of a node is that it had no quorum or that its pmxcfs did not work."""
-    states = (*windows_without_quorum(view, node), *blocked_pmxcfs(view, node))
-    is_cut_off = any(state.end is None and LAPSED_AT not in state.fields for state in states)
-    return is_cut_off or hung_pmxcfs(view, node) is not None
+    """Return whether the last thing known of a node is that it was outside the quorum or that its pmxcfs failed."""
+    last_loss = windows_without_quorum(view, node)[-1:]
+    # A reboot ends the time without quorum in the log, but only a return to the cluster updates /etc/pve.
+    lacks_quorum = any(loss.fields["closed_by"] not in ("gained", "dump") for loss in last_loss)
+    absences = (lost for lost in unreachable_nodes(view) if lost.node == node and lost.fields.get("side") == "quorate")
+    lasting = (state for state in (*absences, *blocked_pmxcfs(view, node)) if LAPSED_AT not in state.fields)
+    return lacks_quorum or any(state.end is None for state in lasting) or hung_pmxcfs(view, node) is not None
 
 
 def is_outdated_status(view: TimelineIndex, status: Snapshot) -> bool:

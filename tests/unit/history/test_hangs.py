@@ -82,9 +82,12 @@ def test_a_frozen_view_does_not_make_the_other_agents_look_dead(tmp_path):
 
 
 @pytest.mark.parametrize(("cut_off", "quorate"), [("oak", "elm"), ("elm", "oak")])
-def test_the_configuration_of_a_node_with_quorum_is_preferred(cut_off, quorate, tmp_path):
+@pytest.mark.parametrize("later", [(), ("10:05:00 kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP",)])
+def test_the_configuration_of_a_node_with_quorum_is_preferred(cut_off, quorate, later, tmp_path):
     files = {f"{node}/etc/pve/nodes/{node}/qemu-server/105.conf": "memory: 512\ncores: 1\n" for node in ("oak", "elm")}
-    files[f"{cut_off}/var/log/syslog"] = log("10:00:00 pmxcfs[7]: [status] notice: node lost quorum", node=cut_off)
+    files[f"{cut_off}/var/log/syslog"] = log(
+        "10:00:00 pmxcfs[7]: [status] notice: node lost quorum", *later, node=cut_off
+    )
     files[f"{quorate}/var/log/syslog"] = log(node=quorate)
     assert case_of(tmp_path, files).history.guest_nodes == {"vm:105": quorate}
 
