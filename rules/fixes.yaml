@@ -65,12 +65,21 @@ create_job:
     The replica protects a guest only after the first sync, which copies all disks and needs free space on {target}.
     Unless a rule or group prevents it, HA may choose another node when guests are added or moved.
 
+# The four entries after this one run a job. They are used only if the bundle shows that the replica is unchanged.
+check_replica:
+  text: >-
+    Check that the replica of {guests} on {target} holds no data of its own. Only then enable or repair its job, let it
+    complete a sync, and schedule it often enough
+  on: "{target}"
+  command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
+  caution: >-
+    A replication run overwrites the replica, which can hold the newest data after a failover. Each disk must have a
+    `WRITTEN` of 0 (a few KiB for a container), and {home} must also have its newest snapshot.
+
 enable_job:
   text: Enable the replication of {guests} to {target}
   command: pvesr enable {job}
-  caution: >-
-    Check why the job was disabled. Its next run overwrites the replica on {target}, which may hold newer data after an
-    earlier failover.
+  caution: Check why the job was disabled. Its next run overwrites the replica on {target}.
 
 shorten_schedule:
   text: Replicate {guests} to {target} every 15 minutes
@@ -106,6 +115,10 @@ eject_image:
   on: "{home}"
   command: qm set {vmid} --{key} none,media=cdrom
   caution: Check that the guest does not boot from the image or still use it.
+
+check_lock:
+  text: Check that no task still holds the {lock} lock of {guests}, and only then remove it with `{tool} unlock`
+  command: pvesh get /cluster/tasks
 
 unlock:
   text: Remove the {lock} lock of {guests}

@@ -169,3 +169,7 @@ class ClusterState(Struct, frozen=True, dict=True):
     ha: HaManager = HaManager()
     qdevice: QDeviceSettings | None = None
     shared_storages: Mapping[str, SharedStorage] = field(default_factory=dict)
+    unchanged_replicas: frozenset[tuple[str, str]] = frozenset()
+    """The guest and the target of each replica that is known to hold no data of its own."""
+    stale_locks: frozenset[str] = frozenset()
+    """The guests with a lock that no task holds."""

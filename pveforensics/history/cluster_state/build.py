@@ -19,6 +19,10 @@ def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) ->
     nodes = find_nodes(view, corosync, intervals)
     ha = find_ha_manager(view, configured, intervals)
     estate = with_guests_on_last_nodes(view, configured, ha, nodes)
+    replicas = (interval.fields for interval in intervals if interval.state == "replica")
+    locks = (
+        interval.fields for interval in intervals if interval.subject.startswith("lock:") and interval.state == "set"
+    )
     return ClusterState(
         estate=estate,
         cluster=view.cluster,
@@ -28,4 +32,6 @@ def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) ->
         ha=ha,
         qdevice=find_qdevice(view, corosync, intervals),
         shared_storages=find_shared_storages(view, estate),
+        unchanged_replicas=frozenset((job["guest"], job["target"]) for job in replicas if job["unchanged"] == "yes"),
+        stale_locks=frozenset(lock["guest"] for lock in locks if lock["held"] == "no"),
     )

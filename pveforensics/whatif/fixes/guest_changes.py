@@ -125,6 +125,8 @@ class ReplicaRefresh(SingleGuestChange, frozen=True):
         job = next((job for job in state.estate.jobs_of(guest.vmid) if job.id == self.job_id), None)
         if job is None:
             return "create_job"
+        if (self.sid, self.target) not in state.unchanged_replicas:
+            return "check_replica"  # After a failover, the target can hold the newest data, which a run overwrites.
         if job.disabled:
             return "enable_job"
         sync = state.estate.sync(guest.vmid, guest.node, self.target)
@@ -180,8 +182,9 @@ class LockRemoval(SingleGuestChange, frozen=True):
         draft.guests[self.sid] = replace(draft.guests[self.sid], lock="")
 
     def step(self, state: ClusterState) -> FixStep:
-        """Return the step that unlocks the guest."""
-        return self._step(state, "unlock", lock=state.estate.guests[self.sid].lock)
+        """Return the step that unlocks the guest, or the check for a task that may still hold the lock."""
+        key = "unlock" if self.sid in state.stale_locks else "check_lock"
+        return self._step(state, key, lock=state.estate.guests[self.sid].lock)
 
 
 class DiskInclusion(SingleGuestChange, frozen=True):

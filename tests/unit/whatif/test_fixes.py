@@ -82,11 +82,26 @@ def test_a_new_job_gets_a_free_id(fixes_for):
     assert commands(fixes) == [CREATE_JOB.format("100-1 pve1")]
 
 
-def test_a_disabled_job_is_enabled(fixes_for):
-    files = {"pve1/etc/pve/replication.cfg": "local: 100-0\n\ttarget pve1\n\tsource pve2\n\tdisable\n"}
+CHECK_REPLICA = "zfs list -t all -o name,written,creation | grep -- -100-disk-"
+
+
+@pytest.mark.parametrize(
+    ("written", "command"), [("0", "pvesr enable 100-0"), ("3G", CHECK_REPLICA), ("-", CHECK_REPLICA)]
+)
+def test_a_disabled_job_is_enabled_only_if_its_replica_is_unchanged(fixes_for, written, command):
+    volume = "rpool/data/vm-100-disk-0"
+    listing = (
+        f"NAME  WRITTEN  TYPE\n{volume}  {written}  volume\n{volume}@__replicate_100-0_1760000000__  0  snapshot\n"
+    )
+    files = {
+        "pve1/etc/pve/replication.cfg": "local: 100-0\n\ttarget pve1\n\tsource pve2\n\tdisable\n",
+        "pve1/zfs-list.txt": listing,
+        "pve2/zfs-list.txt": listing,
+        "pve2/var/lib/pve-manager/pve-replication-state.json": '{"100":{"local/pve1":{"last_sync":1760000000}}}',
+    }
     [fix] = fixes_for("node:pve2", on_zfs(replicas={"pve1": 40 * DAY_S}), files=files)
-    assert commands([fix]) == ["pvesr enable 100-0"]
-    assert "overwrites the replica on pve1" in fix.wording.caution
+    assert commands([fix]) == [command]
+    assert "overwrites the replica" in fix.wording.caution
 
 
 def test_a_guest_that_lacks_a_disk_and_a_bridge_gets_both(fixes_for):
