@@ -148,6 +148,8 @@ class ScannedLog(Struct, frozen=True):
     """True if only one successful backup per guest and day was kept."""
     has_most_hints: bool = False
     """True if the limit of time hints was reached."""
+    prompt_lines: tuple[int, ...] = ()
+    """The lines with a shell prompt in a saved terminal session. Each begins an excerpt with its own order of time."""
     has_skipped_alike: bool = False
     """True if only a sample of the unrecognized errors that begin with the same words was kept."""
 

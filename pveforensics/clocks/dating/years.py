@@ -22,9 +22,10 @@ from pveforensics.clocks.dating.file_stamps import (
     local_us_with_year,
     stamps_in_order,
 )
+from pveforensics.grouping import group_by_key
 from pveforensics.model import YearSource
 from pveforensics.sources.readings import ScannedLog, TimeHint, WrittenStamp
-from pveforensics.timebase import DAY, SECOND, local_us
+from pveforensics.timebase import DAY, FOREVER_US, SECOND, local_us
 
 _EPOCH_YEAR = 1970
 _SOME_LEAP_YEAR = 2024
@@ -288,12 +289,9 @@ def _source_of_rotated(newer: _YearWalk) -> YearSource:
 def _walk_file(walk: _YearWalk, head: int | None, basis: str, source: YearSource) -> None:
     """Give every timestamp of a file a year, and store the resulting local times in `walk.places`.
 
-    `walk.known` has the timestamps whose year the file itself shows. The others are dated from their neighbors: forward
-    after the last known one, and backward everywhere else. If none is known, dating goes backward from `head`, an
+    `walk.known` has the timestamps whose year the file itself shows. If there are none, dating begins at `head`, an
     outside estimate of the last timestamp, whose origin `basis` and `source` describe.
     """
-    last = len(walk.marks) - 1
-    bound = head
     walk.basis = basis
     walk.source = source
     if walk.known:
@@ -301,10 +299,49 @@ def _walk_file(walk: _YearWalk, head: int | None, basis: str, source: YearSource
         inferred_from = hints[-1] if hints else "neighbouring stamps with a year"
         walk.basis = inferred_from if any(has_no_year(mark.stamp) for mark in walk.marks) else STATED
         walk.source = YearSource.STATED if walk.basis == STATED else YearSource.OTHER_DATES
-        last = max(walk.known)
-        bound, _ = walk.known[last]
-        _walk_forward(walk, last, bound)
-    for index in range(last, -1, -1):
+    anchor = max(walk.known, default=len(walk.marks) - 1)
+    anchor_us = walk.known[anchor][0] if walk.known else head
+    if anchor_us is None:
+        return
+    for excerpt in _excerpts(walk):
+        last = max((index for index in excerpt if index in walk.known), default=excerpt[-1])
+        bound = walk.known[last][0] if last in walk.known else _end_of_excerpt(walk, last, anchor, anchor_us)
+        if bound is not None:
+            _walk_forward(walk, range(last + 1, excerpt.stop), bound)
+            _walk_backward(walk, range(excerpt.start, last + 1), bound)
+
+
+def _excerpts(walk: _YearWalk) -> list[range]:
+    """Return the indexes of the timestamps below each shell prompt. A plain log is a single excerpt."""
+    prompts = walk.scan.prompt_lines
+    groups = group_by_key((bisect_right(prompts, mark.line), index) for index, mark in enumerate(walk.marks))
+    return [range(indexes[0], indexes[-1] + 1) for indexes in groups.values()]
+
+
+def _end_of_excerpt(walk: _YearWalk, last: int, anchor: int, anchor_us: int) -> int | None:
+    """Return the local time of the timestamp at index `last`, which ends an excerpt that shows no year itself.
+
+    The commands of a session ran at about the same time, so their outputs end near the timestamp at index `anchor`,
+    however far back each of them begins. None of them ends after the file was saved.
+    """
+    if last == anchor:
+        return anchor_us
+    stamp = walk.marks[last].stamp
+    mtime = file_time_us(walk.scan.mtime)
+    by_file_time = _time_matching_file_time(stamp, mtime)
+    if by_file_time is not None and abs(by_file_time - anchor_us) < _YEAR_US - MONTHS_US:
+        return by_file_time
+    # People tend to show older logs first.
+    latest_us = anchor_us + (MONTHS_US if last < anchor else _YEAR_US // 2)
+    if mtime is not None:
+        latest_us = min(latest_us, max(mtime, anchor_us) + SLACK_US)
+    return latest_before(stamp, latest_us)
+
+
+def _walk_backward(walk: _YearWalk, indexes: range, last_us: int) -> None:
+    """Give a year to the timestamps at `indexes`, from the last one, whose local time is `last_us`, to the first."""
+    bound: int | None = last_us
+    for index in reversed(indexes):
         if bound is None:
             return
         if index in walk.known:
@@ -356,19 +393,26 @@ def _year(us: int) -> int:
     return dt.date.fromordinal(us // DAY + 719163).year
 
 
-def _walk_forward(walk: _YearWalk, start: int, bound: int) -> None:
-    """Give a year to each timestamp after index `start`, whose local time is `bound`, and store it in `walk.places`.
+def _walk_forward(walk: _YearWalk, indexes: range, bound: int) -> None:
+    """Give a year to the timestamps at `indexes`, which follow one whose local time is `bound`.
 
     A date that falls back by over 36 hours, as from Dec 31 to Jan 1, begins a new year. The year stays the same if the
-    new one would be after the file's modification time, or if the date fell because logs were concatenated.
+    new one would be after the file's modification time, or if the date fell because logs were concatenated. The log
+    below such a fall may begin years earlier. If it would end after the file was saved, it is dated from that time.
     """
     mtime = file_time_us(walk.scan.mtime)
-    for k in range(start + 1, len(walk.marks)):
+    latest_us = mtime + SLACK_US if mtime is not None else FOREVER_US
+    was_plausible = bound <= latest_us
+    first_fall = None
+    for k in indexes:
         stamp = walk.marks[k].stamp
         at, in_same_year = earliest_after(stamp, bound - SLACK_US), nearest_year(stamp, bound)
         if at is not None and in_same_year is not None and at > in_same_year:
-            is_after_file_time = mtime is not None and at > mtime + SLACK_US
-            if is_after_file_time or (bound - in_same_year <= MONTHS_US and _is_concatenation_point(walk, k - 1)):
+            is_concatenated = bound - in_same_year <= MONTHS_US and _is_concatenation_point(walk, k - 1)
+            if at > latest_us or is_concatenated:
                 at = in_same_year
+                first_fall = first_fall or k
         walk.places[k] = at
         bound = at if at is not None else bound
+    if first_fall is not None and was_plausible and bound > latest_us:
+        _walk_backward(walk, range(first_fall, indexes.stop), latest_us - SLACK_US)

@@ -84,7 +84,15 @@ def heed_words_above(scan: ScannedLog, head: bytes) -> ScannedLog:
     """
     node = "" if scan.hosts else node_of_prompts(head)
     hosts = {node: scan.lines} if node else scan.hosts
-    return replace(scan, hosts=hosts, hints=(*scan.hints, *_newest_date_above(head)))
+    prompt_lines = () if scan.moved_lines else _prompt_lines(head)
+    return replace(scan, hosts=hosts, hints=(*scan.hints, *_newest_date_above(head)), prompt_lines=prompt_lines)
+
+
+def _prompt_lines(head: bytes) -> tuple[int, ...]:
+    """Return the numbers of the lines in which a command was typed."""
+    lines = head.decode("utf-8", "replace").split("\n")
+    candidates = ((number, line) for number, line in enumerate(lines, 1) if "#" in line or "$" in line)
+    return tuple(number for number, line in candidates if prompt_command(line.rstrip()))
 
 
 def _newest_date_above(head: bytes) -> list[TimeHint]:

@@ -171,3 +171,23 @@ def test_two_years_of_lines_of_which_some_are_late_give_no_wrong_year(seed, age,
     timeline = run(*scans)
     assert len(timeline.events) == len(truth)
     assert all(event.at.iso()[:4] == event.fields["n"][:4] for event in timeline.events)
+
+
+LONG_EXCERPT = ("Oct 2 08:00:00", "Feb 9 08:00:00", "Jun 20 08:00:00", "Oct 30 08:00:00", "Feb 3 09:00:00")
+YEARS_OF_LONG_EXCERPT = ["2024-10", "2025-02", "2025-06", "2025-10", "2026-02"]
+
+
+@pytest.mark.parametrize(
+    ("mtime", "prompt_lines"),
+    [("2026-02-03T12:00:00", ()), ("2026-02-03T12:00:00", (2,)), ("2028-07-01T12:00:00", (2,)), (None, (2,))],
+)
+def test_an_excerpt_that_reaches_back_for_years_does_not_end_in_the_future(mtime, prompt_lines):
+    records = [iso("2026-02-03T10:00:00+00:00"), *map(bsd, LONG_EXCERPT)]
+    session = log("alpha/session.txt", *records, mtime=mtime, whole=False, prompt_lines=prompt_lines)
+    assert [moment[:7] for moment in moments(run(session))] == [*YEARS_OF_LONG_EXCERPT, "2026-02"]
+
+
+def test_an_excerpt_that_reaches_back_for_years_does_not_push_an_earlier_one_into_the_past():
+    records = [bsd("Feb 1 10:00:00"), *map(bsd, LONG_EXCERPT)]
+    session = log("alpha/session.txt", *records, mtime="2026-02-09T12:00:00", whole=False, prompt_lines=(2,))
+    assert [moment[:7] for moment in moments(run(session))] == [*YEARS_OF_LONG_EXCERPT, "2026-02"]
