@@ -207,6 +207,8 @@ class Coverage(Struct, frozen=True):
     last_line: Evidence | None = None
     lines: int | None = None
     is_kernel_only: bool = False
+    first_line: int | None = None
+    """The number of the period's first line, unless the lines of the file had to be reordered."""
 
 
 class Snapshot(Struct, frozen=True):

@@ -209,6 +209,7 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
             last_line=quote_last_line(scan, run, node, clock),
             lines=run.last_line - run.first_line + 1,
             is_kernel_only=scan.is_kernel_only,
+            first_line=None if scan.moved_lines else run.first_line,
         )
 
 

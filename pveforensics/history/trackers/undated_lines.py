@@ -63,6 +63,8 @@ def times_around_separator(view: TimelineIndex, node: str, evidence: Evidence) -
     previous_line, before = known[index - 1] if index > 0 else (None, None)
     _, after = known[index] if index < len(known) else (None, None)
     spans = [span for span in view.coverage_of(node) if span.path == evidence.path]
+    if edges := _edges_around_line(spans, evidence.line):
+        return edges
     earliest, latest = _narrow_to_gap(spans, before, after)
     if previous_line is None:
         return earliest, latest
@@ -74,6 +76,18 @@ def times_around_separator(view: TimelineIndex, node: str, evidence: Evidence) -
             break
         earliest, latest = _narrow_to_gap(spans, latest, after)
     return earliest, latest
+
+
+def _edges_around_line(spans: Sequence[Coverage], line: int) -> tuple[Instant, Instant] | None:
+    """Return the end of the span above a line and the start of the span below it, if they are in that order."""
+    by_first_line = {span.first_line: span for span in spans if span.first_line is not None}
+    above = max((first for first in by_first_line if first < line), default=None)
+    below = min((first for first in by_first_line if first >= line), default=None)
+    if above is None or below is None:
+        return None
+    earlier, later = by_first_line[above], by_first_line[below]
+    is_within_span = line < above + (earlier.lines or 0)
+    return None if is_within_span or later.start.us < earlier.end.us else (earlier.end, later.start)
 
 
 def _separator_lines(view: TimelineIndex, node: str, path: str) -> set[int]:
