@@ -97,6 +97,19 @@ examples:
       quorum.txt: |
         Cannot initialize CMAP service
     expect: {fires: true}
+  - name: another file shows that the node is standalone
+    files:
+      alpha/quorum.txt: |
+        Cannot initialize CMAP service
+      alpha/nodes.txt: |
+        Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?
+    expect: {fires: false}
+  - name: the configuration is missing because pmxcfs is down
+    files:
+      alpha/status.txt: |
+        ipcc_send_rec[1] failed: Connection refused
+        Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?
+    expect: {fires: {nodes: [alpha], count: 1}}
   - name: a node alone has no corosync
     files:
       quorum.txt: |

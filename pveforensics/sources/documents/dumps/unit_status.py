@@ -12,6 +12,8 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 KIND = "unit_status"
+STANDALONE = "standalone"
+"""The result of corosync on a node that has no cluster configuration."""
 
 _SUFFIX = r"service|socket|mount|target|timer|path|swap"
 _UNIT_LIST_ROW = re.compile(
@@ -42,8 +44,11 @@ _DAEMON_DOWN_ERRORS = {
     ),
 }
 """The errors that clients print when a service is not running (corosync:tools, pve-cluster:src/PVE/IPCC.xs)."""
-_NO_CLUSTER = re.compile(r"is this node part of a cluster\?")
-"""The message on a standalone node, where corosync is not expected to run."""
+_NO_CLUSTER = re.compile(
+    r"^.{0,100}(?:is this node part of a cluster\?|ConditionPathExists=/etc/corosync/corosync\.conf was not met"
+    r"|cat: /etc/pve/corosync\.conf: No such file or directory)"
+)
+"""The messages of pvecm, systemd and `cat` on a standalone node, where corosync is not expected to run."""
 
 
 def score(page: DocumentPage) -> float:
@@ -132,26 +137,24 @@ def _row_of_status(unit: str, startup: str, active_line: re.Match[str]) -> dict[
     return _row(unit, parts["active"], result, since, startup, age=parts["age"])
 
 
-def score_silent(page: DocumentPage) -> float:
-    """Recognize an error about a stopped daemon, unless the text comes from a standalone node."""
-    return (
-        0.0
-        if score_by_lines(_NO_CLUSTER)(page)
-        else score_by_lines(*_DAEMON_DOWN_ERRORS.values(), least=1, sure=0.55)(page)
-    )
-
-
 def read_silent(page: DocumentPage) -> DocumentReading:
-    """Return a row for each daemon that a client could not reach. It counts as failed since an unknown time."""
+    """Return a row for each daemon that a client could not reach. It counts as failed since an unknown time.
+
+    A node that reports that it has no cluster configuration gets a row for corosync with the result `standalone`.
+    """
     output = CommandOutput(page)
     for text in output.printed():
+        if _NO_CLUSTER.search(text):
+            output.add(_row("corosync.service", active="", result=STANDALONE))
         for unit, pattern in _DAEMON_DOWN_ERRORS.items():
-            if pattern.match(text) and all(row["unit"] != unit for row in output.rows):
+            if pattern.match(text) and all((row["unit"], row["result"]) != (unit, "silent") for row in output.rows):
                 output.add(_row(unit, active="failed", result="silent"))
     return output.table(KIND)
 
 
 READERS = (
     DocumentReader(KIND, score, read, beside_logs=True, pasted=True),
-    DocumentReader(KIND, score_silent, read_silent, pasted=True),
+    DocumentReader(
+        KIND, score_by_lines(_NO_CLUSTER, *_DAEMON_DOWN_ERRORS.values(), least=1, sure=0.55), read_silent, pasted=True
+    ),
 )
