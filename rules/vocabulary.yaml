@@ -71,6 +71,7 @@ states:
     running: {fields: boot_id kernel kernel_package}
     ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
     ended_unarmed: {}
+    left_watchdog_running: {}
     outlived_log: {}
     stopping: {fields: by stage}
     no_log: {fields: logs, seen_by: any}

@@ -23,6 +23,25 @@
           Mar 14 02:14:10 alpha watchdog-mux[812]: exit watchdog-mux with active connections
           Mar 14 02:14:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
       expect: {fires: false}
+- id: watchdog-not-stopped-before-boot
+  event: kernel_watchdog_not_stopped
+  unless: {absence: {state: node.ended, where: {manner: unknown}, on: same, between: [line.at, line.at + 30s]}, coverage: best_effort}
+  text: "The kernel reported that a watchdog did not stop"
+  why: "The kernel logs this message at the end of every clean reboot. It does not show why the node restarted."
+  examples:
+    - name: a log of errors around a reboot
+      lines:
+        alpha: |
+          Mar 14 02:12:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
+          -- Boot 5f0d3c9e8b1a4f7e9c2d6b8a1e4f7c3d --
+          Mar 14 02:13:30 alpha smartd[702]: Device: /dev/nvme0, number of Error Log entries increased from 3 to 4
+      expect: {fires: true}
+    - name: the node keeps running
+      lines:
+        alpha: |
+          Mar 14 02:12:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
+          Mar 14 02:17:01 alpha CRON[2201]: (root) CMD (true)
+      expect: {fires: false}
 - id: fence-words-after-planned-shutdown
   state: node.fence_claimed
   where: {planned: "yes"}

@@ -302,6 +302,7 @@ def _intervals_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> 
         distinct_lines(*ending.evidence, *next_boot_lines),
     )
     yield from _unarmed_at_end(view, life)
+    yield from _watchdog_left_running(view, life)
     if contact := _contact_after_last_line(view, life, ending):
         yield Interval(subject, "outlived_log", life.end, contact.at, {}, contact.evidence)
     if ending.asked is not None:
@@ -316,6 +317,15 @@ def _unarmed_at_end(view: TimelineIndex, life: NodeLife) -> Iterator[Interval]:
     armed, shown_by = read_watchdog_state(view, life.node, life.end)
     if armed is False:
         yield Interval(f"node:{life.node}", "ended_unarmed", life.end, life.end, {}, shown_by)
+
+
+def _watchdog_left_running(view: TimelineIndex, life: NodeLife) -> Iterator[Interval]:
+    """Yield the kernel's reports of a running watchdog that are among the last lines before the next boot."""
+    if life.end is None or life.next is None:
+        return
+    first_us = life.end.us - 30 * SECOND
+    for at, event in view.events_between(life.node, first_us, life.end.us, "kernel_watchdog_not_stopped"):
+        yield Interval(f"node:{life.node}", "left_watchdog_running", at, at, {}, event.evidence[:1])
 
 
 def _fields_of_end(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapping[str, str]:

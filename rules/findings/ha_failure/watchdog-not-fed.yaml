@@ -21,6 +21,8 @@ find:
     absence:
       any:
         - {state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [unfed.start - 3m, unfed.end + 3m]}
+        # The kernel logs `watchdog did not stop!` at the end of every clean reboot, and a log of errors may show nothing else of it.
+        - {state: node.left_watchdog_running, on: same, between: [unfed.start, unfed.start]}
         - {state: [node.stopping, node.watchdog_expiring, ha.lost_agent_lock], on: same, between: [unfed.start - 3m, unfed.end + 3m]}
         - {event: [watchdog_expired, watchdog_client_died], on: same, between: [unfed.start - 3m, unfed.end + 3m]}
     coverage: best_effort
@@ -66,6 +68,21 @@ examples:
         Mar 14 02:12:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
         Mar 14 02:14:30 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
     expect: {fires: false}
+  - name: a log of errors shows only the end of a reboot
+    lines:
+      alpha: |
+        Mar 14 02:12:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
+        -- Boot 5f0d3c9e8b1a4f7e9c2d6b8a1e4f7c3d --
+        Mar 14 02:13:30 alpha smartd[702]: Device: /dev/nvme0, number of Error Log entries increased from 3 to 4
+    expect: {fires: false}
+  - name: an error of HA precedes the end of the boot
+    lines:
+      alpha: |
+        Mar 14 02:12:01 alpha pve-ha-lrm[1900]: watchdog update failed - Broken pipe
+        Mar 14 02:12:11 alpha kernel: watchdog: watchdog0: watchdog did not stop!
+        -- Boot 5f0d3c9e8b1a4f7e9c2d6b8a1e4f7c3d --
+        Mar 14 02:13:30 alpha smartd[702]: Device: /dev/nvme0, number of Error Log entries increased from 3 to 4
+    expect: {fires: {nodes: [alpha]}}
   - name: it is given back
     lines:
       alpha: |
