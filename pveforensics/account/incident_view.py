@@ -194,7 +194,9 @@ def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | Non
 def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:
     """Return how many incidents at different times are of the same kind as this one, and about the same thing."""
     subject = lead.head.headline.subject
-    return len({view.start for view in views if view.kind == lead.kind and view.head.headline.subject == subject})
+    alike = (view for view in views if view.kind == lead.kind and view.head.headline.subject == subject)
+    # Login records date a crash only by the boot that followed it.
+    return len({view.start or view.end for view in alike})
 
 
 def is_mirror(one: Finding, other: Finding) -> bool:

@@ -81,6 +81,8 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         is_repeated = any(each.intermittent for each in leading)
         attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
         return f"It is unknown whether {attempt} succeeded."
+    if all(finding.class_ == "evidence_gap" for finding in leading):
+        return "It is unknown whether the restart was planned."
     if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
         return "A full recovery could not be confirmed."
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.

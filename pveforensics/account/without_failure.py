@@ -7,6 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.account.case_index import CaseIndex
+from pveforensics.account.clauses import describe
 from pveforensics.account.headline import (
     MOST_WORDS,
     count_headline_words,
@@ -188,9 +189,9 @@ def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: boo
     if not stops:
         return None
     group = [each for each in stops if is_same_failure(stops[-1], each) and _is_same_round(each, stops[-1])]
-    statement = (*state_failure(index, group, times), Phrase("."))
     if not planned:
-        return Opening(statement, Status.UNKNOWN, findings=group)
+        return Opening(_state_unexplained_restart(index, group, times), Status.UNKNOWN, findings=group)
+    statement = (*state_failure(index, group, times), Phrase("."))
     if has_side_effects:
         return Opening(
             (*statement, Phrase(" The errors around that time were side effects.")), Status.NO_FAILURE, findings=group
@@ -198,6 +199,19 @@ def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: boo
     # Only `No failure was found` is emphasized in this headline.
     plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
     return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=group)
+
+
+def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return a sentence on restarts, each of which lies between the last line before it and the first line after it."""
+    starts = [finding.start for finding in group if finding.start is not None]
+    ends = [finding.end for finding in group if finding.end is not None]
+    if starts and ends:
+        when = times.between(min(starts), max(ends))
+    elif starts:
+        when = times.at("at or after", min(starts))
+    else:
+        when = times.before(max(ends)) if ends else ()
+    return (Phrase(describe(group, index.count_nodes()), strong=True), *when, Phrase("."))
 
 
 def _is_unexplained_restart(finding: Finding) -> bool:

@@ -134,3 +134,35 @@ def test_stops_of_services_alone_do_not_show_a_plan(report):
         "05:14:30 kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP",
     ]
     assert "oak was shut down after a clean stop of its services" in text_of(report({"oak": rows}))
+
+
+def test_each_boot_of_a_journal_without_known_messages_has_its_own_time(report):
+    boots = [f"2026-0{month}-11T08:00:00+00:00 birch backup-agent[61]: ready\n" for month in (1, 2, 3)]
+    journal = f"{boots[0]}-- Boot {'a' * 32} --\n{boots[1]}-- Boot {'b' * 32} --\n{boots[2]}"
+    document = report({}, {"agent.txt": journal})
+    assert document.summary.headline == "birch restarted for an unknown reason between 11 Feb 08:00 and 11 Mar 08:00."
+
+
+def test_the_excerpts_of_a_terminal_session_are_dated_separately(report):
+    session = (
+        "root@birch:~# journalctl -b -n 1 -o short-iso\n"
+        "2019-02-03T10:00:00+00:00 birch pvestatd[1820]: starting server\n"
+        "root@birch:~# journalctl -t systemd-fsck\n"
+        "Oct 02 08:00:00 birch systemd-fsck[388]: fsck.fat 4.2\n"
+        "Feb 20 08:00:00 birch systemd-fsck[388]: fsck.fat 4.2\n"
+        "Jun 20 08:00:00 birch systemd-fsck[388]: fsck.fat 4.2\n"
+        f"-- Boot {'a' * 32} --\n"
+        "Oct 20 08:00:00 birch systemd-fsck[388]: fsck.fat 4.2\n"
+        f"-- Boot {'b' * 32} --\n"
+        "Feb 03 09:59:00 birch systemd-fsck[388]: Dirty bit is set. Fs was not properly unmounted\n"
+    )
+    document = report({}, {"session.txt": session})
+    (crash,) = (finding for finding in document.findings if finding.rule == "boot-without-shutdown")
+    assert (crash.start[:10], crash.end[:10]) == ("2018-10-20", "2019-02-03")
+
+
+def test_crashes_that_only_login_records_show_are_counted(report):
+    ends = {"11:40": "still running", "10:15": "crash", "07:50": "crash"}
+    rows = (f"reboot   system boot  6.8.12-4-pve     Sat Mar 14 {at}:00 2026 - {end}\n" for at, end in ends.items())
+    document = report({}, {"last.txt": "root@birch:~# last -F reboot\n" + "".join(rows)})
+    assert document.summary.headline.endswith("This happened 2 times in these logs.")

@@ -3,7 +3,7 @@ class: evidence_gap
 title: "It is unknown how a boot of {node} ended"
 summary: "It is unknown whether {node} shut down cleanly[[ before the boot that was first detected at {end.end}]], because {end.fields.why}.[[ The last record before that is from {end.start}.]]"
 headline:
-  says: "may have gone down unexpectedly"
+  says: "restarted for an unknown reason"
 course: event
 criticality: info
 severity_reason: "this is a gap in the evidence, not a proven failure"
