@@ -20,7 +20,7 @@ find:
   - as: packet
     threshold: {event: knet_packet_rejected, on: same}
     count: 5
-    in_excerpt: 2
+    in_excerpt: 1
     within: 1m
     for_each: ip
 look:
