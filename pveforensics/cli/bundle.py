@@ -91,7 +91,7 @@ def collect(
 ) -> None:
     """Print a shell script that collects a node or a whole cluster.
 
-    Run the script as root on Proxmox VE 6 to 9. It does not change the node and needs no additional packages.
+    Run the script as root on Proxmox VE 6 to 9. It runs only queries and needs no additional packages.
     Secrets in configuration files are masked or omitted. Logs are copied unchanged.
     With --cluster, the script collects all nodes over the cluster's own ssh, even without quorum.
     Run `sh collect.sh --help` for its other options.

@@ -2,7 +2,7 @@
 # pveforensics collect @VERSION@: collects the evidence of a Proxmox VE node (6 to 9) into an archive. Run it as root.
 # With --cluster, it collects all nodes of the cluster over ssh.
 #
-# The script does not change the node. It writes only the archive and a temporary directory, which it removes afterward.
+# The script runs only queries and takes no cluster lock. It writes the archive and a temporary directory, which it removes afterward.
 # It works without quorum and does not activate, mount or import any storage. Every command has a time limit. A command that
 # hangs in the kernel is left running.
 #

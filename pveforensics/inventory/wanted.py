@@ -16,6 +16,7 @@ LOG, BOOT_BEFORE, ZONE = "whole log", "boot before", "zone"
 
 NODE, CLUSTER = "node", "cluster"
 
+_SCRIPT_PARTS = ("node", "processes", "space", "cluster", "main")
 _HOST = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})(?:\.[A-Za-z0-9-]{1,63}){0,10}", re.ASCII)
 
 
@@ -74,7 +75,7 @@ def _ssh_host(node: str) -> str:
 
 def collect_program() -> str:
     """Return the shell code that runs on each node, with the version and the secret patterns filled in."""
-    program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in ("node", "cluster", "main"))
+    program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in _SCRIPT_PARTS)
     return program.replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
 
 

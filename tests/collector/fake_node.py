@@ -1,10 +1,14 @@
 """A fake Proxmox VE node: a file tree, and a PATH with stubs and the standard Debian tools."""
 
+import contextlib
 import os
 import shutil
+import sqlite3
 import subprocess
 from pathlib import Path
 from typing import NamedTuple
+
+import pytest
 
 from pveforensics.inventory.wanted import collect_script
 
@@ -184,13 +188,16 @@ STUBS = {
     "corosync-cfgtool": f'[ "$1" = -s ] || exit 1\ncat <<"X"\n{CFGTOOL}X',
     "systemctl": f"cat <<'X'\n{COMMAND_LINES}X",
     "pvesh": "echo 'storage nas: unable to activate, password={secret}' >&2; exit 255",
-    "pvesr": "[ $1 = status ] || exit 0; trap '' TERM; sleep 60",
+    "pvesr": "trap '' TERM; sleep 60",
     "zfs": f'case $* in *snapshot*) cat <<"X"\n{SNAPSHOTS}X\n;; esac',
     "ha-manager": "printf 'quorum No quorum on node {node}!\\nmaster beta (old timestamp - dead?, Sun Mar 15 09:00:00 2026)\\nlrm alpha (active, Sun Mar 15 09:00:00 2026)\\n'",
     "qm": "printf '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\\n       100 web                  stopped    2048               8.00 0\\n'",
     "journalctl": "echo ' 0 0123456789abcdef0123456789abcdef Sun 2026-03-15 08:00:00 CET—Sun 2026-03-15 10:00:00 CET'",
 }
 """What the node's commands do: one hangs and heeds no TERM, one fails, most are not installed."""
+
+QUIET = {name: None for name in STUBS if name != "uname"}
+"""Stubs for a node on which none of these commands is installed."""
 
 
 class Node(NamedTuple):
@@ -251,6 +258,29 @@ def build(home, name="alpha", files=None, stubs=None):
         (path / command).write_text("#!/bin/sh\n" + text.replace("{node}", name).replace("{secret}", SECRET) + "\n")
         (path / command).chmod(0o755)
     return Node(name, root, path, home)
+
+
+def write_database(node, files):
+    """Replace the node's config.db with one that has these files of /etc/pve. As in pmxcfs, an empty file has no data."""
+    if shutil.which("sqlite3") is None and os.environ.get("CI") != "true":
+        pytest.skip("SKIPPED ALOUD: sqlite3 is missing; apt install sqlite3")
+    rows = {".": (0, 0, 8, "__version__", None)}
+    for name, text in files.items():
+        path = Path(name)
+        for entry in (*reversed(path.parents), path):
+            kind, data = (8, text.encode() or None) if entry == path else (4, None)
+            rows.setdefault(str(entry), (len(rows), rows[str(entry.parent)][0], kind, entry.name, data))
+    database = node.root / "var/lib/pve-cluster/config.db"
+    database.unlink()
+    with contextlib.closing(sqlite3.connect(database)) as connection, connection:
+        connection.execute("CREATE TABLE tree(inode INTEGER PRIMARY KEY, parent, mtime, type, name TEXT, data BLOB)")
+        connection.executemany("INSERT INTO tree VALUES (?, ?, 1773565000, ?, ?, ?)", rows.values())
+
+
+def df_stub(free_kib):
+    """Return a `df` that reports this free space for the paths that match each shell pattern."""
+    cases = "".join(f"{pattern}) echo; echo disk ext4 9999999 1 {free} ;;\n" for pattern, free in free_kib.items())
+    return f'case $2 in\n{cases}*) exec {shutil.which("df")} "$@" ;;\nesac'
 
 
 def tree(folder):

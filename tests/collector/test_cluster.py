@@ -2,6 +2,7 @@
 
 import hashlib
 import io
+import shutil
 import signal
 import subprocess
 import tarfile
@@ -9,7 +10,7 @@ import time
 from pathlib import Path
 
 import pytest
-from fake_node import SECRET, SHELL, STUBS, build
+from fake_node import QUIET, SECRET, SHELL, build, df_stub, write_database
 
 from pveforensics.bundle import unpack
 from pveforensics.bundle.inputs import open_bundles
@@ -21,6 +22,7 @@ from pveforensics.sources.read import read_sources
 
 SSH = """
 for argument; do case $argument in root@*) address=${argument#root@} ;; esac; command=$argument; done
+for argument; do case $argument in *KnownHostsFile=\\"*) eval "cat ${argument#*=}" >>HOME/keys ;; esac; done
 echo "$$ $*" >>HOME/calls
 on() { PATH=HOME/$1/path PVEFORENSICS_ROOT=HOME/$1/root TMPDIR=HOME/$1/tmp sh -c "$command"; }
 case $address in
@@ -28,20 +30,19 @@ ANSWERS
 *) printf 'ssh: connect to host %s port 22: No route to host\\r\\n' "$address" >&2; exit 255 ;;
 esac
 """
-QUIET = {name: None for name in STUBS if name != "uname"}
 MEMBERS = (
     '{\n"nodelist": {\n  "beta": { "id": 2, "online": 0, "ip": "198.51.100.12"},\n  "gamma": { "id": 3 }\n  }\n}\n'
 )
 
 
-def make_cluster(home, answers, files=None):
+def make_cluster(home, answers, files=None, stubs=None):
     """Return the node alpha of a cluster with beta and gamma. `answers` has what ssh does for each address."""
     cases = "\n".join(f"{address}) {action} ;;" for address, action in answers.items())
     ssh = SSH.replace("ANSWERS", cases).replace("HOME", str(home))
     for name in ("beta", "gamma"):
         build(home / name, name, stubs=QUIET).environment()
     files = {"etc/pve/.members": MEMBERS, "etc/pve/nodes/beta/ssh_known_hosts": "beta key", **(files or {})}
-    return build(home / "alpha", files=files, stubs={**QUIET, "ssh": ssh})
+    return build(home / "alpha", files=files, stubs={**QUIET, "ssh": ssh, **(stubs or {})})
 
 
 def calls(home):
@@ -50,8 +51,16 @@ def calls(home):
 
 def leftovers(home):
     """Return the temporary files on all nodes and the ssh processes that still run."""
-    processes = [Path("/proc", call.split()[0]) for call in calls(home)]
-    return [*home.glob("*/tmp/*"), *home.glob("*/.pveforensics*"), *filter(Path.exists, processes)]
+    processes = [call.split()[0] for call in calls(home)]
+    return [*home.glob("*/tmp/*"), *home.glob("*/.pveforensics*"), *filter(is_running, processes)]
+
+
+def is_running(pid):
+    """An orphan stays a zombie in a container whose first process does not reap it."""
+    try:
+        return "State:\tZ" not in Path("/proc", pid, "status").read_text()
+    except OSError:
+        return False
 
 
 @pytest.fixture(scope="module")
@@ -80,12 +89,12 @@ def test_addresses_are_tried_in_order_with_the_host_keys_of_the_cluster(without_
     home, _, _ = without_gamma
     to_beta = [call for call in calls(home) if "HostKeyAlias=beta " in call]
     assert [call.partition("root@")[2].split()[0] for call in to_beta] == ["198.51.100.12", "beta", "192.0.2.12"]
-    keys = f"UserKnownHostsFile={home}/alpha/root/etc/pve/nodes/beta/ssh_known_hosts -o GlobalKnownHostsFile=none"
+    assert (home / "keys").read_text() == "beta key" * 3
     for call in calls(home):
         assert "-e none -o BatchMode=yes" in call
         assert "StrictHostKeyChecking" not in call
         assert "HostKeyAlias=alpha" not in call
-        assert (keys in call) if call in to_beta else ("KnownHostsFile" not in call)
+        assert ("GlobalKnownHostsFile=none" in call) if call in to_beta else ("KnownHostsFile" not in call)
 
 
 def test_a_missing_node_is_named_on_stderr_and_by_the_inventory(without_gamma):
@@ -161,6 +170,7 @@ def test_only_the_chosen_nodes_are_collected_and_the_options_reach_them(tmp_path
         ("echo 'Host key verification failed.' >&2; exit 255", "beta: missing: Host key verification failed."),
         ("echo pveforensics-part-begins; echo 'Connection closed.' >&2; exit 255", "missing: Connection closed."),
         ("echo pveforensics-part-begins; echo text | gzip | head -c 15", "not a complete archive"),
+        ("echo 'ssh: connect to host beta port 22: Connection refused' >&2; exit 255", "If it is still booting"),
         ("exec sleep 60", "beta: missing: timed out at the limit of 2 s"),
     ],
 )
@@ -199,9 +209,67 @@ def test_without_a_cluster_this_node_is_collected(tmp_path):
     assert len(list(alpha.home.glob("alpha-evidence-*.tgz"))) == 1
 
 
-def test_nodes_run_at_once_and_an_interrupt_ends_every_ssh(tmp_path):
-    alpha = make_cluster(tmp_path, {"198.51.100.12 | gamma": "exec sleep 60"})
-    (tmp_path / "collect.sh").write_bytes(collect_script())
+def test_a_login_that_hangs_is_given_up_without_trying_the_other_addresses(tmp_path):
+    alpha = make_cluster(tmp_path, {"198.51.100.12": "exec sleep 60"})
+    done = alpha.collect("--cluster", "--nodes", "beta", "--login-limit", "1")
+    assert b"beta: missing: the ssh login did not finish within 1 s" in done.stderr
+    assert b"beta is up, but its ssh login hangs" in done.stderr
+    assert len(calls(tmp_path)) == 1
+    assert leftovers(tmp_path) == []
+
+
+def test_a_node_that_is_still_booting_is_tried_again(tmp_path):
+    refuse = "echo 'root@beta: Permission denied (publickey).' >&2; exit 255"
+    answers = {"beta": f"if [ -e {tmp_path}/booted ]; then on beta; else {refuse}; fi"}
+    sleep = f'[ "$1" = 10 ] && exec touch {tmp_path}/booted; exec {shutil.which("sleep")} "$@"'
+    done = make_cluster(tmp_path, answers, stubs={"sleep": sleep}).collect("--cluster", "--nodes", "beta")
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("path", ["nodes/beta/ssh_known_hosts", "priv/known_hosts"])
+def test_without_pmxcfs_the_host_keys_come_from_its_database(tmp_path, path):
+    alpha = make_cluster(tmp_path, {"beta": "exit 1"}, {"etc/pve/.members": None})
+    (alpha.root / "etc/ssh").mkdir()
+    (alpha.root / "etc/ssh/ssh_known_hosts").symlink_to("../pve/priv/known_hosts")
+    write_database(alpha, {path: "stored key\n", "priv/authkey.key": SECRET})
+    alpha.collect("--cluster", "--nodes", "beta")
+    assert (tmp_path / "keys").read_text() == "stored key\n"
+
+
+def test_a_host_key_that_cannot_be_read_is_not_called_changed(tmp_path):
+    answers = {"beta": "echo 'Host key verification failed.' >&2; exit 255"}
+    done = make_cluster(tmp_path, answers, {"etc/pve/.members": None}).collect("--cluster", "--nodes", "beta")
+    assert b"the host key could not be checked because /etc/pve on alpha is not available" in done.stderr
+    assert b"changed" not in done.stderr
+
+
+def test_full_disks_here_and_on_a_peer_lose_no_node(tmp_path):
+    full = {"df": df_stub({"*/root/run*": 900_000, "*": 0})}
+    alpha = make_cluster(tmp_path, {"198.51.100.12": "on beta"}, stubs=full)
+    shutil.rmtree(tmp_path / "beta")
+    beta = build(tmp_path / "beta", "beta", stubs={**QUIET, **full})
+    for node in (alpha, beta):
+        (node.root / "run").mkdir()
+    done = alpha.collect("--cluster", "--nodes", "alpha,beta", "-o", "-")
+    assert done.returncode == 0, done.stderr
+    assert f"beta: The file system of {beta.home}/tmp is full." in done.stderr.decode()
+    with tarfile.open(fileobj=io.BytesIO(done.stdout)) as files:
+        assert {"alpha/var/log/syslog", "beta/var/log/syslog"} <= set(files.getnames())
+    assert list(tmp_path.glob("*/root/run/*")) == []
+
+
+@pytest.mark.parametrize("moment", ["later", "before the shell has the PID", "before timeout has the PID"])
+def test_nodes_run_at_once_and_an_interrupt_ends_every_ssh(tmp_path, moment):
+    code, stubs = collect_script(), {}
+    # A busy machine can pause either parent right after it has started its child.
+    if moment == "before the shell has the PID":
+        code = code.replace(b'"$inbox/errors" &\n', b'"$inbox/errors" &\nsleep 1\n')
+        assert code != collect_script()
+    if moment == "before timeout has the PID":
+        forgetful = f"""shift 3; exec {shutil.which("setsid")} sh -c '"$@" & wait' sh "$@" """
+        stubs = {"timeout": f'if [ "$4" = ssh ]; then {forgetful}; fi; exec {shutil.which("timeout")} "$@"'}
+    alpha = make_cluster(tmp_path, {"198.51.100.12 | gamma": "exec sleep 60"}, stubs=stubs)
+    (tmp_path / "collect.sh").write_bytes(code)
     (tmp_path / "calls").touch()
     command = [SHELL, tmp_path / "collect.sh", "--cluster", "--node-limit", "50"]
     with subprocess.Popen(command, cwd=alpha.home, env=alpha.environment(), stderr=subprocess.DEVNULL) as script:

@@ -43,7 +43,7 @@ def test_node_zone_kinds_and_the_time_of_each_dump(sick, pack):
     assert kinds["commands/journal-boots.txt"] == "boot_list"
     assert kinds["commands/qm-list.txt"] == "qm_list"
     assert kinds["commands/zfs-snapshots.txt"] == "zfs_list"
-    assert kinds["commands/pvesr-status.txt"] == kinds["commands/storage-usage.txt"] == "failed_command"
+    assert kinds["commands/pvesr-list.txt"] == kinds["commands/storage-usage.txt"] == "failed_command"
     assert kinds["var/log/syslog"] == "syslog"
     timeline = date_events(intake, name_nodes(intake.logs, intake.documents)).common
     began, ended = (parse_moment(text) for text in _began_and_ended(timeline))

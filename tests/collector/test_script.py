@@ -5,14 +5,13 @@ import os
 import select
 import shutil
 import signal
-import sqlite3
 import subprocess
 import sys
 import tarfile
 from pathlib import Path
 
 import pytest
-from fake_node import FILES, QUORUM, SECRET, SHELL, tree
+from fake_node import FILES, QUIET, QUORUM, SECRET, SHELL, df_stub, tree, write_database
 
 from pveforensics.inventory.wanted import collect_program, collect_script
 
@@ -48,7 +47,7 @@ def test_the_bundle_of_an_unhealthy_node_records_what_failed(sick):
     assert told["commands/pvecm-status.txt"][0] == "ok"
     assert told["commands/pvecm-nodes.txt"][0] == "limit"
     assert told["commands/pvecm-nodes.txt"][1].startswith("pvecm nodes: timed out after ")
-    assert told["commands/pvesr-status.txt"][0] == "limit"
+    assert told["commands/pvesr-list.txt"][0] == "limit"
     assert told["commands/storage-usage.txt"][0] == "failed"
     assert told["commands/storage-usage.txt"][1].endswith(": failed with exit status 255")
     assert told["commands/last.txt"] == ("absent", "last is not installed")
@@ -108,8 +107,6 @@ def test_the_archive_goes_to_stdout_alone(make_node):
 
 @pytest.mark.parametrize("fault", ["is not mounted", "hangs"])
 def test_where_pmxcfs_does_not_answer_a_copy_of_its_database_does(make_node, fault):
-    if shutil.which("sqlite3") is None and os.environ.get("CI") != "true":
-        pytest.skip("SKIPPED ALOUD: sqlite3 is missing; apt install sqlite3")
     gone = {place: None for place in FILES if place.startswith("etc/pve/")}
     hang = f'case $1 in etc/pve) exec sleep 60;; *) exec {shutil.which("find")} "$@";; esac'
     node = make_node(
@@ -117,34 +114,80 @@ def test_where_pmxcfs_does_not_answer_a_copy_of_its_database_does(make_node, fau
         stubs={"pvesr": None, "pvecm": None, **({"find": hang} if fault == "hangs" else {})},
     )
     (node.root / "etc/pve").mkdir(exist_ok=True)
-    path = node.root / "var/lib/pve-cluster/config.db"
-    path.unlink()
-    with sqlite3.connect(path) as base:
-        base.execute(
-            "CREATE TABLE tree(inode INTEGER PRIMARY KEY NOT NULL, parent INTEGER NOT NULL, version INTEGER NOT NULL, writer INTEGER NOT NULL, mtime INTEGER NOT NULL, type INTEGER NOT NULL, name TEXT NOT NULL, data BLOB)"
-        )
-        for row in (
-            (0, 0, 9, 1, 1773565000, 8, "__version__", None),
-            (2, 0, 2, 1, 1773565000, 4, "nodes", None),
-            (3, 2, 3, 1, 1773565000, 4, "it's alpha", None),
-            (4, 3, 4, 1, 1773565000, 4, "qemu-server", None),
-            (5, 4, 5, 1, 1773565000, 8, "100.conf", f"name: web\ncipassword: {SECRET}\n".encode()),
-            (6, 0, 6, 1, 1773565000, 4, "priv", None),
-            (7, 6, 7, 1, 1773565000, 8, "authkey.key", SECRET.encode()),
-            (8, 0, 8, 1, 1773565000, 8, "storage.cfg", b"dir: local\n\tpath /var/lib/vz\n"),
-        ):
-            base.execute("INSERT INTO tree VALUES (?, ?, ?, ?, ?, ?, ?, ?)", row)
+    stored = {
+        "nodes/it's alpha/qemu-server/100.conf": f"name: web\ncipassword: {SECRET}\n",
+        "priv/authkey.key": SECRET,
+        "storage.cfg": "dir: local\n\tpath /var/lib/vz\n",
+        "ha/crm_commands": "",
+    }
+    write_database(node, stored)
     before = tree(node.root)
     bundle = node.bundle("alpha.tgz")
     assert tree(node.root) == before
     assert sorted(each.name for each in node.home.iterdir()) == ["alpha.tgz", "path", "root", "tmp"]
     files = members(bundle)
-    assert files["alpha/etc/pve/storage.cfg"] == b"dir: local\n\tpath /var/lib/vz\n\n"
-    assert files["alpha/etc/pve/nodes/it's alpha/qemu-server/100.conf"] == b"name: web\ncipassword: (masked)\n\n"
+    assert files["alpha/etc/pve/storage.cfg"] == b"dir: local\n\tpath /var/lib/vz\n"
+    assert files["alpha/etc/pve/ha/crm_commands"] == b""
+    assert files["alpha/etc/pve/nodes/it's alpha/qemu-server/100.conf"] == b"name: web\ncipassword: (masked)\n"
     assert not [name for name in files if "priv" in name or "config.db" in name]
     assert SECRET.encode() not in b"".join(files.values())
     with tarfile.open(bundle) as archive:
         assert archive.getmember("alpha/etc/pve/storage.cfg").mtime == 1773565000
+        assert archive.getmember("alpha/etc/pve/ha/crm_commands").mtime == 1773565000
+
+
+def test_after_one_timeout_on_a_frozen_pmxcfs_the_commands_that_need_it_are_skipped(make_node):
+    find = f'case $1 in etc/pve) exec sleep 60;; *) exec {shutil.which("find")} "$@";; esac'
+    hung = dict.fromkeys(("pvecm", "ha-manager", "qm"), "exec sleep 60")
+    node = make_node(stubs={**QUIET, **hung, "find": find, "zpool": "true"})
+    rows = manifest(members(node.bundle("alpha.tgz", "--command-limit=1")))
+    assert rows["commands/pvecm-status.txt"][0] == "limit"
+    assert rows["commands/qm-list.txt"] == ("skipped", "qm list: skipped because /etc/pve does not respond")
+    assert rows["commands/ha-manager-status.txt"][0] == "skipped"
+    assert rows["commands/pct-list.txt"][0] == "absent"
+    assert rows["commands/zpool-status.txt"][0] == "ok"
+    assert rows["commands/df-local.txt"] == ("ok", "df -lT -x fuse")
+
+
+def test_no_command_runs_that_takes_a_cluster_lock_or_activates_storage(make_node, tmp_path):
+    recorder = f'echo "${{0##*/}} $1" >>{tmp_path}/calls'
+    make_node(stubs={**QUIET, **dict.fromkeys(("pvesr", "pvesm", "pvereport", "wdctl"), recorder)}).bundle("alpha.tgz")
+    assert (tmp_path / "calls").read_text() == "pvesr list\n"
+
+
+def test_on_a_full_root_file_system_the_files_go_to_run(make_node):
+    node = make_node(stubs={**QUIET, "df": df_stub({"*/root/run*": 900_000, "*": 0})})
+    (node.root / "run").mkdir()
+    done = node.collect()
+    assert done.returncode == 0, done.stderr
+    assert f"The file system of {node.home}/tmp is full." in done.stderr.decode()
+    assert b"Copy it before the node reboots." in done.stderr
+    (archive,) = (node.root / "run").iterdir()
+    assert "alpha/var/log/syslog" in members(archive)
+
+
+@pytest.mark.parametrize(
+    ("free_kib", "output", "expected"),
+    [
+        ({"*": 0}, "-", "tmp is full. /run and /dev/shm are not usable either. Set TMPDIR"),
+        ({"*/alpha": 100}, "alpha.tgz", "alpha is full. Use -o with another directory"),
+        ({}, "missing/alpha.tgz", "missing (No such file or directory). Use -o with another directory"),
+    ],
+)
+def test_without_a_usable_directory_no_command_runs_and_the_reason_is_named(make_node, free_kib, output, expected):
+    done = make_node(stubs={"df": df_stub(free_kib)}).collect("-o", output)
+    assert done.returncode == 1
+    (message,) = done.stderr.decode().splitlines()
+    assert expected in message
+
+
+def test_a_temporary_directory_that_fills_up_ends_the_collection(make_node):
+    fill = f'for n in 1 2 3 4 5; do {shutil.which("ln")} -sf /dev/full "$TMPDIR/probe.$n"; done'
+    node = make_node(stubs={**QUIET, "pvecm": fill})
+    done = node.collect("-o", "alpha.tgz")
+    assert done.returncode == 1
+    assert f"The temporary directory {node.home}/tmp filled up." in done.stderr.decode()
+    assert not (node.home / "alpha.tgz").exists()
 
 
 def test_a_command_that_survives_a_kill_is_abandoned(make_node, tmp_path):

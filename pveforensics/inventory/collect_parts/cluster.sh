@@ -3,6 +3,9 @@
 # Each node sends this line before its part of the archive. Anything earlier was printed by a login script.
 PART_BEGINS=pveforensics-part-begins
 
+# A node that may be booting is tried once more after this many seconds.
+BOOT_PAUSE=10
+
 # Print "NAME ADDRESS..." for each node in corosync.conf, with its ring addresses in order.
 # A character that cannot occur in a name or address is replaced, because both end up in paths and commands.
 list_members() {
@@ -46,11 +49,23 @@ choose_nodes() {
     grep -i -x -F -f "$work/chosen" "$work/names" >"$work/asked"
 }
 
-# Read what ssh needs from /etc/pve, with a time limit because pmxcfs may hang. ssh is tried even if this fails.
+# Copy the addresses and host keys from /etc/pve, so that ssh does not depend on pmxcfs, which may hang or be stopped.
 read_ssh_settings() {
-    deadline=$(($(now) + 20))
+    deadline=$(($(now) + 60))
+    keys=$work/keys pve_problem=''
+    mkdir "$keys"
     bounded 5 "$work/pmxcfs-members" /dev/null cat "$pve_directory/.members"
-    bounded 5 "$work/host-keys" /dev/null find "$pve_directory/nodes" -maxdepth 2 -name ssh_known_hosts
+    # shellcheck disable=SC2016  # the inner shell expands them
+    [ "$code" != 0 ] || bounded 5 /dev/null /dev/null \
+        sh -c 'cd "$0" && find nodes -maxdepth 2 -name ssh_known_hosts -exec cp --parents -t "$1" {} +' "$pve_directory" "$keys"
+    [ "$code" != 0 ] || return 0
+    if has_timed_out; then pve_problem="/etc/pve on $node does not respond"; else pve_problem="/etc/pve on $node is not available"; fi
+    if open_database; then
+        say "Warning: $pve_problem, so the host keys are read from config.db."
+        grep -x -e 'nodes/[A-Za-z0-9][A-Za-z0-9.-]*/ssh_known_hosts' -e priv/known_hosts "$work/listed" >"$work/key-files"
+        while IFS= read -r path; do extract "$path" "$keys"; done <"$work/key-files"
+    fi
+    rm -rf "$work/database"
 }
 
 # addresses_of NODE: Print the address that pmxcfs knows, the name and the ring addresses, each only once.
@@ -63,61 +78,109 @@ addresses_of() {
 
 is_this_node() { printf '%s\n' "${1%%.*}" | grep -q -i -x -F "$node"; }
 
-# attempt COMMAND...: Give the program to a command that starts a shell, and store its answer in $inbox.
-# $code is set to the exit status, which is 124 or 137 at the time limit of the node.
+# attempt COMMAND...: Start a command that gives the program to a shell, and store its answer in $inbox.
 attempt() {
     left=$((node_deadline - $(now)))
     [ "$left" -ge 1 ] || left=1
     # The node gets the time limit too, so that it stops even if it never notices that the connection is gone.
     start="echo; echo $PART_BEGINS; exec timeout --foreground $left sh -s -- --as-part -o - $node_options"
-    timeout -k 10 "$left" "$@" "$start" <"$work/program" >"$inbox/received" 2>"$inbox/errors" &
-    child=$!
-    wait "$child"
-    code=$?
-    child=''
+    timeout -k 3 "$left" "$@" "$start" <"$work/program" >"$inbox/received" 2>"$inbox/errors" &
+    adopt
+}
+
+has_connected() { grep -q -s -a -x -F "$PART_BEGINS" "$inbox/received"; }
+
+# Wait for the latest attempt, and set $code to its exit status, or to `login` if it was stopped at the time limit of the login.
+# ConnectTimeout does not cover the login, during which sshd waits for root's authorized_keys in /etc/pve.
+await_ssh() {
+    login_deadline=$(($(now) + login_limit))
+    while is_running && ! has_connected; do
+        if [ "$(now)" -gt "$login_deadline" ]; then
+            stop_children
+            code=login child=''
+            return
+        fi
+        sleep 0.1
+    done
+    await
 }
 
 # attempt_ssh NODE ADDRESS: Connect as Proxmox VE does (PVE/SSHInfo.pm), without leaving a master process or changing known_hosts.
 attempt_ssh() {
-    host_keys=$pve_directory/nodes/$1/ssh_known_hosts
+    host_keys=$keys/nodes/$1/ssh_known_hosts
     set -- -o "HostKeyAlias=$1" "root@$2"
-    if grep -q -x -F "$host_keys" "$work/host-keys"; then
-        set -- -o "UserKnownHostsFile=$host_keys" -o GlobalKnownHostsFile=none "$@"
+    if [ -s "$host_keys" ]; then
+        set -- -o "UserKnownHostsFile=\"$host_keys\"" -o GlobalKnownHostsFile=none "$@"
+    elif [ -n "$pve_problem" ] && [ -L "${root%/}/etc/ssh/ssh_known_hosts" ]; then
+        # In older clusters, that file is a link to /etc/pve/priv/known_hosts.
+        set -- -o "GlobalKnownHostsFile=\"$keys/priv/known_hosts\"" "$@"
     fi
     attempt ssh -e none -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=30 -o ControlPath=none -o UpdateHostKeys=no "$@"
+    await_ssh
 }
 
-# Print the last message of the latest attempt, without the progress message of the program.
+# Print the last message of the latest attempt, without the progress message and the warnings of the program.
 last_error() {
-    tr -cd '\n -~' <"$inbox/errors" | grep -v -e '^ *$' -e '^collect: Collecting ' | tail -n 1 | sed 's/^collect: //' | cut -c 1-300
+    tr -cd '\n -~' <"$inbox/errors" | grep -v -e '^ *$' -e '^collect: Collecting ' -e '^collect: Warning: ' |
+        tail -n 1 | sed 's/^collect: //' | cut -c 1-300
 }
 
-has_connected() { grep -q -a -x -F "$PART_BEGINS" "$inbox/received"; }
+# try_address NODE ADDRESS: Succeed if the result is final. Otherwise, add the reason to $inbox/refusals.
+try_address() {
+    attempt_ssh "$1" "$2"
+    if [ "$code" = login ]; then
+        # Only the name lookup can take that long before the server responds.
+        timeout 3 getent ahosts "$2" >/dev/null 2>&1
+        [ $? = 124 ] || return 0
+        code=255
+        echo "ssh: Could not resolve hostname $2: the lookup timed out" >"$inbox/errors"
+    fi
+    if [ "$code" != 255 ] || has_connected; then return 0; fi
+    last_error >>"$inbox/refusals"
+    return 1
+}
 
 # reach NODE: Try the addresses of a node until one connects. A transfer that breaks off is not repeated.
 reach() {
+    booting_at=''
     for address in $(addresses_of "$1"); do
-        attempt_ssh "$1" "$address"
-        if [ "$code" != 255 ] || has_connected; then return; fi
-        last_error >>"$inbox/refusals"
+        try_address "$1" "$address" && return
+        # A node that has just rebooted refuses the connection until sshd runs, and the key until pmxcfs runs.
+        case $(last_error) in *'Connection refused'* | *'Permission denied'*) booting_at=${booting_at:-$address} ;; esac
     done
+    [ -n "$booting_at" ] && [ $((node_deadline - $(now))) -gt "$BOOT_PAUSE" ] || return 0
+    sleep "$BOOT_PAUSE" &
+    adopt
+    await
+    try_address "$1" "$booting_at"
 }
 
 # Print why no address connected. A server that refused says more than an unreachable address or an unknown name.
 best_refusal() {
-    { grep -v '^ssh: ' "$inbox/refusals" || grep '^ssh: connect ' "$inbox/refusals" || cat "$inbox/refusals"; } | head -n 1
+    refusals=$inbox/refusals
+    { grep -v '^ssh: ' "$refusals" || grep 'Connection refused' "$refusals" || grep '^ssh: connect ' "$refusals" || cat "$refusals"; } |
+        head -n 1
 }
 
-# Print why the last attempt failed.
+# failure_reason NODE: Print why the last attempt failed.
 failure_reason() {
-    if [ "$code" = 124 ] || [ "$code" = 137 ]; then
+    if is_full "$inbox"; then
+        echo "the temporary directory ${work%/*} on $node filled up"
+    elif [ "$code" = login ]; then
+        echo "the ssh login did not finish within $login_limit s (--login-limit)"
+    elif has_timed_out; then
         echo "timed out at the limit of $node_limit s (--node-limit)"
     elif [ "$code" = 0 ]; then
         echo 'the received data is not a complete archive'
     elif has_connected; then
         last_error | grep . || echo "the collection broke off with exit status $code"
+    elif [ "$code" != 255 ]; then
+        last_error | grep . || echo "ssh failed with exit status $code"
+    elif [ -n "$pve_problem" ] && ! [ -s "$keys/nodes/$1/ssh_known_hosts" ] && ! [ -s "$keys/priv/known_hosts" ] &&
+        best_refusal | grep -q 'Host key verification failed'; then
+        echo "the host key could not be checked because $pve_problem"
     else
-        { [ "$code" = 255 ] && best_refusal || last_error; } | grep . || echo "ssh failed with exit status $code"
+        best_refusal | grep . || echo "ssh failed with exit status $code"
     fi
 }
 
@@ -135,14 +198,20 @@ size_words() { if [ "$1" -lt 1048576 ]; then echo "$((($1 + 1023) / 1024)) KiB";
 fetch() {
     began=$(now)
     node_deadline=$((began + node_limit))
-    if is_this_node "$1"; then attempt sh -c; else reach "$1"; fi
+    if is_this_node "$1"; then
+        attempt sh -c
+        await
+    else
+        reach "$1"
+    fi
+    tr -cd '\n -~' <"$inbox/errors" | sed -n 's/^collect: Warning: //p' | while IFS= read -r warning; do say "$1: $warning"; done
     if [ "$code" = 0 ] && accept_part; then
         size=$(find "$inbox/part" -printf %s)
         printf 'collected\t%s\t%s bytes\n' "$1" "$size" >"$inbox/row"
         say "$1: $(size_words "$size") in $(($(now) - began)) s"
     else
-        reason=$(failure_reason)
-        rm -f "$inbox/part"
+        reason=$(failure_reason "$1")
+        rm -f "$inbox/part" "$inbox/received"
         printf 'missing\t%s\t%s\n' "$1" "$reason" >"$inbox/row"
         say "$1: missing: $reason"
     fi
@@ -160,12 +229,12 @@ worker() {
 }
 
 fetch_all() {
-    program >"$work/program" || fail 1 'Cannot write to the temporary directory.'
+    program >"$work/program" || require_space
     mkdir "$work/nodes"
     workers=0
     while [ "$workers" -lt "$at_once" ] && [ "$workers" -lt "$count" ]; do
         worker </dev/null >/dev/null &
-        child="$child $!"
+        adopt
         workers=$((workers + 1))
     done
     for pid in $child; do wait "$pid"; done
@@ -204,7 +273,16 @@ advise() {
             say "The host key of $member is unknown or has changed. Verify the key, or run sh collect.sh on its console."
             ;;
         *--node-limit*) say "Increase --node-limit, or run sh collect.sh on $member." ;;
-        *) say "When $member is back, run sh collect.sh there." ;;
+        *--login-limit*)
+            say "$member is up, but its ssh login hangs, which happens if pmxcfs (/etc/pve) does not respond there. Run sh collect.sh on its console."
+            ;;
+        *'host key could not be checked'*) say "To collect $member, run sh collect.sh there, or start from another node." ;;
+        *'filled up'* | *'could not be stored'*) say "To collect $member, set TMPDIR to a directory with more free space, or lower --max-size." ;;
+        *'Connection refused'*)
+            say "$member refused the ssh connection. If it is still booting, try again later. Otherwise, run sh collect.sh on its console."
+            ;;
+        'ssh: connect '*) say "When $member is reachable again, run sh collect.sh there." ;;
+        *) say "To collect $member, run sh collect.sh there." ;;
         esac
     done
 }

@@ -4,7 +4,8 @@ usage() {
     cat <<'END'
 Usage: sh collect.sh [-o FILE] [--since WHEN] [--access-logs]
                      [--limit SECONDS] [--command-limit SECONDS] [--max-size MIB]
-                     [--cluster [--nodes A,B] [--jobs N] [--node-limit SECONDS]]
+                     [--cluster [--nodes A,B] [--jobs N] [--node-limit SECONDS]
+                      [--login-limit SECONDS]]
 
 Collect the evidence of this Proxmox VE node, or of its whole cluster, into a
 .tgz archive for `pveforensics analyze`.
@@ -29,7 +30,12 @@ Collect the evidence of this Proxmox VE node, or of its whole cluster, into a
       --jobs N         Number of nodes to collect at once (default: 8).
       --node-limit SECONDS
                        Time limit for each node (default: 1800).
+      --login-limit SECONDS
+                       Time limit for the ssh login to a node (default: 40).
   -h, --help           Show this help and exit.
+
+Temporary files go to $TMPDIR or /tmp. If that directory is full or read-only,
+the script uses /run or /dev/shm.
 
 Exit status: 0 on success, 1 if no archive was written, 2 for a usage error,
 4 if the archive lacks a node, and 130 if the script was interrupted.
@@ -41,7 +47,7 @@ END
 
 options() {
     output='' since='14 days ago' access='' total=300 longest=60 most=2048
-    cluster='' chosen='' at_once=8 node_limit=1800 cluster_option='' as_part=''
+    cluster='' chosen='' at_once=8 node_limit=1800 login_limit=40 cluster_option='' as_part=''
     while [ $# -gt 0 ]; do
         case $1 in
         -h | --help)
@@ -56,7 +62,7 @@ options() {
             shift
             set -- '' "$option" "$value" "$@"
             ;;
-        -o | --output | --since | --limit | --command-limit | --max-size | --nodes | --jobs | --node-limit)
+        -o | --output | --since | --limit | --command-limit | --max-size | --nodes | --jobs | --node-limit | --login-limit)
             [ $# -ge 2 ] || fail 2 "The option $1 requires a value. See --help."
             case $1 in
             --since) since=$2 ;;
@@ -66,6 +72,7 @@ options() {
             --nodes) chosen=${2:-,} cluster_option=$1 ;;
             --jobs) at_once=$2 cluster_option=$1 ;;
             --node-limit) node_limit=$2 cluster_option=$1 ;;
+            --login-limit) login_limit=$2 cluster_option=$1 ;;
             *) output=$2 ;;
             esac
             shift
@@ -81,23 +88,11 @@ options() {
         esac
     done
     [ -n "$cluster" ] || [ -z "$cluster_option" ] || fail 2 "The option $cluster_option requires --cluster."
-    for number in "$at_once" "$node_limit"; do
+    for number in "$at_once" "$node_limit" "$login_limit"; do
         case $number in
-        '' | 0* | *[!0-9]* | ???????*) fail 2 "The options --jobs and --node-limit require an integer from 1 to 999999." ;;
+        '' | 0* | *[!0-9]* | ???????*) fail 2 "The options --jobs, --node-limit and --login-limit require an integer from 1 to 999999." ;;
         esac
     done
-}
-
-# on_signal COMMANDS: Run the commands once when the script is interrupted or loses its connection.
-on_signal() {
-    # shellcheck disable=SC2064  # the commands are inserted now
-    trap "trap '' HUP INT PIPE TERM; $1" HUP INT PIPE TERM
-}
-
-# Stop the background processes in $child and wait for them. Otherwise they could write to the removed directory.
-stop_children() {
-    for pid in $child; do kill "$pid" 2>/dev/null; done
-    for pid in $child; do wait "$pid"; done
 }
 
 tidy() {
@@ -109,7 +104,12 @@ tidy() {
 
 # open_output NAME: Settle the path of the archive, by default after NAME, and create $part, which is renamed to it at the end.
 open_output() {
-    [ -n "$output" ] || output=$1-evidence-$(date -u +%Y%m%dT%H%M%SZ).tgz
+    if [ -z "$output" ]; then
+        directory=$(first_usable "$PWD" "${work%/*}") || fail 1 "$(why_unusable "$PWD") Use -o with another directory, or -o -."
+        [ "$directory" = "$PWD" ] ||
+            say "Warning: $(why_unusable "$PWD") The archive is written to $directory instead. Copy it before the node reboots."
+        output=$directory/$1-evidence-$(date -u +%Y%m%dT%H%M%SZ).tgz
+    fi
     case $output in
     -) return ;;
     /*) ;;
@@ -117,13 +117,9 @@ open_output() {
     esac
     [ ! -d "$output" ] || fail 2 "$output is a directory. Specify a file name."
     [ ! -s "$output" ] || fail 2 "$output already exists and may be evidence. Choose a different file name."
-    part=$(mktemp "${output%/*}/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
-}
-
-# fit_logs PATH NODES: Lower the size limit so that the logs of that many nodes take at most half of the free space at PATH.
-fit_logs() {
-    free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
-    [ -n "$free" ] && [ $((free / 2 / $2)) -lt "$most" ] && most=$((free / 2 / $2))
+    directory=$(dirname "$output")
+    is_usable "$directory" "$LEAST_KIB" || fail 1 "$(why_unusable "$directory") Use -o with another directory, or -o -."
+    part=$(mktemp "$directory/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
 }
 
 # write_archive COMMAND: Write the output of the command to the archive, which appears only if it is complete.
@@ -132,14 +128,17 @@ write_archive() {
         "$1" || fail 1 'Cannot write the archive.'
         return
     fi
-    "$1" >"$part" || fail 1 "Cannot write $output."
+    if ! "$1" >"$part"; then
+        is_usable "${part%/*}" 1024 || fail 1 "Cannot write $output. $(why_unusable "${part%/*}")"
+        fail 1 "Cannot write $output."
+    fi
     mv -f "$part" "$output" || fail 1 "Cannot write $output."
     part=''
     say "Created $output with sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
 }
 
 main() {
-    work='' part='' child='' round=0 taken=0
+    work='' part='' child='' adopted=${!:-} probes=0 taken=0
     options "$@"
     root=${PVEFORENSICS_ROOT:-/}
     [ "$root" = / ] && PATH=$PATH:/usr/sbin:/usr/bin:/sbin:/bin
@@ -150,7 +149,7 @@ main() {
     most=$((most * 1024))
     trap tidy EXIT
     on_signal 'exit 130'
-    work=$(mktemp -d "${TMPDIR:-/tmp}/pveforensics.XXXXXX") || fail 1 'Cannot create a temporary directory.'
+    open_work
     deadline=$(($(now) + total))
     if [ -n "$cluster" ]; then collect_cluster; else collect_node; fi
 }

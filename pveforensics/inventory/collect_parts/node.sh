@@ -35,27 +35,19 @@ bounded() {
     left=$((deadline - $(now)))
     [ "$left" -lt "$seconds" ] && seconds=$left
     [ "$seconds" -lt 1 ] && seconds=1
-    round=$((round + 1))
-    result=$work/result.$round
-    (
-        # A hung command must not keep our descriptors open, or ssh would wait for it.
-        exec </dev/null >>"$out" 2>>"$errors"
-        trap 'kill "$job"; exit 143' TERM
-        timeout -k 2 "$seconds" "$@" &
-        job=$!
-        wait "$job"
-        echo "$?" >"$result"
-    ) &
-    child=$!
+    # A hung command must not keep our descriptors open, or ssh would wait for it.
+    timeout -k 2 "$seconds" "$@" </dev/null >>"$out" 2>>"$errors" &
+    adopt
     ticks=0
-    while [ ! -s "$result" ] && [ "$ticks" -lt $(((seconds + 4) * 20)) ]; do
+    while is_running && [ "$ticks" -lt $(((seconds + 4) * 20)) ]; do
         sleep 0.05
         ticks=$((ticks + 1))
     done
-    code=none
-    [ -s "$result" ] && read -r code <"$result" && wait "$child"
-    child=
+    if is_running; then code=none child=''; else await; fi
 }
+
+# Succeed if $code says that the last command did not finish in time.
+has_timed_out() { [ "$code" = 124 ] || [ "$code" = 137 ] || [ "$code" = none ]; }
 
 # run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
 run() {
@@ -63,6 +55,7 @@ run() {
     limit=$2
     [ "$limit" -le "$longest" ] || limit=$longest
     shift 2
+    code=''
     if ! command -v "$1" >/dev/null 2>&1; then
         note absent "$name" "$1 is not installed"
         return
@@ -87,6 +80,26 @@ run() {
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
     printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
     note "$outcome" "$name" "$why"
+    require_space
+}
+
+# run_pve NAME SECONDS COMMAND...: Run a command that needs /etc/pve, unless one has already timed out while /etc/pve hung.
+# That timeout stays in the manifest as evidence. Each further command would only wait for its own limit.
+run_pve() {
+    if [ -n "$pve_hangs" ] && command -v "$3" >/dev/null 2>&1; then
+        name=commands/$1.txt
+        shift 2
+        note skipped "$name" "$*: skipped because /etc/pve does not respond"
+        return
+    fi
+    run "$@"
+    has_timed_out || return 0
+    # With too little time left, a timeout would prove nothing.
+    [ $((deadline - $(now))) -ge 5 ] || return 0
+    bounded "$((longest < 5 ? longest : 5))" /dev/null /dev/null find etc/pve -maxdepth 1
+    has_timed_out || return 0
+    pve_hangs=yes
+    say "Warning: pmxcfs (/etc/pve) does not respond, so the commands that need it are skipped."
 }
 
 # --- secrets -------------------------------------------------------------------------------------
@@ -179,7 +192,10 @@ mask_notes() { sed -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space
 # keep FILE PATH: Set a small text file aside for masking and preserve its modification time.
 keep() {
     mkdir -p "$gathered/${2%/*}" "$work/masked/${2%/*}"
-    tr -d '\0' <"$1" >"$gathered/$2" || return
+    tr -d '\0' <"$1" >"$gathered/$2" || {
+        require_space
+        return 1
+    }
     touch -r "$1" "$gathered/$2"
     printf '%s\n' "$2" >>"$work/gathered.list"
 }
@@ -268,34 +284,53 @@ keep_raw() {
     rm -rf "$work/raw"
 }
 
+# This query prefix gives each row of config.db its path below /etc/pve. Type 8 is a regular file.
+PVE_FILES="WITH RECURSIVE files(inode, path, type, data, mtime) AS (
+    SELECT inode, name, type, data, mtime FROM tree WHERE parent = 0 AND inode > 0
+    UNION ALL SELECT t.inode, f.path || '/' || t.name, t.type, t.data, t.mtime FROM tree t JOIN files f ON t.parent = f.inode)"
+
+# Copy the database of pmxcfs, and list its files in $work/listed. On failure, $problem says why.
+open_database() {
+    database=${root%/}/var/lib/pve-cluster/config.db
+    problem='sqlite3 is not installed, so config.db could not be read'
+    command -v sqlite3 >/dev/null 2>&1 || return
+    problem='config.db does not exist'
+    [ -f "$database" ] || return
+    problem='config.db could not be copied to the temporary directory'
+    mkdir -p "$work/database"
+    for suffix in '' -wal; do
+        [ -f "$database$suffix" ] || continue
+        bounded 20 "$work/database/config.db$suffix" /dev/null cat "$database$suffix"
+        [ "$code" = 0 ] || return
+    done
+    bounded 20 "$work/listed" /dev/null sqlite3 "$work/database/config.db" "$PVE_FILES SELECT path FROM files WHERE type = 8"
+    problem="config.db could not be read (sqlite3 exit status $code)"
+    [ "$code" = 0 ]
+}
+
+# extract PATH DIRECTORY: Write a file of the opened database to the same path below the directory.
+extract() {
+    quoted=$(printf %s "$1" | sed "s/'/''/g")
+    # The data of an empty file is NULL, which would make the whole row NULL.
+    bounded 10 "$work/row" /dev/null sqlite3 "$work/database/config.db" "$PVE_FILES
+        SELECT mtime || char(10) || coalesce(CAST(data AS TEXT), '') FROM files WHERE type = 8 AND path = '$quoted'"
+    [ "$code" = 0 ] && read -r mtime <"$work/row" || return
+    mkdir -p "$2/$(dirname "$1")"
+    tail -n +2 "$work/row" | head -c -1 >"$2/$1" # sqlite3 adds a line break to the row.
+    touch -d "@$mtime" "$2/$1"
+}
+
 # If pmxcfs does not respond, read /etc/pve from a copy of its database. The database itself never leaves the node.
 from_database() {
-    if ! command -v sqlite3 >/dev/null 2>&1; then
-        note failed etc/pve 'sqlite3 is not installed, so config.db could not be read'
-        return
+    mkdir -p "$work/raw/etc/pve"
+    if open_database; then
+        while IFS= read -r path; do
+            wanted "$path" || continue
+            extract "$path" "$work/raw/etc/pve" || note failed "etc/pve/$path" 'the file could not be read from config.db'
+        done <"$work/listed"
+    else
+        note failed etc/pve "$problem"
     fi
-    mkdir -p "$work/database" "$work/raw/etc/pve"
-    if ! [ -f var/lib/pve-cluster/config.db ]; then
-        note failed etc/pve 'config.db does not exist'
-        return
-    fi
-    for piece in config.db config.db-wal; do
-        [ -f "var/lib/pve-cluster/$piece" ] && bounded 20 "$work/database/$piece" /dev/null cat "var/lib/pve-cluster/$piece"
-    done
-    tree="WITH RECURSIVE files(inode, path, type, data, mtime) AS (
-        SELECT inode, name, type, data, mtime FROM tree WHERE parent = 0 AND inode > 0
-        UNION ALL SELECT t.inode, f.path || '/' || t.name, t.type, t.data, t.mtime FROM tree t JOIN files f ON t.parent = f.inode)"
-    bounded 20 "$work/listed" /dev/null sqlite3 "$work/database/config.db" "$tree SELECT path FROM files WHERE type = 8"
-    while IFS= read -r path; do
-        wanted "$path" || continue
-        quoted=$(printf %s "$path" | sed "s/'/''/g")
-        bounded 10 "$work/row" /dev/null sqlite3 "$work/database/config.db" "$tree
-            SELECT mtime || char(10) || CAST(data AS TEXT) FROM files WHERE type = 8 AND path = '$quoted'"
-        read -r mtime <"$work/row" || continue
-        mkdir -p "$work/raw/etc/pve/$(dirname "$path")"
-        tail -n +2 "$work/row" >"$work/raw/etc/pve/$path"
-        touch -d "@$mtime" "$work/raw/etc/pve/$path"
-    done <"$work/listed"
     rm -rf "$work/database"
     keep_raw
 }
@@ -362,9 +397,9 @@ ceph_commands() {
         note absent commands/ceph-status.txt 'Ceph is not configured'
         return
     fi
-    run ceph-status 20 ceph --connect-timeout 10 status
-    run ceph-health-detail 20 ceph --connect-timeout 10 health detail
-    run ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
+    run_pve ceph-status 20 ceph --connect-timeout 10 status
+    run_pve ceph-health-detail 20 ceph --connect-timeout 10 health detail
+    run_pve ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
 }
 
 # Disks behind a RAID controller share one device, and only their type (such as megaraid,3) tells them apart.
@@ -382,14 +417,16 @@ disk_commands() {
 # The cluster commands are the most important, so they run first, before the total time limit is reached.
 # Do not add wdctl, because opening the watchdog device arms it.
 # Do not add pvesm, because it activates every enabled storage: it mounts shares and imports pools.
+# Do not add pvesr status, because it takes a cluster lock and can rewrite replication.cfg. The state file has the same facts.
+# Do not add pvereport, because it runs pvesm.
 commands() {
     run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
-    run pvecm-status 10 pvecm status
+    run_pve pvecm-status 10 pvecm status
     run corosync-quorumtool 10 corosync-quorumtool -siH
     run corosync-cfgtool-s 10 corosync-cfgtool -s
     run corosync-cfgtool-n 10 corosync-cfgtool -n
-    run pvecm-nodes 10 pvecm nodes
-    run ha-manager-status 15 ha-manager status -v
+    run_pve pvecm-nodes 10 pvecm nodes
+    run_pve ha-manager-status 15 ha-manager status -v
     run journal-boots 30 journalctl --list-boots --no-pager
     run last 15 last -xFw
     run timedatectl 10 timedatectl
@@ -400,26 +437,25 @@ commands() {
     run systemctl-failed 15 systemctl list-units --failed --no-pager
     run dmesg 10 dmesg
     run pveversion 20 pveversion -v
-    run pvesr-list 20 pvesr list
-    run pvesr-status 20 pvesr status
-    run storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
-    run qm-list 20 qm list
-    run pct-list 20 pct list
+    run_pve pvesr-list 20 pvesr list
+    run_pve storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
+    run_pve qm-list 20 qm list
+    run_pve pct-list 20 pct list
     run zpool-status 20 zpool status
     run zpool-list 20 zpool list
     run zfs-list 20 zfs list -p -t filesystem,volume -o name,used,avail,refer,written,guid,origin
     run zfs-snapshots 60 zfs list -p -t snapshot -o name,guid,creation,used,refer
-    run df-local 10 df -lT
+    run df-local 10 df -lT ${pve_hangs:+-x fuse} # /etc/pve has this type.
     run lvs 20 lvs
     run pvs 20 pvs
     run lsblk 10 lsblk --ascii -o NAME,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
     run multipath 20 multipath -ll
     run iscsi-sessions 10 iscsiadm -m session -P 1
     ceph_commands
-    run cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
+    run_pve cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
     # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.
     run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
-    run certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
+    run_pve certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
     run ip-address 10 ip -details -statistics address
     run ip-route 10 ip route
     run lspci 10 lspci -nn
@@ -449,10 +485,8 @@ pack() {
 # Run pack and wait for it. tar exits with status 1 if a log grew while it was being read, which is not an error.
 packed() {
     pack &
-    child=$!
-    wait "$child"
-    code=$?
-    child=
+    adopt
+    await
     [ "$code" -le 1 ]
 }
 
@@ -461,6 +495,7 @@ collect_node() {
     [ -z "$part" ] || fit_logs "$part" 1
     base=$work/archive/$node
     gathered=$work/gathered
+    pve_hangs=''
     readonly work root node base gathered output since access most total longest
     mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
     : >"$work/gathered.list"
@@ -474,9 +509,11 @@ collect_node() {
     etc_pve
     commands
     mask_gathered
+    require_space
     deadline=$(($(now) + 120))
     logs
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
+    require_space
     write_archive packed
     say "Items that could not be collected: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"). See collect/manifest.tsv in the archive for details."
 }
