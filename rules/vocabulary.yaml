@@ -79,6 +79,7 @@ states:
     inquorate: {fields: opened_by closed_by votes expected needed members}
     expired_undated: {}
     missed: {seen_by: any}
+    without_pmxcfs: {seen_by: any, shown_by: collect_manifest}
     stop_announced: {seen_by: any}
     listed: {seen_by: any}
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}

@@ -163,7 +163,7 @@ class _Node:
             if stopped.start and self.boot and self.boot.start and stopped.start.us < self.boot.start.us:
                 return None  # The log ends before corosync starts in the new boot.
             return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence[::-1])
-        inquorate = _last_open(self.index, f"node:{self.name}", "inquorate")
+        inquorate = _last_open(self.index, f"node:{self.name}", "inquorate") or self._quorum_never_regained()
         if inquorate is None and self._ends_in_token_loss():
             return None
         if inquorate is None:
@@ -171,6 +171,15 @@ class _Node:
             return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
         # A node that has just started has no quorum for a moment. That matters only where something failed.
         return self._state(NodeState.NO_QUORUM, inquorate.start, inquorate.evidence) if self.failures else None
+
+    def _quorum_never_regained(self) -> Interval | None:
+        """Return the last time without quorum if only a reboot ended it, and the other nodes still miss this one."""
+        windows = self.index.intervals(f"node:{self.name}", "inquorate")
+        loss = _last_open(self.index, f"node:{self.name}", "unreachable")
+        if not windows or windows[-1].fields.get("closed_by") != "end_of_boot" or loss is None or loss.start is None:
+            return None
+        peers = loss.fields.get("seen_by", "").split() if loss.fields.get("side") == "quorate" else ()
+        return windows[-1] if any(self._would_log_loss(peer, loss.start) for peer in peers) else None
 
     def _ends_in_token_loss(self) -> bool:
         """Return whether the log ends before the new membership that would show if the node kept its peers."""

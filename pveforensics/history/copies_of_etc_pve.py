@@ -53,6 +53,11 @@ def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
     return {dump.kind for dump in dumps} >= _KINDS_OF_FULL_COPY
 
 
+def _outdated_roots(files: Mapping[str, Sequence[Snapshot]], is_outdated: Callable[[Snapshot], bool]) -> set[str]:
+    """Return the outdated copies of /etc/pve. The other files of a node, such as its command output, are current."""
+    return {root for root, own in files.items() if _ROOT.match(f"{root}/") and is_outdated(own[0])}
+
+
 class CopiesOfEtcPve:
     """The dumps of a bundle, ordered so that those from the best copy of /etc/pve come first."""
 
@@ -68,7 +73,7 @@ class CopiesOfEtcPve:
             _is_full_copy(root, own) and any(dump.kind in _KINDS_OF_RECURSIVE_COPY for dump in own)
             for root, own in files.items()
         )
-        outdated = {root for root, own in files.items() if _ROOT.match(f"{root}/") and is_outdated(own[0])}
+        outdated = _outdated_roots(files, is_outdated)
         ranked = sorted(files, key=lambda root: (root in outdated, -len(files[root]), -versions.get(root, 0), root))
         self._dumps_by_kind = group_by_key((dump.kind, dump) for root in ranked for dump in files[root])
 

@@ -68,10 +68,13 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 
 def _collection_of(view: TimelineIndex, node: str) -> _Collection:
-    def newest(kind: str) -> Snapshot | None:
-        return max(view.snapshots_of(node, kind), key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    # The manifest of a cluster archive names no node, because its rows are about all of them.
+    manifests = [dump for dump in view.snapshots_of(node, "collect_manifest") if dump.fields["node"]]
+    return _Collection(_newest(manifests), _newest(view.snapshots_of(node, "process_waits")))
 
-    return _Collection(newest("collect_manifest"), newest("process_waits"))
+
+def _newest(dumps: Sequence[Snapshot]) -> Snapshot | None:
+    return max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
 
 
 @remembered
@@ -125,8 +128,7 @@ def _hung_storage(view: TimelineIndex, node: str) -> Interval | None:
     explained = {"signal", "fuse"} if is_pmxcfs_hung else {"signal"}
     processes = [row for row in collection.processes if row["waits_for"] not in explained]
     timeouts = [row for row in collection.commands if _is_storage_timeout(row, is_pmxcfs_hung=is_pmxcfs_hung)]
-    is_silent = _is_pvestatd_silent(view, node, collection.at)
-    stuck = [row for row in processes if row["is_overdue"] or (row["name"] == "pvestatd" and is_silent)]
+    stuck = _stuck_processes(processes, is_pvestatd_silent=_is_pvestatd_silent(view, node, collection.at))
     if not timeouts and not stuck:
         return None
     layer = _choose_layer(timeouts, stuck, processes)
@@ -143,6 +145,11 @@ def _hung_storage(view: TimelineIndex, node: str) -> Interval | None:
     }
     lines = collection.lines(timeouts, waiting)
     return Interval(f"mount:{layer or 'unknown'}@{node}", "hung", collection.at, None, fields, lines)
+
+
+def _stuck_processes(waiting: Sequence[_Row], *, is_pvestatd_silent: bool) -> list[_Row]:
+    """Return the waiting processes that are known to have made no progress for a long time."""
+    return [row for row in waiting if row["is_overdue"] or (row["name"] == "pvestatd" and is_pvestatd_silent)]
 
 
 def _is_storage_timeout(command: _Row, *, is_pmxcfs_hung: bool) -> bool:

@@ -120,8 +120,24 @@ def _missed_in_dumps(view: TimelineIndex) -> Iterable[Interval]:
         for name, lines in _missing_nodes(view, dump):
             if name:
                 node = view.resolve(name)
-                found.setdefault(node, Interval(f"node:{node}", "missed", dump.at, None, {}, lines))
+                found.setdefault(node, _missed_node(view, dump, node, lines))
     return found.values()
+
+
+def _missed_node(view: TimelineIndex, dump: Snapshot, node: str, lines: tuple[Evidence, ...]) -> Interval:
+    """Return a node as `missed`, or as `without_pmxcfs` if corosync lists it in the same collection.
+
+    The online flag in `.members` and in the API shows the membership of pmxcfs, not that of corosync.
+    """
+    is_flag_of_pmxcfs = dump.kind in ("cluster_status", "members", "node_list")
+    manifests = view.snapshots_of(dump.node, "collect_manifest")
+    is_one_collection = len({manifest.at for manifest in manifests if manifest.at}) == 1
+    statuses = [status for status in view.snapshots_of(dump.node, "quorum_status") if status.rows]
+    own_rows = [[row for row in status.rows if view.resolve(row.get("nodeid", "")) == node] for status in statuses]
+    if not (is_flag_of_pmxcfs and is_one_collection and statuses and all(own_rows)):
+        return Interval(f"node:{node}", "missed", dump.at, None, {}, lines)
+    as_member = lines_of_rows(statuses[0], *own_rows[0])
+    return Interval(f"node:{node}", "without_pmxcfs", statuses[0].at, None, {}, (*lines, *as_member))
 
 
 def _missing_nodes(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[str, tuple[Evidence, ...]]]:

@@ -43,16 +43,18 @@ def _logged_stop(view: TimelineIndex, node: str, at: Instant, event: Event) -> I
         return None
     if starts and starts[0][1].kind == "pmxcfs_start_failed":
         closed_by = "again"  # From here on, the failed start is the problem.
-    refusals = [
-        blocked
-        for blocked in blocked_pmxcfs(view, node)
-        if blocked.fields["how"] == "refused" and blocked.start and at.us - SECOND <= blocked.start.us <= last.us
-    ]
+    refusals = _refusals_between(view, node, at, last)
     if not refusals:
         return None
     restart = starts[0][1].evidence[:1] if starts else ()
     lines = distinct_lines(*event.evidence[:1], *refusals[0].evidence[:1], *refusals[-1].evidence[-1:], *restart)
     return Interval(f"service:pve-cluster@{node}", "stopped", at, end, {"closed_by": closed_by}, lines)
+
+
+def _refusals_between(view: TimelineIndex, node: str, first: Instant, last: Instant) -> list[Interval]:
+    """Return the periods of refused connections to pmxcfs that began in a span."""
+    refused = (blocked for blocked in blocked_pmxcfs(view, node) if blocked.fields["how"] == "refused")
+    return [blocked for blocked in refused if blocked.start and first.us - SECOND <= blocked.start.us <= last.us]
 
 
 def _listed_as_inactive(view: TimelineIndex, node: str) -> Interval | None:

@@ -38,7 +38,7 @@ causes:
 look:
   - text: "Check why pve-cluster was stopped, and that nobody is running pmxcfs manually for a repair"
     on: "{node}"
-    command: "journalctl -u pve-cluster -n 20 --no-pager; pgrep -a pmxcfs; who"
+    command: "journalctl -u pve-cluster -n 20 --no-pager; ps -o pid,args -C pmxcfs"
     expect: "no pmxcfs process is listed. `pmxcfs -l` means that somebody is working on /etc/pve in local mode."
     while: lasting
 hold: []

@@ -49,7 +49,7 @@ look:
     where: {layer: [fuse, nfs, cifs, cephfs, ""]}
   - text: "Check the kernel log for disk errors and a suspended pool"
     on: "{node}"
-    command: "journalctl -k -n 100 --no-pager"
+    command: "journalctl _TRANSPORT=kernel[[ --until {hang.start}]] -n 100 --no-pager"
     where: {layer: [zfs, disk, ""]}
 hold:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"

@@ -18,8 +18,8 @@ def pvesm(status):
     return f"Name Type Status Total Used Available %\nattic nfs {status} 1000 100 900 10.00%\n"
 
 
-def unit(active):
-    return f"● pveproxy.service - PVE API Proxy Server\n   Loaded: loaded (/x; enabled)\n   Active: {active}\n"
+def unit(active, name="pveproxy"):
+    return f"● {name}.service - A service\n   Loaded: loaded (/x; enabled)\n   Active: {active}\n"
 
 
 def df(percent):
@@ -44,7 +44,20 @@ INQUORATE = [
     "09:10:00 pmxcfs[7]: [status] notice: node has quorum",
     "10:00:00 pmxcfs[7]: [status] notice: node lost quorum",
 ]
+STOPPED = [
+    "10:00:00 pmxcfs[7]: [main] notice: teardown filesystem",
+    *(
+        f"10:00:{second}5 pve-ha-lrm[9]: updating service status from manager failed: Connection refused"
+        for second in range(5)
+    ),
+]
 FAILURES = {
+    "pmxcfs": (
+        STOPPED,
+        "systemctl status",
+        unit("active (running)", "pve-cluster"),
+        unit("inactive (dead)", "pve-cluster"),
+    ),
     "pool": (SUSPENDED, "zpool status", zpool("ONLINE"), zpool("SUSPENDED")),
     "storage": (OFFLINE, "pvesm status", pvesm("active"), pvesm("inactive")),
     "service": (CRASHED, "systemctl status pveproxy", unit("active (running)"), unit("inactive (dead)")),

@@ -106,6 +106,26 @@ def test_the_guest_list_shows_whether_a_guest_runs_after_a_failed_start(listed, 
     assert case.summary.status == status
 
 
+def test_a_node_that_boots_alone_after_losing_quorum_is_not_online(tmp_path):
+    left = "10:00:00 corosync[5]:   [TOTEM ] A new membership (2.1a) was formed. Members left: 1"
+    own = (
+        "10:00:00 pmxcfs[7]: [status] notice: node lost quorum",
+        "10:05:00 kernel: Linux version 6.8.12-4-pve (b@p) #1",
+    )
+    peer = (
+        "09:10:00 corosync[5]:   [QUORUM] Members[3]: 1 2 3",
+        left,
+        "10:00:00 corosync[5]:   [QUORUM] Members[2]: 2 3",
+    )
+    nodes = "".join(
+        f"node {{\nname: {name}\nnodeid: {number}\n}}\n" for number, name in enumerate(("oak", "elm", "fir"), 1)
+    )
+    files = {"oak/var/log/syslog": log(*own), "elm/var/log/syslog": log(*peer, node="elm")}
+    files["elm/etc/pve/corosync.conf"] = f"totem {{\ncluster_name: wood\n}}\nnodelist {{\n{nodes}}}\n"
+    states = {node.name: node.state for node in case_of(tmp_path, files).at_end.nodes}
+    assert states["oak"] == "no_quorum"
+
+
 def test_a_fence_leads_the_report_and_the_full_disk_is_its_reason(tmp_path):
     lines = (
         "10:00:00 pmxcfs[7]: [database] crit: commit transaction failed: database or disk is full#010",

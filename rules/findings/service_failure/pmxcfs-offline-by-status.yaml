@@ -1,0 +1,74 @@
+id: pmxcfs-offline-by-status
+class: service_failure
+title: "pmxcfs (/etc/pve)[[ on {node}]] is not connected to the cluster"
+summary: "Corosync lists {node} as a member, but pmxcfs on the other nodes lists it as offline. The node is running, and its pve-cluster service is stopped or has lost its cluster connection."
+check: "Corosync members whose pmxcfs is offline"
+component: cluster
+course: outage
+kind: state
+headline:
+  subject: "pmxcfs (/etc/pve)[[ on {node}]]"
+  says: "was not connected to the cluster"
+  since: "has not been connected to the cluster"
+  now: "is not connected to the cluster"
+  consequence: "Corosync on the node is running."
+  reason: "pmxcfs[[ on {elsewhere}]] was not connected to the cluster"
+criticality: high
+severity_reason: "guests on the node cannot be managed from the cluster"
+confidence: 0.85
+per: node
+find:
+  - {as: seen, state: node.without_pmxcfs, on: same}
+  - as: unexplained  # The node's own files give the reason. A node that has just rejoined connects some seconds later.
+    absence:
+      any:
+        - {state: [service.stopped, service.hung], on: same, between: [seen.start - 5m, seen.start + 5m]}
+        - {state: [service.down, service.blocked], where: {unit: pve-cluster}, on: same, between: [seen.start - 5m, seen.start + 5m]}
+        - {state: node.unreachable, on: same, between: [seen.start - 1m, seen.start + 1m]}
+    coverage: best_effort
+look:
+  - text: "On the console of {node}, check the state of pve-cluster and the free space for its database"
+    on: "{node}"
+    command: "systemctl status pve-cluster --no-pager; df -h /var/lib/pve-cluster"
+    expect: "the service is `active (running)`, and the file system has free space."
+hold: []
+press:
+  - text: "If pve-cluster is stopped and nobody is working on it, start it"
+    on: "{node}"
+    command: "systemctl start pve-cluster"
+    follows_check: true
+    while: lasting
+why: |
+  The web interface and `/etc/pve/.members` show a node as online only while its pmxcfs is connected. Without pmxcfs, ssh
+  on that node also refuses the keys of root, because they are stored in /etc/pve.
+not_to_confuse:
+  - "A node that is down or isolated, which `pvecm status` does not list."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
+examples:
+  - name: corosync lists the offline node
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 5, "cluster": {"name": "lab", "version": 2, "nodes": 2, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 1, "ip": "10.0.0.1"}, "beta": {"id": 2, "online": 0, "ip": "10.0.0.2"}}}'
+      alpha/pvecm-nodes.txt: |
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+                 1          1 alpha (local)
+                 2          1 beta
+    expect: {fires: {nodes: [beta]}}
+  - name: corosync misses the node too
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 5, "cluster": {"name": "lab", "version": 2, "nodes": 2, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 1, "ip": "10.0.0.1"}, "beta": {"id": 2, "online": 0, "ip": "10.0.0.2"}}}'
+      alpha/pvecm-nodes.txt: |
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+                 1          1 alpha (local)
+    expect: {fires: false}
+  - name: only a log
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}
