@@ -166,3 +166,27 @@ def test_crashes_that_only_login_records_show_are_counted(report):
     rows = (f"reboot   system boot  6.8.12-4-pve     Sat Mar 14 {at}:00 2026 - {end}\n" for at, end in ends.items())
     document = report({}, {"last.txt": "root@birch:~# last -F reboot\n" + "".join(rows)})
     assert document.summary.headline.endswith("This happened 2 times in these logs.")
+
+
+REBOOT_IN_SYSLOG = [
+    "01:17:00 CRON[9]: (root) CMD (true)",
+    "02:17:50 systemd-logind[7]: System is rebooting.",
+    "02:20:00 kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP",
+    "02:20:10 systemd[1]: Started cron.service - Regular background program processing daemon.",
+    "03:17:00 CRON[9]: (root) CMD (true)",
+]
+REBOOT_IN_LOGIN_RECORDS = (
+    "root@birch:~# last -xF\n"
+    "reboot   system boot  6.8.12-4-pve     Sat Mar 14 02:20:00 2026   still running\n"
+    "shutdown system down  6.8.12-4-pve     Sat Mar 14 02:18:00 2026 - Sat Mar 14 02:20:00 2026  (00:02)\n"
+)
+
+
+@pytest.mark.parametrize(
+    ("logs", "files"), [({"birch": REBOOT_IN_SYSLOG}, {}), ({}, {"last.txt": REBOOT_IN_LOGIN_RECORDS})]
+)
+def test_the_first_line_of_a_unit_long_after_a_boot_is_not_another_boot(report, logs, files):
+    lines = [f"2026-03-14T0{hour}:00:00+00:00 birch backup-agent[61]: ready\n" for hour in (1, 3)]
+    document = report(logs, {"agent.txt": f"-- Boot {'a' * 32} --\n".join(lines), **files})
+    assert document.summary.status == "no_failure"
+    assert [finding.rule for finding in document.findings if finding.class_ == "evidence_gap"] == []

@@ -133,7 +133,22 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
     starts += (
         record for record in unmatched if record.at is not None and _is_boot_outside_logs(view, node, record.at, signs)
     )
-    return tuple(sorted(starts, key=lambda start: ((start.at or start.after or Instant(0)).us, start.at is None)))
+    distinct = [start for start in starts if not _is_late_separator(view, node, start, starts)]
+    return tuple(sorted(distinct, key=lambda start: ((start.at or start.after or Instant(0)).us, start.at is None)))
+
+
+def _is_late_separator(view: TimelineIndex, node: str, start: BootStart, starts: list[BootStart]) -> bool:
+    """Return whether a separator only repeats a boot that another file shows earlier.
+
+    A filtered journal has the separator above its first line of that boot, which may be written days after the boot.
+    """
+    if not start.is_only_separator or start.at is None:
+        return False
+    previous_line, _ = times_around_separator(view, node, start.evidence[0])
+    if previous_line is None:
+        return False
+    in_between = (other for other in starts if other.at and previous_line.us < other.at.us < start.at.us)
+    return any(not start.boot_id or other.boot_id in ("", start.boot_id) for other in in_between)
 
 
 def _marked_boots(view: TimelineIndex, node: str, signs: list[Instant], restarts: list[BootStart]) -> _MarkedBoots:
@@ -354,6 +369,7 @@ def _start(view: TimelineIndex, node: str, groups: list[_FileMarks]) -> BootStar
         boot_id,
         after=after,
         evidence=tuple(dict.fromkeys(mark.evidence for mark in best_first))[:3],
+        is_only_separator=all(mark.kind == "boot_separator" for mark in marks),
     )
 
 

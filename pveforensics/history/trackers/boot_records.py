@@ -48,6 +48,8 @@ class BootStart(Struct, frozen=True):
     by: str = "marks"
     after: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
+    is_only_separator: bool = False
+    """Whether only a separator shows the boot. In a filtered journal, it may then lie anywhere after `after`."""
 
 
 class BootRecord(Struct, frozen=True):
