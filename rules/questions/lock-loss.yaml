@@ -14,6 +14,7 @@ hypotheses:
       - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], where: {state: {not: up}}, on: same, between: [end.start - 5m, end.start]}
     against:
       - {weight: 2.0, disproves: false, because: "the node's metrics show that its memory was nearly exhausted, and a stalled node appears disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
+      - {weight: 4.0, disproves: false, because: "corosync was not running on the node", state: node.lock_renewal, where: {mechanism: corosync_down}, on: same, between: [end.start, end.start]}
       - {weight: 2.0, because: "a service of the node had stopped or crashed shortly before", state: service.down, on: same, where: {ended: [crash, clean]}, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "another node went down at that time, as its BMC recorded", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}
       - {weight: 3.0, disproves: false, because: "quorum depended on a node whose log of that time is missing, and that node may have gone down", all: [{state: node.votes_lost, where: {how: unknown, faults: several}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}

@@ -166,12 +166,17 @@ def _pmxcfs_dead(minute: _LastMinute) -> Lines:
 
 
 def _corosync_down(minute: _LastMinute) -> Lines:
-    """Return the line that shows that corosync stopped or crashed in the 90 seconds before the expiry."""
+    """Return the line that shows that corosync stopped or crashed in the 90 seconds before the expiry.
+
+    If the log begins after that, it shows only that pmxcfs could not connect to corosync.
+    """
     runs = [
         run for run in corosync_runs(minute.view, minute.node) if (run.start or minute.expiry).us <= minute.expiry.us
     ]
-    last = runs[-1] if runs else None
-    if last is None or last.end is None or last.ended not in ("clean", "crash"):
+    if not runs:
+        return first_lines(minute.events(-60, 0, "pmxcfs_corosync_unreachable"), 1)
+    last = runs[-1]
+    if last.end is None or last.ended not in ("clean", "crash"):
         return ()
     return last.evidence[-1:] if minute.offset(-90) <= last.end.us <= minute.expiry.us else ()
 

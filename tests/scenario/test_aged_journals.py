@@ -1,0 +1,86 @@
+"""The start of a log is not a boot, and its end is not a crash. Rotated, vacuumed and filtered logs are normal."""
+
+import datetime
+import random
+
+import compose
+import pytest
+from aged_journals import filtered, logs_of, rotated, time_of, vacuumed
+from cluster_story import write_tree
+from invariants import ACCOUNT_CHECKS
+from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
+
+from pveforensics.account.failures import is_failure
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+from pveforensics.timebase import MINUTE
+
+PACK = load_pack((), examples=False)
+STARTUP = datetime.timedelta(seconds=100)
+"""Every composed cluster is up and quiet this long after its first line."""
+CLUSTERS = {name: files for name, story in compose.SCENARIOS.items() if logs_of(files := story().files)}
+FILTERS = (("corosync", "pmxcfs"), ("pve-ha",), ("CRON",), ("watchdog-mux", "pvestatd"))
+
+
+@pytest.fixture
+def case_of(tmp_path_factory):
+    def run(files):
+        folder = tmp_path_factory.mktemp("bundle")
+        write_tree(files, folder)
+        return analyze([str(folder)], PACK)
+
+    return run
+
+
+def failures(case):
+    return {(finding.class_, finding.nodes) for finding in case.findings if is_failure(finding)}
+
+
+def invented_claims(full, aged):
+    """Return what a case claims about boots and nodes although the complete logs show otherwise."""
+    faults = [*no_node_goes_down_that_kept_running(full, aged)]
+    faults += (fault for check in ACCOUNT_CHECKS for fault in check(aged))
+    for node in aged.nodes:
+        real_manners = [boot.manner for boot in full.history.boots if boot.node == node.name]
+        manners = [boot.manner for boot in aged.history.boots if boot.node == node.name]
+        if len(manners) > len(real_manners) or manners.count("unclean") > real_manners.count("unclean"):
+            faults.append(f"{node.name} has the boots {manners} instead of {real_manners}")
+    return faults
+
+
+def misdated_boots(full, aged):
+    def is_real(boot):
+        starts = (real.start for real in full.history.boots if real.node == boot.node and real.start)
+        return any(abs(start.us - boot.start.us) < MINUTE for start in starts)
+
+    return [boot for boot in aged.history.boots if boot.start and not is_real(boot)]
+
+
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_an_aged_journal_invents_no_boot_and_no_crash(name, case_of):
+    files = CLUSTERS[name]
+    moments = sorted({time_of(line) for lines in logs_of(files).values() for line in lines})
+    chance = random.Random(name)
+    moment = chance.choice(moments[len(moments) // 3 :])
+    full = case_of(files)
+
+    in_mid_boot = case_of(vacuumed(files, moments[0] + STARTUP))
+    assert failures(in_mid_boot) == failures(full)
+    assert [*invented_claims(full, in_mid_boot), *misdated_boots(full, in_mid_boot)] == []
+    assert list(no_other_cause(full, in_mid_boot)) == []
+
+    # One further way for each cluster keeps the test fast.
+    way, argument = chance.choice([(vacuumed, moment), (rotated, moment), (filtered, chance.choice(FILTERS))])
+    aged = case_of(way(files, argument))
+    assert invented_claims(full, aged) == []
+    if way is rotated:
+        assert failures(aged) == failures(full)
+    if way is not filtered:
+        assert misdated_boots(full, aged) == []
+
+
+def test_a_journal_that_begins_after_corosync_crashed_does_not_blame_the_network(case_of):
+    files = CLUSTERS["corosync-crash-fences"]
+    lines = logs_of(files)["gamma"]
+    lock_lost = next(time_of(line) for line in lines if "lost lock" in line)
+    assert list(no_other_cause(case_of(files), case_of(vacuumed(files, lock_lost)))) == []
