@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -28,7 +29,10 @@ from pveforensics.masking import mask_secrets
 _OBJECT_STORES = frozenset({"s3", "s3a", "gs", "gcs", "abfs", "az", "memory"})
 """An object appears only when its upload is complete, and renaming it would copy it."""
 
-_TIME_KEYS = ("mtime", "LastModified", "last_modified", "updated", "modify", "date_time", "created")
+_WEB_PROTOCOLS = frozenset({"http", "https"})
+_SMB_PORT = 445
+
+_TIME_KEYS = ("mtime", "LastModified", "Last-Modified", "last_modified", "updated", "modify", "date_time", "created")
 """Each driver has its own name for the modification time."""
 
 _DRIVERS = {"s3": "s3fs", "s3a": "s3fs", "gs": "gcsfs", "gcs": "gcsfs", "abfs": "adlfs", "az": "adlfs"}
@@ -44,6 +48,8 @@ class RemoteStorage:
             file_system, root = _open(location)
             file_system.invalidate_cache()
             entry = file_system.info(root) if root else {"type": "directory"}
+            if _is_web_index(location, entry):
+                raise OSError(errno.EISDIR, "HTTP cannot list a directory. Specify the URL of each bundle.")
             if entry["type"] != "directory":
                 yield _describe_file(location, entry)
                 return
@@ -85,8 +91,10 @@ class RemoteStorage:
     def write(self, location: str, data: bytes) -> None:
         """Upload the file. On a file system that shows partial files, it gets its name only when it is complete."""
         with _raising_os_errors():
+            if _protocol(location) in _WEB_PROTOCOLS:
+                raise OSError(errno.EROFS, "HTTP locations are read-only")
             file_system, path = _open(location)
-            if location.partition("://")[0] in _OBJECT_STORES:
+            if _protocol(location) in _OBJECT_STORES:
                 file_system.pipe_file(path, data)
                 return
             directory, _, name = path.rpartition("/")
@@ -94,7 +102,7 @@ class RemoteStorage:
             file_system.makedirs(directory, exist_ok=True)
             with cleaning_up(lambda: _remove_quietly(file_system, temporary)):
                 file_system.pipe_file(temporary, data)
-                file_system.mv(temporary, path)
+                _replace(file_system, temporary, path)
 
     def delete(self, location: str) -> None:
         """Remove the files one by one, because `rm` would treat `*` and `[` in a name as a pattern."""
@@ -125,6 +133,27 @@ def _open(location: str) -> tuple[Any, str]:
     """Return the file system of a URL and the path in it."""
     file_system, path = fsspec.url_to_fs(fsspec_url(location))
     return file_system, path
+
+
+def _protocol(location: str) -> str:
+    return location.partition("://")[0]
+
+
+def _is_web_index(location: str, entry: Mapping[str, Any]) -> bool:
+    """Return whether a URL leads to the index page of a directory, which the HTTP driver calls a file."""
+    if _protocol(location) not in _WEB_PROTOCOLS:
+        return False
+    is_saved_page = location.lower().endswith((".html", ".htm"))
+    return entry.get("mimetype") == "text/html" and not is_saved_page
+
+
+def _replace(file_system: Any, source: str, target: str) -> None:
+    """Rename a file in one step, even if the target exists. The `mv` of the SMB driver refuses that."""
+    if file_system.protocol != "smb":
+        file_system.mv(source, target)
+        return
+    source_unc, target_unc = (f"//{file_system.host}{path}".replace("/", "\\") for path in (source, target))
+    import_module("smbclient").replace(source_unc, target_unc, port=file_system.port or _SMB_PORT)
 
 
 def _download(location: str, target: Path, max_bytes: int) -> None:

@@ -6,11 +6,13 @@ import uuid
 import zipfile
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from fsspec.implementations.memory import MemoryFileSystem
 
 from pveforensics.errors import UsageError
+from pveforensics.fleet import remote
 from pveforensics.fleet.locations import normalize_location, storage_for
 from pveforensics.fleet.store import open_store
 
@@ -136,3 +138,40 @@ def test_a_missing_driver_is_named(monkeypatch):
 def test_an_unknown_protocol_is_named():
     with pytest.raises(UsageError, match="the protocol nonsense:// is unknown"):
         storage_for("nonsense://a")
+
+
+def test_a_file_on_an_smb_share_is_replaced_in_one_step(monkeypatch):
+    files = {r"\\nas\share\ledger": b"old"}
+
+    def replace(source, target, port):
+        assert port == 445
+        files[target] = files.pop(source)
+
+    share = SimpleNamespace(
+        protocol="smb",
+        host="nas",
+        port=None,
+        makedirs=lambda *_, **__: None,
+        pipe_file=lambda path, data: files.update({f"//nas{path}".replace("/", "\\"): data}),
+    )
+    monkeypatch.setitem(sys.modules, "smbclient", SimpleNamespace(replace=replace))
+    monkeypatch.setattr(remote.fsspec, "url_to_fs", lambda _: (share, "/share/ledger"))
+    remote.RemoteStorage().write("smb://nas/share/ledger", b"new")
+    assert files == {r"\\nas\share\ledger": b"new"}
+
+
+def test_over_http_only_files_can_be_read(monkeypatch):
+    def info(url):
+        mimetype = "application/gzip" if url.endswith(".tgz") else "text/html"
+        return {"type": "file", "size": 5, "mimetype": mimetype, "Last-Modified": "Thu, 01 Jan 1970 00:00:02 GMT"}
+
+    server = SimpleNamespace(info=info, invalidate_cache=lambda: None)
+    monkeypatch.setattr(remote.fsspec, "url_to_fs", lambda url: (server, url))
+    storage = remote.RemoteStorage()
+    for name in ("a.tgz", "thread.html"):
+        (file,) = storage.list_files(f"https://host.invalid/tickets/{name}")
+        assert (file.size, file.modified_us) == (5, 2_000_000)
+    with pytest.raises(OSError, match="cannot list a directory"):
+        list(storage.list_files("https://host.invalid/tickets"))
+    with pytest.raises(OSError, match="read-only"):
+        storage.write("https://host.invalid/out/ledger", b"")
