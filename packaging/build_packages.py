@@ -1,9 +1,12 @@
 """Builds the wheel, a single file and a .deb for each Debian release, and their checksums. `make package` runs it."""
 
+import os
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
+from datetime import UTC, datetime
 from pathlib import Path
 
 from packaging.utils import parse_wheel_filename
@@ -38,8 +41,10 @@ def build_all(work: Path, dist: Path) -> None:
     subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
     (wheel,) = dist.glob("*.whl")
     for release in RELEASES:
-        print(f"building for Debian {release.number} (Python {release.python}) ...", flush=True)
-        build_release(wheel, release, work / f"debian{release.number}", dist)
+        print(
+            f"building for Debian {release.number} on {release.architecture} (Python {release.python}) ...", flush=True
+        )
+        build_release(wheel, release, work / f"debian{release.number}-{release.architecture}", dist)
     checksums = checksum_list("sha256", sorted(dist.iterdir()), dist)
     (dist / "SHA256SUMS").write_text(checksums, "utf-8")
 
@@ -57,6 +62,8 @@ def build_release(wheel: Path, release: DebianRelease, work: Path, dist: Path) -
         copyright=copyright_text(libraries),
         manual=(ROOT / "docs/pveforensics.1").read_bytes(),
         completions={shell: completion_script(shell) for shell in COMPLETION_PATHS},
+        changelog=(ROOT / "CHANGELOG.md").read_bytes(),
+        built_at=datetime.fromtimestamp(int(os.environ.get("SOURCE_DATE_EPOCH") or time.time()), UTC),
     )
     build_single_file(content, work / "single-file", dist)
     build_deb(content, work / "deb", dist)

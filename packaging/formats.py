@@ -7,6 +7,8 @@ import shutil
 import subprocess
 import zipapp
 from collections.abc import Mapping
+from datetime import datetime
+from email.utils import format_datetime
 from pathlib import Path
 from typing import NamedTuple
 
@@ -31,6 +33,8 @@ class PackageContent(NamedTuple):
     copyright: str
     manual: bytes
     completions: Mapping[str, str]
+    changelog: bytes
+    built_at: datetime
 
 
 def build_single_file(content: PackageContent, stage: Path, dist: Path) -> Path:
@@ -38,7 +42,8 @@ def build_single_file(content: PackageContent, stage: Path, dist: Path) -> Path:
     shutil.copytree(content.libraries, stage / "lib")
     _write(stage / "__main__.py", _launcher(content).encode())
     _write(stage / "copyright", content.copyright.encode())
-    target = dist / f"pveforensics-{content.version}-debian{content.release.number}-amd64.pyz"
+    release = content.release
+    target = dist / f"pveforensics-{content.version}-debian{release.number}-{release.architecture}.pyz"
     zipapp.create_archive(stage, target, interpreter="/usr/bin/python3 -I", compressed=True)
     target.chmod(0o755)
     if target.stat().st_size > MAX_SINGLE_FILE_BYTES:
@@ -54,13 +59,14 @@ def build_deb(content: PackageContent, stage: Path, dist: Path) -> Path:
     _write(command, f"#!/usr/bin/python{content.release.python} -I\n{_launcher(content)}".encode())
     _write(stage / "usr/share/man/man1/pveforensics.1.gz", gzip.compress(content.manual, mtime=0))
     _write(stage / "usr/share/doc/pveforensics/copyright", content.copyright.encode())
+    _write_changelogs(stage / "usr/share/doc/pveforensics", version, content)
     for shell, script in content.completions.items():
         _write(stage / COMPLETION_PATHS[shell], script.encode())
     _write_control_files(stage, version, content.release)
     # The modes must not depend on the umask of the build.
     for path in (stage, *stage.rglob("*")):
         path.chmod(0o755 if path.is_dir() or path == command else 0o644)
-    target = dist / f"pveforensics_{version}_amd64.deb"
+    target = dist / f"pveforensics_{version}_{content.release.architecture}.deb"
     subprocess.run(
         ["dpkg-deb", "--root-owner-group", "-Zxz", "-z2", "--build", os.fspath(stage), os.fspath(target)],
         check=True,
@@ -78,10 +84,20 @@ def checksum_list(algorithm: str, files: list[Path], folder: Path) -> str:
     return "".join(lines)
 
 
+def _write_changelogs(folder: Path, version: str, content: PackageContent) -> None:
+    """Write the changelogs of Debian Policy 12.7. A version without a Debian revision has no changelog.Debian.gz."""
+    date = format_datetime(content.built_at)
+    entry = _fill("changelog", VERSION=version, DEBIAN=str(content.release.number), DATE=date)
+    _write(folder / "changelog.gz", gzip.compress(entry.encode(), mtime=0))
+    _write(folder / "NEWS.gz", gzip.compress(content.changelog, mtime=0))
+
+
 def _write_control_files(stage: Path, version: str, release: DebianRelease) -> None:
     files = _files_in(stage)
     size_kib = sum(file.stat().st_size // 1024 + 1 for file in files)
-    control = _fill("control", VERSION=version, PYTHON=release.python, SIZE=str(size_kib))
+    control = _fill(
+        "control", VERSION=version, PYTHON=release.python, ARCHITECTURE=release.architecture, SIZE=str(size_kib)
+    )
     _write(stage / "DEBIAN/control", control.encode())
     _write(stage / "DEBIAN/md5sums", checksum_list("md5", files, stage).encode())
 
@@ -90,7 +106,15 @@ def _launcher(content: PackageContent) -> str:
     """Return the launcher. Its build ID changes with any library file, so that no two builds share a cache."""
     checksums = checksum_list("sha256", _files_in(content.libraries), content.libraries)
     build_id = hashlib.sha256(checksums.encode()).hexdigest()[:16]
-    return _fill("launcher.py", PYTHON=content.release.python, DEBIAN=str(content.release.number), BUILD_ID=build_id)
+    release = content.release
+    return _fill(
+        "launcher.py",
+        PYTHON=release.python,
+        DEBIAN=str(release.number),
+        ARCHITECTURE=release.architecture,
+        MACHINE=release.machine,
+        BUILD_ID=build_id,
+    )
 
 
 def _fill(template: str, **values: str) -> str:

@@ -22,6 +22,8 @@ from typing import NoReturn
 # The build fills in these values.
 PYTHON = "@PYTHON@"
 DEBIAN = "@DEBIAN@"
+ARCHITECTURE = "@ARCHITECTURE@"
+MACHINE = "@MACHINE@"
 BUILD_ID = "@BUILD_ID@"
 
 EXIT_USAGE = 2
@@ -57,8 +59,11 @@ def check_platform() -> None:
             f"This file is built for Debian {DEBIAN} and needs Python {PYTHON}, but this is Python {running}. "
             f"Run it with python{PYTHON}, or use the file for your Debian release."
         )
-    if (platform.system(), platform.machine()) != ("Linux", "x86_64"):
-        fail("This file runs only on Linux on amd64. On this machine, install the wheel with pip or pipx.")
+    if (platform.system(), platform.machine()) != ("Linux", MACHINE):
+        fail(
+            f"This file runs only on Linux on {ARCHITECTURE}. "
+            "Use the file for your architecture, or install the wheel with pip or pipx."
+        )
 
 
 def prepare_installation(prefix: Path) -> Path:

@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tomllib
 from collections.abc import Iterable
 from importlib.metadata import distributions
 from pathlib import Path
@@ -81,7 +82,7 @@ def _remove_unused(folder: Path) -> None:
 
 def copyright_text(folder: Path) -> str:
     """Return the license terms of everything in `folder`. Raises ValueError if a library brings none."""
-    sections = [(HERE / "copyright.txt").read_text("utf-8")]
+    sections = [(HERE / "copyright.txt").read_text("utf-8"), *_shared_library_notices(folder)]
     for metadata in sorted(folder.glob("*.dist-info")):
         name, _, version = metadata.stem.partition("-")
         files = _license_files(metadata)
@@ -93,6 +94,22 @@ def copyright_text(folder: Path) -> str:
             terms = file.read_text("utf-8", "replace").strip()
             sections.append(f"--- {file.relative_to(folder)}\n\n{terms}\n")
     return "\n".join(sections)
+
+
+def _shared_library_notices(folder: Path) -> list[str]:
+    """Return the license and source of each shared library that a wheel embeds. Raises ValueError for an unknown one."""
+    known = tomllib.loads((HERE / "shared_libraries.toml").read_text("utf-8"))
+    notices = []
+    for file in sorted(folder.glob("*.libs/*")):
+        path = file.relative_to(folder)
+        library = next((entry for prefix, entry in known.items() if file.name.startswith(prefix)), None)
+        if library is None:
+            raise ValueError(f"{path} is not listed in packaging/shared_libraries.toml, so it cannot be packaged.")
+        notice = f"{path}\n  This is {library['name']}, unchanged from the wheel.\n  License: {library['license']}\n"
+        if "text" in library:
+            notice += f"  License text on Debian: {library['text']}\n"
+        notices.append(f"{notice}  Source: {library['source']}\n")
+    return [f"{_RULE}\nShared libraries\n{_RULE}\n", *notices] if notices else []
 
 
 def _license_files(folder: Path) -> list[Path]:

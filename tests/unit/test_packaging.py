@@ -1,10 +1,12 @@
 """The parts of `make package`, tested with a tiny stand-in for the program so that nothing is downloaded."""
 
+import gzip
 import os
 import platform
 import shutil
 import subprocess
 import sys
+from datetime import UTC, datetime
 from pathlib import Path
 
 import formats
@@ -35,7 +37,16 @@ def content(tmp_path):
     write(tmp_path / "libraries/pveforensics/__init__.py", "")
     write(tmp_path / "libraries/pveforensics/__main__.py", "def main():\n    print(__file__)\n")
     completions = {shell: completion_script(shell) for shell in formats.COMPLETION_PATHS}
-    return formats.PackageContent("1.2.3", THIS_PYTHON, tmp_path / "libraries", "terms", b"manual", completions)
+    return formats.PackageContent(
+        "1.2.3",
+        THIS_PYTHON,
+        tmp_path / "libraries",
+        "terms",
+        b"manual",
+        completions,
+        b"news",
+        datetime(2026, 3, 1, tzinfo=UTC),
+    )
 
 
 def start(program, tmp_path):
@@ -92,6 +103,9 @@ def test_the_deb_runs_when_unpacked_and_keeps_its_bytecode_in_the_cache(content,
     assert {file.name for file in (root / "DEBIAN").iterdir()} == {"control", "md5sums"}
     assert f"Depends: python{THIS_PYTHON.python}," in (root / "DEBIAN/control").read_text()
     assert (root / "usr/share/man/man1/pveforensics.1.gz").is_file()
+    changelog = gzip.decompress((root / "usr/share/doc/pveforensics/changelog.gz").read_bytes()).decode()
+    assert changelog.startswith("pveforensics (1.2.3+deb12) ")
+    assert changelog.endswith(">  Sun, 01 Mar 2026 00:00:00 +0000\n")
     assert COMPLETES in (root / formats.COMPLETION_PATHS["bash"]).read_text()
     module = root / "usr/lib/pveforensics/pveforensics/__main__.py"
     assert finish(start(root / "usr/bin/pveforensics", tmp_path)) == (0, str(module))
@@ -121,6 +135,7 @@ def test_requirements_are_those_of_the_target_python_without_tables_and_extras(t
     assert [libraries.missing_requirements(tmp_path, release) for release in RELEASES] == [
         ["new>=2", "old"],
         ["new>=2"],
+        ["new>=2"],
     ]
 
 
@@ -137,3 +152,25 @@ def test_every_library_must_bring_its_license(tmp_path):
     text = libraries.copyright_text(tmp_path)
     assert "Terms of the binding" in text
     assert "Terms of the C library" in text
+
+
+def test_only_the_embedded_shared_libraries_get_a_notice_and_an_unknown_one_stops_the_build(tmp_path):
+    write(tmp_path / "numpy.libs/libgfortran-0123.so.5", "")
+    text = libraries.copyright_text(tmp_path)
+    assert "Source: https://gcc.gnu.org/git/?p=gcc.git;a=tree;f=libgfortran" in text
+    assert "libquadmath" not in text
+    write(tmp_path / "other.libs/libnew-0123.so.1", "")
+    with pytest.raises(ValueError, match=r"libnew-0123\.so\.1 is not listed"):
+        libraries.copyright_text(tmp_path)
+
+
+@on_amd64
+@pytest.mark.skipif(not shutil.which("dpkg-deb"), reason="needs dpkg-deb")
+def test_the_packages_for_arm64_say_so_and_refuse_another_machine(content, tmp_path):
+    content = content._replace(release=THIS_PYTHON._replace(architecture="arm64"))
+    assert all(tag.endswith("_aarch64") for tag in content.release.platforms)
+    deb = formats.build_deb(content, tmp_path / "deb", tmp_path)
+    assert subprocess.check_output(["dpkg-deb", "--field", deb, "Architecture"], text=True) == "arm64\n"
+    code, error = finish(start(formats.build_single_file(content, tmp_path / "stage", tmp_path), tmp_path))
+    assert code == 2
+    assert "only on Linux on arm64" in error
