@@ -59,11 +59,12 @@ def estate_of_view(view: TimelineIndex) -> Estate:
     ignored = ignored_rules(enabled_rules, _cluster_size(view))
     ignored_ids = {rule.id for rule, _ in ignored}
     valid_rules = [rule for rule in enabled_rules if rule.id not in ignored_ids]
+    jobs = _jobs(view, copies, {guest.vmid: guest.node for guest in guests.values()})
     return Estate(
         nodes=nodes,
         guests=guests,
         storages=_storages(copies),
-        jobs=_jobs(view, copies, {guest.vmid: guest.node for guest in guests.values()}),
+        jobs=jobs,
         resources=_ha_resources(copies),
         groups=groups,
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
@@ -78,7 +79,7 @@ def estate_of_view(view: TimelineIndex) -> Estate:
         bridges=_read_by_node(copies, "interfaces", _interface_names),
         devices=_read_by_node(copies, "lspci", _pci_devices),
         vnets=frozenset(row["_id"] for row, _ in _section_lines(copies, "sdn_vnets") or ()),
-        syncs=replication_states(view, copies),
+        syncs=replication_states(view, copies, jobs or ()),
         recovery_clears=_removed_by_recovery(copies),
         whole=copies.is_whole,
         has_all_nodes=_cluster_size(view) > 0,

@@ -3,6 +3,7 @@
 import itertools
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
@@ -15,9 +16,9 @@ from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
-from pveforensics.model import Interval, Snapshot
+from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.reasons import shorten_command
-from pveforensics.timebase import SECOND, Instant, duration_words
+from pveforensics.timebase import SECOND, Instant, duration_words, load_zone
 
 DAY_S = 86_400.0
 DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
@@ -49,16 +50,34 @@ def longest_interval(schedule: str) -> float | None:
     parts = schedule.strip().lower().split()
     if len(parts) == 1 and parts[0] in _NAMED_INTERVALS_S:
         return _NAMED_INTERVALS_S[parts[0]]
+    runs = _minutes_of_week(schedule)
+    if not runs:
+        return None
+    runs.append(runs[0] + 7 * _MINUTES_PER_DAY)  # The last gap ends with the first run of the next week.
+    return 60.0 * max(later - earlier for earlier, later in itertools.pairwise(runs))
+
+
+def next_scheduled(schedule: str, after: datetime) -> datetime | None:
+    """Return the first run of a schedule after a local time, or None if the schedule is not supported."""
+    runs = _minutes_of_week(schedule)
+    if not runs:
+        return None
+    monday = after.replace(hour=0, minute=0, second=0, microsecond=0) - timedelta(days=after.weekday())
+    starts = (monday + timedelta(weeks=week, minutes=minute) for week in (0, 1) for minute in runs)
+    return next(start for start in starts if start > after)
+
+
+def _minutes_of_week(schedule: str) -> list[int]:
+    """Return the sorted minutes after Monday midnight that a schedule selects, or none if it is not supported."""
+    parts = schedule.strip().lower().split()
     days = set(range(7))
     if parts and parts[0][:3] in DAYS:
         numbered_days = _DAY.sub(lambda day: str(DAYS.index(day[1])), parts.pop(0).strip(","))
         days = _values(numbered_days, 7)
     minutes = _minutes_of_day(parts[0] if parts else "0:00")
     if not days or not minutes or len(parts) > 1:
-        return None
-    runs = sorted(day * _MINUTES_PER_DAY + minute for day in days for minute in minutes)
-    runs.append(runs[0] + 7 * _MINUTES_PER_DAY)  # The last gap ends with the first run of the next week.
-    return 60.0 * max(later - earlier for earlier, later in itertools.pairwise(runs))
+        return []
+    return sorted(day * _MINUTES_PER_DAY + minute for day in days for minute in minutes)
 
 
 def _minutes_of_day(time: str) -> list[int]:
@@ -100,19 +119,23 @@ def _range_of_part(part: re.Match[str], limit: int) -> range | None:
 NAMELESS = ("", "unknown")  # A dump has one of these as its node if its origin is unknown.
 
 
-def replication_states(view: TimelineIndex, copies: CopiesOfEtcPve) -> tuple[ReplicationState, ...]:
+def replication_states(
+    view: TimelineIndex, copies: CopiesOfEtcPve, jobs: Sequence[ReplicationJob]
+) -> tuple[ReplicationState, ...]:
     """Return one replication state for each guest, source and target.
 
     A dump from an unknown node is used only for jobs that no dump from a known node covers.
     """
     found: dict[tuple[str, str, str], ReplicationState] = {}
+    schedules = {(job.vmid, job.target): job.schedule for job in jobs if not job.disabled and not job.removing}
     for dump in (*copies.all("replication_state"), *copies.all("pvesr_status")):
         # A dump cannot have been collected before the latest time that it shows.
         shown = (_epoch(row, key) for row in dump.rows for key in ("last_iteration", "last_try", "last_sync"))
         seen = dump.at or max(filter(None, shown), default=None)
         for row in dump.rows:
             sync = _state(view, dump, row, seen)
-            _record_state(found, sync)
+            due = _next_run(view, dump, row, schedules.get((sync.vmid, sync.target)))
+            _record_state(found, replace(sync, next_run=due))
     jobs_with_known_source = {(vmid, target) for vmid, source, target in found if source not in NAMELESS}
     return tuple(
         sync
@@ -122,10 +145,10 @@ def replication_states(view: TimelineIndex, copies: CopiesOfEtcPve) -> tuple[Rep
 
 
 def _record_state(found: dict[tuple[str, str, str], ReplicationState], sync: ReplicationState) -> None:
-    """Keep the first state of a job, and add its next run, which only `pvesr status` shows."""
+    """Keep the first state of a job, with the next run from the last dump that has one, which is `pvesr status`."""
     key = sync.vmid, sync.source, sync.target
     first = found.get(key, sync)
-    found[key] = replace(first, next_run=first.next_run or sync.next_run)
+    found[key] = replace(first, next_run=sync.next_run or first.next_run)
 
 
 def _epoch(row: Mapping[str, str], key: str) -> Instant | None:
@@ -163,7 +186,6 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         cut_at=cut_at,
         jobid=row.get("job", ""),
         evidence=evidence_of_row(dump, row),
-        next_run=_next_run(view, dump, row),
         last_written=last_text if is_local_time else "",
     )
 
@@ -173,14 +195,36 @@ def _shorten_error(error: str) -> str:
     return error if len(error) <= _LONGEST_ERROR else shorten_command(error)[:_LONGEST_ERROR]
 
 
-def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Instant | None:
-    """Return the next run that `pvesr status` shows, unless the logs of the node already extend past it."""
-    due = row_time(view, dump.node, row.get("next_sync", "").replace("_", " "))
+def _next_run(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], schedule: str | None) -> Instant | None:
+    """Return the next run of a job, unless the logs of the node already extend past it.
+
+    `pvesr status` shows that time. For the state file, it follows from the `schedule` of an enabled job.
+    """
+    due_text = row.get("next_sync", "").replace("_", " ")
+    if dump.kind == "replication_state" and schedule is not None:
+        clock = view.timeline.clocks.get(dump.node, NodeClock())
+        due_text = str(_due_epoch(row, schedule, clock.timezone or "") or "")
+    due = row_time(view, dump.node, due_text)
     last_sign = view.last_sign(dump.node)
     is_past = due is not None and last_sign is not None and due.us < last_sign.us
     return None if is_past else due
 
 
+def _due_epoch(row: Mapping[str, str], schedule: str, zone_name: str) -> int | None:
+    """Return when the scheduler runs a job of the state file next (pve-guest-common:src/PVE/ReplicationState.pm)."""
+    tried = whole_number(row.get("last_try"))
+    if not 0 < tried < _LAST_EPOCH:
+        return None
+    failures = whole_number(row.get("fail_count"))
+    if failures:
+        delay_minutes = 5 * failures if failures <= 3 else 30
+        return tried + 60 * delay_minutes
+    zone = load_zone(zone_name)
+    due = next_scheduled(schedule, datetime.fromtimestamp(tried, zone)) if zone else None
+    return int(due.timestamp()) if due else None
+
+
+_LAST_EPOCH = 2**32  # A later time is damage, and may be beyond the range of datetime.
 _LONGEST_ERROR = 300
 _BARE_STATES = ("failed", "error")  # These states say that a job failed, but not why.
 INTERVALS = 2  # A job may miss one run before it counts as late.

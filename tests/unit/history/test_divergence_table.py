@@ -190,6 +190,28 @@ def test_a_forgotten_copy_is_reported_once_whether_or_not_ha_would_start_it(reso
     assert fired(files) & {"foreign-copy-would-start", "orphan-volume"} == {rule}
 
 
+@pytest.mark.parametrize(
+    ("settings", "failures", "expected"),
+    [
+        ("\tschedule */15\n", 0, ", scheduled for 2027-01-01 07:15:00 UTC,"),
+        ("\tschedule mon 2:30\n", 0, ", scheduled for 2027-01-04 01:30:00 UTC,"),
+        ("\tschedule mon 2:30\n", 2, ", scheduled for 2027-01-01 07:10:00 UTC,"),
+        ("\tschedule *-*-01 2:30\n", 0, ""),
+    ],
+)
+def test_without_pvesr_status_the_next_run_follows_from_the_state_file(settings, failures, expected):
+    friday_at_7_utc = 1798786800
+    files = {
+        **LETTERS["d"].fires,
+        STATE: state(last=EPOCH - DAY, seen=friday_at_7_utc, failures=failures),
+        "alpha/etc/timezone": "Europe/Berlin\n",
+    }
+    (jobs,) = (path for path in files if path.endswith("replication.cfg"))
+    files[jobs] = f"local: 100-0\n\ttarget beta\n\tsource alpha\n{settings}"
+    (summary,) = (finding.summary for finding in case(files).findings if finding.rule == "replica-has-own-snapshot")
+    assert f"The next replication run{expected} destroys it" in summary
+
+
 def test_the_next_run_is_named_as_the_deadline_for_a_snapshot_on_the_replica():
     status = (
         "JobID      Enabled    Target                LastSync             NextSync   Duration  FailCount State\n"
