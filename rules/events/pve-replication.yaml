@@ -123,7 +123,6 @@
 - id: repl-prepare-noresult
   kind: replication.remote_failed
   timeline: true
-  unused_because: It is reported through the failed task or job that it belongs to.
   says: The target node returned no result when the replication job tried to prepare it.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?prepare remote node failed - no result'

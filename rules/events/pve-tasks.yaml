@@ -304,7 +304,6 @@
 - id: migration-net-ip
   kind: migration.network_missing
   timeline: true
-  unused_because: It is reported through the failed task or job that it belongs to.
   says: The IP address of a node in the migration network could not be determined.
   program: [pvescheduler]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?failed to get ip for node ''(?P<node>[^'']+)'' in network ''(?P<network>[^'']+)'''

@@ -22,6 +22,8 @@ REFUSED = (
     "replication.location_conflict",
     "replication.target_full",
     "replication.divergence",
+    "replication.remote_failed",
+    "migration.network_missing",
 )
 """The events that a service logs instead of FAILED for a known reason. In a job's own log, FAILED still follows."""
 

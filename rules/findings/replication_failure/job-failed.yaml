@@ -172,6 +172,16 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - missing replicate feature on volume 'local-lvm:vm-101-disk-2'
     expect: {fires: {nodes: [alpha], cause: configuration}}
+  - name: the target has no address in the migration network
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - failed to get ip for node 'beta' in network '198.51.100.0/24'
+    expect: {fires: {nodes: [alpha]}}
+  - name: the target returns nothing
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - prepare remote node failed - no result
+    expect: {fires: {nodes: [alpha]}}
   - name: the clock went back
     lines:
       alpha: |
