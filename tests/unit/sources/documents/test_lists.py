@@ -189,6 +189,7 @@ def test_storage_status_and_volumes():
 def test_mounts_as_they_are_planned_and_as_they_are():
     assert [(row["device"], row["mount"]) for row in rows(FSTAB)] == [
         ("/dev/pve/root", "/"),
+        ("UUID=0000-0001", "/boot/efi"),
         ("/dev/sdb1", "/mnt/disk2"),
     ]
     assert [(row["device"], row["mount"], row["type"]) for row in rows(MOUNT)] == [("/dev/sdb1", "/mnt/disk2", "ext4")]
