@@ -180,14 +180,10 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
     """
     writers = _nodes_writing_to(scan, naming)
     is_central = len(writers) > 1
-    if is_central:
-        runs = [(naming.aliases.get(host, ""), run) for host, own in scan.runs_of_hosts.items() for run in own]
-    else:
-        runs = [(naming.node_of_path.get(scan.path, "unknown"), run) for run in scan.runs]
     # The first span also covers the silence since the end of the previous file of a rotated log.
     previous_end = None if is_central else rotation.joint
     previous_run: dict[str, CoveredStretch] = {}
-    for node, run in runs:
+    for node, run in _runs_with_nodes(scan, naming, is_central=is_central):
         if node in previous_run:
             previous_end = _end_before_zone_change(previous_run[node], run, clock) or previous_end
         previous_run[node] = run
@@ -211,6 +207,13 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
             is_kernel_only=scan.is_kernel_only,
             first_line=None if scan.moved_lines else run.first_line,
         )
+
+
+def _runs_with_nodes(scan: ScannedLog, naming: NodeNames, *, is_central: bool) -> list[tuple[str, CoveredStretch]]:
+    """Return the runs of a log, each with the node that wrote it."""
+    if is_central:
+        return [(naming.aliases.get(host, ""), run) for host, own in scan.runs_of_hosts.items() for run in own]
+    return [(naming.node_of_path.get(scan.path, "unknown"), run) for run in scan.runs]
 
 
 def _end_before_zone_change(earlier: CoveredStretch, later: CoveredStretch, clock: FileClock) -> Instant | None:

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -74,7 +73,7 @@ def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
     rows = listed_boots(view, node)
     listed = [
         row
-        for previous, row in pairwise((None, *rows))
+        for previous, row in zip((None, *rows), rows, strict=False)
         if row.what == "reboot" and not _has_lost_first_entries(row, previous, logins)
     ]
     return sorted([*listed, *logins], key=lambda record: record.at.us)
