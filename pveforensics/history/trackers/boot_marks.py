@@ -84,7 +84,9 @@ def _is_same_boot(marks: _FileMarks, mark: _BootMark) -> bool:
     if first.kind in FINISHING:
         return False
     # A separator precedes all lines of its boot, so a second or later one begins the next boot.
-    if mark.kind == "boot_separator" and (same_kind_us or mark.at.us > first.at.us):
+    # In a binary journal, it can be dated just after the first entry, but both then have the same boot ID.
+    is_later = mark.at.us > first.at.us and not (mark.boot_id and mark.boot_id == _boot_id(marks))
+    if mark.kind == "boot_separator" and (same_kind_us or is_later):
         return False
     if same_kind_us and mark.at.us - same_kind_us[-1] > _REPEAT_US.get(mark.kind, 30 * SECOND):
         return False

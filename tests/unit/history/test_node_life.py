@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pve import case
 
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import node_life
+from pveforensics.history.trackers import boot_marks, node_life
 from pveforensics.history.trackers.boot_records import wtmp_records
 from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
 from pveforensics.timebase import Instant, parse_local
@@ -560,3 +560,11 @@ def test_units_stopped_by_a_missing_disk_or_an_upgrade_are_not_a_shutdown(stoppe
     )
     found = {each.rule for each in case({"alpha/var/log/syslog": "\n".join(log) + "\n"}).findings}
     assert found & {"orderly-shutdown", "boot-without-shutdown", "boot-end-unknown"} == {rule}
+
+
+@pytest.mark.parametrize(("boot_id", "is_same"), [("a1", True), ("b2", False), ("", False)])
+def test_a_separator_just_after_the_first_entry_of_its_boot_begins_no_second_boot(boot_id, is_same):
+    line = Evidence("system.journal", 1, "alpha", "")
+    first_entry = boot_marks._BootMark(line.path, Instant(1_000_000), "journal_started", "a1", line)
+    separator = boot_marks._BootMark(line.path, Instant(1_000_150), "boot_separator", boot_id, line)
+    assert boot_marks._is_same_boot([first_entry], separator) == is_same
