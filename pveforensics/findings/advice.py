@@ -138,7 +138,10 @@ class _Adviser:
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
-        if remedy.lasting and _has_recovered(finding):
+        # A fault ends only with its repair, so neither that repair nor the precautions until then are left to do.
+        is_until_repair = finding.course is Course.FAULT and remedy.step in ("hold", "press")
+        outlasts_repair = remedy.haste in ("doubtful", "again")
+        if (remedy.lasting or (is_until_repair and not outlasts_repair)) and _has_recovered(finding):
             return True
         if remedy.while_same_boot:
             return has_booted_since(finding, self._boots)
@@ -200,7 +203,9 @@ class _Adviser:
 
 
 def _has_recovered(finding: Finding) -> bool:
-    """Return whether the logs show a recovery. `write_remedies` has already acted on later command output."""
+    """Return whether the logs or later command output show a recovery."""
+    if finding.recovered_by is not None:
+        return True
     return finding.course is not Course.EVENT and finding.end is not None and finding.ending is Ending.RECOVERY
 
 

@@ -121,3 +121,10 @@ def test_the_comparison_shows_the_repair(has_old_logs):
         "replica-diverged": "repaired",
         "job-failing-by-state": "repaired",
     }
+
+
+def test_a_repaired_replica_leaves_nothing_to_change():
+    case = recorded_case("divergence-repaired")
+    repaired = [finding for finding in case.findings if finding.class_ == "replication_divergence"]
+    assert repaired
+    assert {remedy.step for finding in repaired for remedy in finding.remedies} <= {"look"}

@@ -42,9 +42,18 @@ hold:
     command: "pvesr disable {back.fields.jobid}"
     haste: overwritten
     forbids: ["pvesr enable {back.fields.jobid}", "pvesr schedule-now {back.fields.jobid}", "migrate {vmid}"]
+    where: {jobid: {not: ""}}
+  - text: "Find the replication job of {back.fields.guest} and disable it with `pvesr disable`, because its next run overwrites the newest data on {back.fields.node_before}"
+    on: "any node"
+    caution: "A migration runs even a disabled job. Do not migrate the guest to {back.fields.node_before}, and turn off failback if HA prefers that node."
+    command: "pvesr list"
+    haste: overwritten
+    forbids: ["migrate {vmid}"]
+    where: {jobid: ""}
   - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up"
 press:
   - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
+    follows_check: true
     haste: overwritten
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node

@@ -21,7 +21,7 @@ find:
   - {as: back, state: guest.failback, on: same}
   - as: data
     any:
-      - {state: guest.restored, where: {guest: "{back.fields.guest}", node_before: "{back.fields.to}", overwritten: "no"}, on: any}
+      - {state: guest.restored, where: {guest: "{back.fields.guest}", node_before: "{back.fields.to}", overwritten: {not: "yes"}, saved: "no"}, on: any}
       - {state: volume.diverged, where: {guest: "{back.fields.guest}", target: "{back.fields.to}", rule: [d, k, l], present: "yes"}, on: any}
 look: []
 hold:
