@@ -14,6 +14,7 @@ from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.ha_dumps import DEAD
 from pveforensics.history.trackers.services import unit_of
 from pveforensics.history.trackers.storage_signs import is_healthy_pool
+from pveforensics.history.trackers.tasks import storage_of_backup_job
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, Instant
 
@@ -22,6 +23,9 @@ _SAME_COLLECTION_US = MINUTE
 
 _CACHE_EXPIRES_S = 300
 """pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
+
+_QUIET_S = 60
+"""`df` does not show a lack of inodes, so free space ends only write errors that had stopped this long before."""
 
 _POLL_S = 30
 """A running pvestatd has checked every storage, and has logged each one that is offline, within this time."""
@@ -51,6 +55,7 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         *_members(view),
         *_replication_jobs(estate),
         *_started_guests(intervals),
+        *_repeated_backups(view, intervals),
         *_guest_locks(view, estate, intervals),
     )
     for thing, of_thing in group_by_key((reading.thing, reading) for reading in readings).items():
@@ -109,7 +114,7 @@ def _system_disks(view: TimelineIndex) -> Iterator[_OutputReading]:
         below_var = [row for row in dump.rows if f"{row['mount']}/".startswith("/var/")]
         if root:
             has_space = all(map(_has_space, (*root, *below_var)))
-            yield _OutputReading(f"system-disk@{dump.node}", has_space, dump.at, lines_of_rows(dump, *root))
+            yield _OutputReading(f"system-disk@{dump.node}", has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S)
 
 
 def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -166,6 +171,21 @@ def _started_guests(intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
         if listing.state == "listed" and listing.subject in subjects:
             thing = f"running:{listing.subject.removeprefix('guest:')}"
             yield _OutputReading(thing, listing.fields["status"] == "running", listing.start, listing.evidence)
+
+
+def _repeated_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `backup:<guest>` and `backup:<guest>:<storage>` for each logged success of a guest whose backup had failed."""
+    failures = (interval.fields for interval in intervals if interval.state == "failed")
+    guests = (guest for task in failures if task.get("how") == "backup" for guest in task.get("guest", "").split())
+    failed_by_vmid = {guest.partition(":")[2]: guest for guest in guests}
+    for node in view.nodes if failed_by_vmid else ():
+        storage = ""
+        for at, event in view.dated_events(node, "backup.job_start", "backup.guest_end"):
+            if event.kind == "backup.job_start":
+                storage = storage_of_backup_job(event)
+            elif guest := failed_by_vmid.get(event.fields.get("vmid", "")):
+                for thing in (f"backup:{guest}", f"backup:{guest}:{storage}"):
+                    yield _OutputReading(thing, is_working=True, at=at, lines=event.evidence)
 
 
 def _guest_locks(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:

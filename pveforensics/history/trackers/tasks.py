@@ -271,8 +271,8 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     until_us = task.end.us if task.end is not None else when_overtaken(view, task.node, task.start.us)
     span = task.start.us - SECOND, until_us + SECOND
     jobs = view.events_between(task.node, *span, "backup.job_start")
-    storages = (_STORAGE.search(event.fields["cmd"]) for _, event in jobs)
-    task = replace(task, target=task.target or next((found[1] for found in storages if found), ""))
+    storages = (storage_of_backup_job(event) for _, event in jobs)
+    task = replace(task, target=task.target or next(filter(None, storages), ""))
     failed = view.events_between(task.node, *span, "backup.guest_failed")
     # Lines of a task log that have no timestamp are dated by the start of the task, which is not when they failed.
     if dated := [each for each in failed if each[0].error_us < MINUTE]:
@@ -354,6 +354,12 @@ def _is_vmid(number: str, task_type: str) -> bool:
 
 
 _STORAGE = re.compile(r" --storage (\S+)")
+
+
+def storage_of_backup_job(start: Event) -> str:
+    """Return the storage that the first line of a backup job names, or an empty string."""
+    found = _STORAGE.search(start.fields["cmd"])
+    return found[1] if found else ""
 
 
 def _error_of_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:

@@ -36,6 +36,7 @@ look:
     on: "both nodes"
     command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
     expect: "both sides share a GUID, which is a common snapshot. `written` above 0 on the target means that the replica was modified."
+    while: lasting
 hold:
   - text: "Do not start the guest from the replica or destroy either side until you know which one is correct"
 press:

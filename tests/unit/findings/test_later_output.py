@@ -151,8 +151,27 @@ def test_a_node_that_ran_commands_after_its_peer_lost_it_is_not_absent(collected
     files = {
         "elm/var/log/syslog": log(*loss, node="elm", until="10:29:10"),
         "oak/var/log/syslog": log(until="10:28:50"),
-        "oak/commands/df.txt": output("df -lT", df(40), at=collected_at),
+        "oak/commands/zpool.txt": output("zpool status", zpool("ONLINE"), at=collected_at),
         "oak/etc/pve/corosync.conf": COROSYNC,
     }
     [oak] = (node for node in case_of(tmp_path, files).at_end.nodes if node.name == "oak")
     assert oak.absent is is_absent
+
+
+@pytest.mark.parametrize(("storage", "status"), [("attic", "recovered"), ("cellar", "unknown")])
+def test_a_failed_backup_is_over_once_the_guest_was_backed_up_to_the_same_storage(storage, status, tmp_path):
+    lines = [
+        "10:00:00 vzdump[70]: INFO: starting new backup job: vzdump 105 --storage attic --mode snapshot",
+        "10:00:01 vzdump[70]: INFO: Starting Backup of VM 105 (qemu)",
+        "10:00:09 vzdump[70]: ERROR: Backup of VM 105 failed - interrupted by signal",
+        "10:00:10 vzdump[69]: <root@pam> end task UPID:oak:00000046:00001000:69F86E20:vzdump:105:root@pam: job errors",
+        f"10:10:00 vzdump[80]: INFO: starting new backup job: vzdump 105 --storage {storage} --mode snapshot",
+        "10:10:01 vzdump[80]: INFO: Starting Backup of VM 105 (qemu)",
+        "10:11:01 vzdump[80]: INFO: Finished Backup of VM 105 (00:01:00)",
+    ]
+    assert analyzed(tmp_path, lines).summary.status == status
+
+
+def test_free_space_does_not_end_write_errors_that_continue_until_the_collection(tmp_path):
+    lines = [line.replace("10:00:0", "10:28:5") for line in FULL]
+    assert analyzed(tmp_path, lines, output("df -lT", df(40))).summary.status != "recovered"
