@@ -594,6 +594,8 @@ class Remedy(Struct, frozen=True):
     restores: str = ""
     while_same_boot: bool = False
     """The step is done or moot once the finding's nodes have booted again."""
+    while_offline: bool = False
+    """The step is moot once the finding's nodes are online again and no guest is down."""
     lasting: bool = False
     """The step is moot once the problem is over."""
     requires: "Precondition | None" = None

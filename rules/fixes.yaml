@@ -118,7 +118,8 @@ eject_image:
 
 check_lock:
   text: Check that no task still holds the {lock} lock of {guests}, and only then remove it with `{tool} unlock`
-  command: pvesh get /cluster/tasks
+  on: "{home}"
+  command: pvenode task list --source active
 
 unlock:
   text: Remove the {lock} lock of {guests}

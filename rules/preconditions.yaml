@@ -10,11 +10,12 @@
   expect: "each disk has a `WRITTEN` of 0 (a few KiB for a container), and the source also has its newest snapshot."
   otherwise: "disable the job until you have saved the data of the replica."
 
+# `pvesh get /cluster/tasks` prints only the IDs of recent tasks, which do not show whether a task is running.
 - id: lock-stale
   text: "Check that the task that set the lock is no longer running on any node"
-  on: "any node"
-  command: "pvesh get /cluster/tasks"
-  expect: "no backup, migration or snapshot of the locked guest is running, which confirms that the lock is stale."
+  on: "every node"
+  command: "pvenode task list --source active"
+  expect: "no backup, migration or snapshot of the locked guest is listed, which confirms that the lock is stale."
   otherwise: "wait for the task to finish, because two tasks could otherwise modify the same disks."
   quotes_command: true
 

@@ -70,7 +70,8 @@ def safety_problems(remedy: RemedyTemplate) -> Iterator[str]:
     danger = next(dangers, "")
     if danger and remedy.requires is None:
         yield f"{remedy.step}: `{remedy.command}` needs a precondition under `requires`, because {danger}"
-    is_limited = remedy.lasting or remedy.while_down or remedy.while_same_boot or "passed" in remedy.allow
+    limits = (remedy.lasting, remedy.while_down, remedy.while_offline, remedy.while_same_boot)
+    is_limited = any(limits) or "passed" in remedy.allow
     if remedy.step == "press" and not is_limited and re.search(known_commands().changing, command):
         yield f"press: `{remedy.command}` needs `while`, so that it is not recommended after the problem has passed"
 

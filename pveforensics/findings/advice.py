@@ -68,6 +68,7 @@ class _Adviser:
         self._states = {node.name: node.state for node in at_end.nodes}
         self._unavailable = {node.name for node in at_end.nodes if node.is_unavailable}
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
+        self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
         self._boots = history.boots
         self._versions = _major_versions(history)
         self._forbidden = _forbidden_commands(findings)
@@ -138,11 +139,11 @@ class _Adviser:
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
-        # A fault ends only with its repair, so neither that repair nor the precautions until then are left to do.
-        is_until_repair = finding.course is Course.FAULT and remedy.step in ("hold", "press")
-        outlasts_repair = remedy.haste in ("doubtful", "again")
-        if (remedy.lasting or (is_until_repair and not outlasts_repair)) and _has_recovered(finding):
+        if _ends_with_problem(remedy, finding) and _has_recovered(finding):
             return True
+        if remedy.while_offline:
+            is_online = [self._states.get(node) is NodeState.ONLINE for node in finding.nodes]
+            return bool(is_online) and all(is_online) and not self._is_any_guest_down
         if remedy.while_same_boot:
             return has_booted_since(finding, self._boots)
         return remedy.while_down and self._are_guests_running(finding)
@@ -200,6 +201,21 @@ class _Adviser:
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
         return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+
+
+def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
+    """Return whether a remedy is moot once its problem is over.
+
+    Precautions are, and so is the repair of a fault, which ends only when it is repaired. A step that concerns damaged
+    data or a recurrence outlasts the problem.
+    """
+    if remedy.lasting:
+        return True
+    if remedy.haste in ("doubtful", "again"):
+        return False
+    if finding.course is Course.FAULT:
+        return remedy.step in ("hold", "press")
+    return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
 
 
 def _has_recovered(finding: Finding) -> bool:

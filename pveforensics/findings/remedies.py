@@ -52,6 +52,7 @@ def _write(template: Remedy, wording: SentenceWords) -> Remedy:
         forbids=tuple(filter(None, (fill_command(each, wording) for each in template.forbids))),
         haste=template.haste,
         while_down=template.while_down,
+        while_offline=template.while_offline,
         while_same_boot=template.while_same_boot,
         follows_check=template.follows_check,
         reaches=wording.value(template.reaches) or "",

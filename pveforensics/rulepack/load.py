@@ -185,6 +185,7 @@ def _remedies(word: str) -> Callable[[Any, YamlPlace], tuple[RemedyTemplate, ...
             node=values.pop("on", ""),
             lasting=(during := values.pop("while", "")) == "lasting",
             while_down=during == "down",
+            while_offline=during == "offline",
             while_same_boot=during == "same_boot",
             **values,
         )
@@ -229,7 +230,7 @@ _REMEDY: Table = {
     "text": Required(fields.parse_sentence),
     "on": fields.parse_sentence,
     **dict.fromkeys(("command", "caution", "expect"), fields.parse_text_or_empty),
-    "while": fields.parse_one_of(("lasting", "down", "same_boot")),
+    "while": fields.parse_one_of(("lasting", "down", "offline", "same_boot")),
     "pve": fields.parse_text,
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
     "haste": fields.parse_one_of(HASTES),

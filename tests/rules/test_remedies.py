@@ -53,7 +53,7 @@ def without_wrappers(words):
     while words:
         if words[0] == "timeout":
             words = words[1:]
-            while words and re.fullmatch(r"-\S+|\d+\w?", words[0]):
+            while words and re.fullmatch(r"-\S+|\d+\w?|KILL", words[0]):
                 words = words[1:]
         elif words[0] == "xargs":
             words = words[1:]

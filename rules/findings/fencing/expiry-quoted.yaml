@@ -23,6 +23,7 @@ look:
     command: "journalctl --list-boots"
 hold:
   - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+    while: offline
 press:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"

@@ -51,6 +51,7 @@ look:
     command: "journalctl --until {claim.end} -n 300 --no-pager"
 hold:
   - text: "Do not let {node} rejoin the cluster until you have verified its network"
+    while: offline
 press:
   - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"
     acts: ["power on {node}"]

@@ -31,6 +31,7 @@ look:
     expect: "a boot that began after {end.start}. If the node does not respond, power it on and watch its console."
 hold:
   - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+    while: offline
 press:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"

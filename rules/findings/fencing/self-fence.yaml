@@ -60,6 +60,7 @@ look:
     expect: "every link shows `connected`. Any other state means the fault persists."
 hold:
   - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+    while: offline
     caution: "Run `ha-manager status` to see the recovery state of each guest."
 press:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"

@@ -31,6 +31,7 @@ look:
     command: "cat /etc/default/pve-ha-manager; grep -r . /etc/modprobe.d/ | grep -i -e watchdog -e wdt"
 hold:
   - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
+    haste: doubtful
 press:
   - text: "Stop the instance of {guests} that is not in use, on {node} or {twice.fields.other}"
     requires: guest-runs-twice

@@ -31,6 +31,7 @@ guests: "{twice.fields.guest}"
 look: []
 hold:
   - text: "Do not delete older backups of a guest that ran twice until its file systems and databases have been checked"
+    haste: doubtful
 press:
   - text: "Stop {guests} on {twice.fields.surplus}, and keep the instance on {twice.fields.kept}"
     requires: guest-runs-twice

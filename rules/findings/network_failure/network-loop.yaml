@@ -29,6 +29,7 @@ look:
     expect: "all members of an 802.3ad bond show the same aggregator ID. Different IDs mean that the switch does not aggregate the ports."
 hold:
   - text: "Do not add a second cable between switches that run without spanning tree"
+    haste: again
 press:
   - text: "Remove the cable that creates the loop, or aggregate the bond ports on the switch (LACP)"
     while: lasting

@@ -39,6 +39,7 @@ look:
     command: "uptime -s; journalctl --list-boots"
 hold:
   - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
+    while: offline
 press:
   - text: "Collect the logs of {node} once it is running again, and analyze again"
     on: "your own machine"

@@ -40,9 +40,9 @@ causes:
     prior: 0.3
     decided_by: "the tasks that were running on all nodes at that time"
 look:
-  - text: "List the tasks on all nodes and check the age of the lock"
-    on: "any node"
-    command: "pvesh get /cluster/tasks; timeout -k 5 10 ls -ld --time-style=full-iso /etc/pve/priv/lock/*"
+  - text: "List the running tasks and check the age of the lock"
+    on: "every node"
+    command: "pvenode task list --source active; timeout -k 5 10 ls -ld --time-style=full-iso /etc/pve/priv/lock/*"
     expect: "no task is hung. The timestamp of a lock is that of its last refresh, and a lock older than 120 s is no longer held."
 hold:
   - text: "Do not remove the lock manually, because it expires 120 s after its last refresh"

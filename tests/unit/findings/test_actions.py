@@ -119,7 +119,7 @@ def test_a_check_comes_before_the_more_urgent_change_for_its_finding_but_not_bef
 
 
 def test_a_change_is_immediate_only_with_the_check_of_its_precondition():
-    check = Remedy("tasks", "look", "pvesh get /cluster/tasks", haste="cause")
+    check = Remedy("tasks", "look", "pvenode task list --source active", haste="cause")
     unlock = Remedy("unlock", command="qm unlock 7", haste="off", follows_check=True, requires=Precondition(check))
     others = [Remedy(f"check {number}", "look", haste="off") for number in range(3)]
     assert "unlock" not in texts(order(finding("a", check, unlock, *others)), immediate=True)

@@ -10,7 +10,9 @@ from pveforensics.findings.advice import give_advice
 from pveforensics.model import (
     AtEnd,
     Cluster,
+    Course,
     Criticality,
+    Ending,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -137,3 +139,18 @@ def test_steps_appear_once_with_the_most_urgent_first():
         ("again", "Links", 2),
         ("again", "Second link", 1),
     ]
+
+
+def test_a_precaution_ends_with_the_outage_unless_it_concerns_damaged_data():
+    holds = (Remedy("Do not force quorum", "hold"), Remedy("Do not delete backups", "hold", haste="doubtful"))
+    lasting = replace(finding("lost", "quorum_loss", *holds), course=Course.OUTAGE)
+    recovered = replace(lasting, end=at(9), ending=Ending.RECOVERY)
+    assert [len(advise(outage)[1]) for outage in (lasting, recovered)] == [2, 1]
+
+
+def test_a_precaution_for_a_lost_node_ends_once_it_is_online_and_no_guest_is_down():
+    fence = finding("fence", "fencing", Remedy("Do not start its guests", "hold", while_offline=True))
+    down = [GuestAtEnd("vm:107", GuestState.DOWN, "alpha")]
+    assert advise(fence, alpha=NodeState.ONLINE)[0][0].remedies == ()
+    assert advise(fence, alpha=NodeState.UNKNOWN)[0][0].remedies == fence.remedies
+    assert advise(fence, guests=down, alpha=NodeState.ONLINE)[0][0].remedies == fence.remedies
