@@ -76,7 +76,7 @@ states:
     stopping: {fields: by stage}
     no_log: {fields: logs, seen_by: any}
     up_since: {fields: logged, seen_by: any}
-    inquorate: {fields: opened_by closed_by votes expected needed members}
+    inquorate: {fields: opened_by closed_by votes expected needed members awaited}
     expired_undated: {}
     missed: {seen_by: any}
     without_pmxcfs: {seen_by: any, shown_by: collect_manifest}

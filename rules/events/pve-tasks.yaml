@@ -476,7 +476,7 @@
 - id: cluster-node-add
   kind: change.node_added
   says: A node is being added to the cluster.
-  program: [pvedaemon]
+  program: [pvedaemon, pvecm, pvesh]
   match: 'adding node (?P<node>\S+) to cluster'
   versions: PVE 5.x-9.x
   source: 'proxmox/pve-cluster:src/PVE/API2/ClusterConfig.pm'

@@ -14,6 +14,7 @@ from pveforensics.history.quorum_votes import needed_votes, quorum_by_votes, vot
 from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.added_nodes import with_added_node
 from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -211,7 +212,7 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         names = tuple(window.fields["members"].split())
         votes = str(votes_of(cluster, names)) if names and cluster.expected_votes else ""
         numbers = {"votes": votes, "expected": str(cluster.expected_votes or ""), "needed": str(cluster.quorum or "")}
-        found.append(replace(window, fields={**numbers, **window.fields}))
+        found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields})))
     return tuple(found)
 
 

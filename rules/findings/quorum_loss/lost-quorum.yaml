@@ -28,7 +28,7 @@ headline:
   now: "has no quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]"
   now_many: "have no quorum"
   recovered: "regained quorum[[ without a majority of the configured votes (members: {forced.fields.members})]]"
-  because: "[[{failed.fields.unit} failed]]"
+  because: "[[{failed.fields.unit} failed]][[{loss.fields.awaited} had been added to the cluster but had not joined]]"
   node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
 criticality: catastrophic
@@ -56,7 +56,7 @@ criticality_when:
 per: node
 merge: {within: 0s, on: any, edges: both}
 find:
-  - {as: loss, state: node.inquorate, where: {opened_by: {not: start}}, on: same}
+  - {as: loss, state: node.inquorate, where: {opened_by: {not: [start, join]}}, on: same}
   # During a clean cluster shutdown, quorum is lost before the last node stops.
   - as: outage
     any:
@@ -72,6 +72,13 @@ find:
   - {as: disarmed, state: ha.disarmed, on: any, between: [loss.start, loss.start], optional: true}
   - {as: device, state: qdevice.lost, on: any, between: [loss.start - 60s, loss.start - 60s], optional: true}
 causes:
+  - name: join-incomplete
+    cause: configuration
+    where: {awaited: {not: ""}}
+    prior: -1.5
+    for:
+      - {weight: 7.0, stated: true, because: "a node was added to the cluster just before, which raised the expected votes", event: change.node_added, on: any, between: [loss.start - 30s, loss.start + 2s]}
+    decided_by: "the log of the cluster join task on the new node"
   - name: node-removed
     cause: node_removed
     prior: -1.5
@@ -128,6 +135,10 @@ causes:
     asks_for: node_log
     decided_by: "the corosync logs of all nodes for the preceding minute"
 look:
+  - text: "Check the cluster services on the new node {loss.fields.awaited} for the reason that it did not join"
+    where: {awaited: {not: ""}}
+    on: "{loss.fields.awaited}"
+    command: "journalctl -u corosync -u pve-cluster --since {loss.start} --no-pager | head -n 100"
   - text: "Check the quorum and the cluster members on {node}"
     on: "{node}"
     command: "pvecm status"
@@ -148,6 +159,7 @@ why: |
   node with active HA is reset by its watchdog about 60 s after its last lock renewal.
 not_to_confuse:
   - "A node that has just started and is waiting for its first quorum."
+  - "The seconds between `pvecm add` and the arrival of the new node, in which the first node of a cluster has no majority."
   - "The pmxcfs message `node lost quorum` while corosync on the same node is being stopped."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_quorum
@@ -203,6 +215,31 @@ examples:
         Mar 14 02:13:06 beta corosync[1540]:   [CFG   ] Node 2 was shut down by sysadmin
         Mar 14 02:13:07 beta corosync[1540]:   [MAIN  ] Corosync Cluster Engine exiting normally
     expect: {fires: false}
+  - name: the second node joins a new cluster
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:21 alpha corosync[1532]:   [TOTEM ] A new membership (1.5) was formed. Members joined: 1
+        Mar 14 02:00:21 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:00:21 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:13:01 alpha pvecm[8122]: <root@pam> adding node beta to cluster
+        Mar 14 02:13:02 alpha corosync[1532]:   [CFG   ] Config reload requested by node 1
+        Mar 14 02:13:02 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:11 alpha corosync[1532]:   [TOTEM ] A new membership (1.9) was formed. Members joined: 2
+        Mar 14 02:13:11 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    expect: {fires: false}
+  - name: the second node is added but never joins
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:21 alpha corosync[1532]:   [TOTEM ] A new membership (1.5) was formed. Members joined: 1
+        Mar 14 02:00:21 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:00:21 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:13:01 alpha pvecm[8122]: <root@pam> adding node beta to cluster
+        Mar 14 02:13:02 alpha corosync[1532]:   [CFG   ] Config reload requested by node 1
+        Mar 14 02:13:02 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: configuration, criticality: catastrophic}}
   - name: a node that starts alone
     lines:
       alpha: |
