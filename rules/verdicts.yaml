@@ -1468,6 +1468,10 @@
   verdict: depends
   when: It is expected if the service was being stopped. Otherwise, another process terminated it.
   look: [failed-units]
+- kinds: [service.kill_requested]
+  verdict: depends
+  when: It is expected if an administrator or a script ended the service on purpose. The service gets no time to clean up.
+  look: [failed-units, journal]
 - kinds: [service_failed]
   verdict: trouble
   look: [cluster-services, corosync-log]

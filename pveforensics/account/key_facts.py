@@ -11,7 +11,7 @@ from pveforensics.account.failures import CONFIRMED, LIKELY, confidence_word, fa
 from pveforensics.account.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.account.headline import quote_error
 from pveforensics.account.incident_view import IncidentView, is_same_failure
-from pveforensics.account.root_cause import Explanation, cause_name, limit_of_link
+from pveforensics.account.root_cause import Explanation, cause_name, is_cause_settled, limit_of_link
 from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.pacemaker import is_pacemaker_cluster
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -162,7 +162,7 @@ def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
 def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root: Finding | None) -> KeyFact:
     """Return what the bundle lacks: the logs of nodes, damaged files, and what would settle the cause."""
     gaps = [*_other_cluster_stack(index), *_missing_logs(index), *_damaged_files(index)]
-    if view is not None and root is not None and (wanted := _deciding_evidence(root) or _deciding_evidence(view.head)):
+    if view is not None and root is not None and (wanted := _evidence_for_cause(view.head, root)):
         gaps.append(f"To determine the cause, check {wanted}.")
     not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
     # Skipped checks matter least, so they are mentioned only if there is at most one other gap.
@@ -205,6 +205,13 @@ def _damaged_files(index: CaseIndex) -> list[str]:
     if files == 1:
         return [f"1 file had a reading problem: {first}."]
     return [f"{files} files had a reading problem, including {first}."]
+
+
+def _evidence_for_cause(head: Finding, root: Finding) -> str:
+    """Return what to check to settle the cause of an incident, or an empty string if the logs state it."""
+    if is_cause_settled(head, root):
+        return ""
+    return _deciding_evidence(root) or _deciding_evidence(head)
 
 
 def _deciding_evidence(finding: Finding) -> str:

@@ -168,6 +168,11 @@ def _describes(finding: Finding, cause: Cause) -> bool:
     return cause.cause in names or finding.class_ in CAUSES.get(cause.cause, {}).get("classes", ())
 
 
+def is_cause_settled(head: Finding, root: Finding) -> bool:
+    """Return whether the root finding shows the leading cause of the main failure and states its own reason."""
+    return bool(root.headline.because and head.causes) and _describes(root, head.causes[0])
+
+
 def _hardware_record(index: CaseIndex, head: Finding, weighed: Cause | None) -> Finding | None:
     """Return the finding that names the failed part, if hardware is the weighed cause."""
     edges = [edge.us for edge in (head.start, head.end) if edge is not None]

@@ -695,6 +695,26 @@
         unit: '101.scope'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
+- id: sd-kill-requested
+  kind: service.kill_requested
+  says: A user or script had systemd send a fatal signal to a service, as with `systemctl kill`.
+  program: [systemd]
+  pid: '1'
+  match: '(?P<unit>[\w@.:-]+)\.service: Sen(?:t|ding) signal (?P<signal>SIG(?:KILL|ABRT|SEGV|QUIT)) to (?:main )?process \d+ (?:\([^)]*\) )?on client request'
+  versions: Debian 11-13
+  source: 'systemd/systemd:src/core/unit.c (unit_kill)'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: corosync.service: Sent signal SIGKILL to main process 1532 (corosync) on client request.'
+      fields:
+        unit: 'corosync'
+        signal: 'SIGKILL'
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: pve-cluster.service: Sending signal SIGABRT to process 1411 (pmxcfs) on client request.'
+      fields:
+        unit: 'pve-cluster'
+        signal: 'SIGABRT'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd[1]: rsyslog.service: Sent signal SIGHUP to main process 702 (rsyslogd) on client request.'
 - id: sd-killed-mount
   kind: storage.mount_killed
   says: The process that provides a storage mount was killed together with the service that started it.

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 import struct
 
+import compose
 import pytest
 from cases import first_sentence
+from cluster_story import write_tree
 
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
@@ -269,3 +272,16 @@ def test_a_node_is_reset_manually_after_a_long_nic_hang(tmp_path, pack):
     sentence, _ = told(tmp_path, pack, {"alpha/var/log/syslog": log})
     assert "went down unexpectedly" in sentence
     assert "NIC eno1" in sentence
+
+
+def test_a_fence_after_systemctl_kill_names_the_request_and_asks_for_no_core_dump(tmp_path):
+    files = dict(compose.SCENARIOS["corosync-crash-fences"]().files)
+    log = files["gamma/var/log/syslog"].decode()
+    request = "corosync.service: Sent signal SIGKILL to main process 1532 (corosync) on client request."
+    ending = "corosync.service: Main process exited, code=killed, status=9/KILL"
+    log = re.sub(r"(?m)^(.*)corosync.service: Main process exited.*$", rf"\1{request}\n\1{ending}", log)
+    write_tree({**files, "gamma/var/log/syslog": log.encode()}, tmp_path)
+    case = analyze([str(tmp_path)], load_pack((), examples=False))
+    facts = {fact.topic: f"{fact.answer} {fact.detail}" for fact in case.summary.facts}
+    assert "systemctl kill" in facts["root_cause"]
+    assert "coredumpctl" not in facts["missing_evidence"]

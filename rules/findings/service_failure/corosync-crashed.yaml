@@ -14,8 +14,10 @@ headline:
   node_state: cluster_stopped
   consequence: "A node has no quorum without corosync."
   detail: "[[{refused.quote}]]"
+  because: "[[a user or script had systemd send {killed.fields.signal} to {killed.fields.unit} (`systemctl kill`)]]"
+  lead: "[[systemd reported that the process was killed with SIG{signal.fields.name}.]]"
   reason: "corosync[[ on {elsewhere}]] failed"
-proof: [stop, refused]
+proof: [stop, killed, refused]
 error: {lines: [refused, stop]}
 criticality: high
 severity_reason: "a node has no quorum without corosync"
@@ -27,7 +29,15 @@ find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: crash}, on: same}
   - {as: current, absence: {event: corosync_config_version_mismatch, on: same, between: [stop.start - 5s, stop.start + 1s]}, coverage: best_effort}
   - {as: refused, event: corosync_config_error, on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
+  - {as: killed, event: service.kill_requested, where: {unit: corosync}, on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
+  - {as: signal, event: service.exited, where: {unit: corosync.service, name: KILL}, on: same, between: [stop.start - 5s, stop.start + 5s], optional: true}
 causes:
+  - name: killed-on-request
+    cause: operator
+    prior: -3.0
+    for:
+      - {weight: 10.0, stated: true, because: "systemd sent a fatal signal to the service on a client's request", event: service.kill_requested, where: {unit: corosync}, on: same, between: [stop.start - 5s, stop.start + 1s]}
+    decided_by: "the shell history and the logins of the node"
   - name: out-of-memory
     cause: out_of_memory
     prior: -1.5
@@ -48,6 +58,10 @@ causes:
       - {weight: 4.0, because: "corosync logged a configuration error or a fatal exit at that time", event: [corosync_config_error, corosync_config_version_mismatch, corosync_fatal_exit], on: same, between: [stop.start - 30s, stop.start + 10s]}
     decided_by: "corosync.conf on all nodes"
 look:
+  - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
+    on: "{node}"
+    command: "journalctl --until {killed.at} -n 100 --no-pager"
+    expect: "a login, a `sudo` command or a scheduled job shortly before the signal."
   - text: "Check the journal of corosync for the reason of the exit"
     on: "{node}"
     command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
@@ -82,6 +96,13 @@ examples:
         Mar 12 02:20:10 alpha systemd[1]: Started Corosync Cluster Engine.
         Mar 14 02:13:07 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV
     expect: {fires: {nodes: [alpha], count: 2}}
+  - name: killed with systemctl kill
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:13:07 alpha systemd[1]: corosync.service: Sent signal SIGKILL to main process 1532 (corosync) on client request.
+        Mar 14 02:13:07 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL
+    expect: {fires: {nodes: [alpha], cause: operator}}
   - name: stopped by hand
     lines:
       alpha: |

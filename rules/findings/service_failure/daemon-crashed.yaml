@@ -11,6 +11,7 @@ headline:
   now: "is not running"
   recovered: "was running again"
   detail: "[[{svc.fields.reason}]]"
+  because: "[[a user or script had systemd send {killed.fields.signal} to {killed.fields.unit} (`systemctl kill`)]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed, silent: was not running}
@@ -30,7 +31,14 @@ per: node
 merge: 2m
 find:
   - {as: svc, state: service.down, where: {own: "yes", ended: [crash, failed, hang, unknown, silent]}, on: same}
+  - {as: killed, event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s], pick: first, optional: true}
 causes:
+  - name: killed-on-request
+    cause: operator
+    prior: -3.0
+    for:
+      - {weight: 10.0, stated: true, because: "systemd sent a fatal signal to the service on a client's request", event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s]}
+    decided_by: "the shell history and the logins of the node"
   - name: memory
     cause: out_of_memory
     prior: -1.5
@@ -62,6 +70,10 @@ causes:
     prior: 0.5
     decided_by: "the output of `coredumpctl list`"
 look:
+  - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
+    on: "{node}"
+    command: "journalctl --until {killed.at} -n 100 --no-pager"
+    expect: "a login, a `sudo` command or a scheduled job shortly before the signal."
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
@@ -92,6 +104,12 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
 examples:
+  - name: killed with systemctl kill
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha systemd[1]: pvestatd.service: Sent signal SIGKILL to main process 1820 (pvestatd) on client request.
+        Mar 14 02:13:07 alpha systemd[1]: pvestatd.service: Main process exited, code=killed, status=9/KILL
+    expect: {fires: {nodes: [alpha], cause: operator}}
   - name: a tool finds no corosync to ask
     files:
       quorum.txt: |
