@@ -83,6 +83,15 @@ class Instant(Struct, frozen=True, order=True):
         return cls((moment - _EPOCH) // dt.timedelta(microseconds=1), error_us, basis)
 
 
+def longest_pause_us(first: Instant, last: Instant, count: int) -> int:
+    """Return how long a message that was logged `count` times may pause while its problem persists.
+
+    That is three of its usual intervals, but at least a minute.
+    """
+    usual_us = (last.us - first.us) // max(1, count - 1)
+    return max(MINUTE, 3 * usual_us)
+
+
 def merge_spans(spans: Iterable[tuple[Instant, Instant]], gap_us: int = 0) -> tuple[tuple[Instant, Instant], ...]:
     """Return the union of the spans in time order. Spans that are at most `gap_us` apart are joined."""
     merged: list[tuple[Instant, Instant]] = []

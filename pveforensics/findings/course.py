@@ -10,7 +10,7 @@ from pveforensics.findings.context import RuleContext, moment_of
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import LAPSED_AT, Course, Ending, Evidence
 from pveforensics.rulepack.clauses import Rule, SnapshotClause, ThresholdClause
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant, longest_pause_us
 
 PROOF_LINES = 3
 _BACKGROUND_US = 10 * MINUTE
@@ -35,6 +35,10 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         is_ended_by_later_step = _is_recovery_step(rule, rule.end.name)
     elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
+    elif isinstance(first_step.clause, ThresholdClause) and _is_still_repeating(
+        rule, first_step.clause, match, context
+    ):
+        return None, Ending.OPEN
     # If the messages of an open outage stopped early, it is known to have lasted only until the last of them.
     if end is None and rule.course is Course.OUTAGE and LAPSED_AT in match.fields and match.start is not None:
         return replace(match.start, us=int(match.fields[LAPSED_AT])), Ending.LAPSED
@@ -46,6 +50,17 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     if match.subject:
         return end, ending_of_state(match.fields.get("closed_by", ""), has_length=match.start != match.end)
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
+
+
+def _is_still_repeating(rule: Rule, clause: ThresholdClause, series: FactMatch, context: RuleContext) -> bool:
+    """Return whether the messages of a lasting problem repeat up to the end of the node's log."""
+    if rule.course not in (Course.OUTAGE, Course.FAULT):
+        return False
+    if series.start is None or series.end is None or series.start.us == series.end.us:
+        return False
+    silence_us = context.facts.lasts_until(series, series.end) - series.end.us
+    usual_limit_us = longest_pause_us(series.start, series.end, series.count)
+    return silence_us <= min(usual_limit_us, clause.within_s * SECOND)
 
 
 def _is_recovery_step(rule: Rule, name: str) -> bool:

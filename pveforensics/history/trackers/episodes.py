@@ -10,11 +10,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import REQUEST_US
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.model import LAPSED_AT, Event, Evidence, Interval
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
-
-_MISSED_REPEATS = 3
-_LEAST_PAUSE_US = MINUTE
-"""A repeating message is overdue after `_MISSED_REPEATS` of its usual intervals, but no sooner than this."""
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
 _AGE = re.compile(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
@@ -53,8 +49,7 @@ class Episode(Struct):
         """Return whether the message would have been repeated by that time if the problem had persisted."""
         if self.start is None or self.last is None or until is None:
             return False
-        usual_us = (self.last.us - self.start.us) // max(1, self.count - 1)
-        return until.us - self.last.us > min(self.quiet_us, max(_LEAST_PAUSE_US, _MISSED_REPEATS * usual_us))
+        return until.us - self.last.us > min(self.quiet_us, longest_pause_us(self.start, self.last, self.count))
 
     def note_lapse(self) -> None:
         """Record that the problem is shown only up to its last message, although nothing shows its end."""

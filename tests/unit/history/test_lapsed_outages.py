@@ -42,3 +42,16 @@ def test_a_server_outage_spans_from_its_first_storage_to_the_cited_recovery():
     assert finding.end.seconds_since(finding.start) == 120
     assert finding.evidence[-1].text.endswith("OK")
     assert "The recovery was logged at" in finding.summary
+
+
+@pytest.mark.parametrize(
+    ("rule", "message"),
+    [
+        ("metrics-not-sent", "pvestatd[1820]: metrics send error 'graphs': 500 Can't connect to 192.0.2.7:8086"),
+        ("ha-groups-not-converted", "pve-ha-crm[1900]: abort ha groups migration: node 'gamma' is not online"),
+    ],
+)
+@pytest.mark.parametrize(("last_line", "is_expected"), [("13:00", True), ("25:00", False)])
+def test_a_series_of_messages_is_ongoing_if_it_reaches_the_end_of_the_log(rule, message, last_line, is_expected):
+    _, is_ongoing = analyze(rule, {"10:00": message, "11:00": message, "12:00": message, last_line: CRON})
+    assert is_ongoing is is_expected
