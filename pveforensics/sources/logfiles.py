@@ -68,3 +68,16 @@ def rotation_of(path: str) -> tuple[str, tuple[int, str]]:
     if found := _NUMBERED.match(name):
         return f"{folder}/{found['stem']}{found['tail'] or ''}", (1, f"{int(found['number']):04}")
     return f"{folder}/{name}", (0, "")
+
+
+def rotations_between(older_path: str, newer_path: str) -> int | None:
+    """Return how many rotations separate two files of one log, such as 1 for `syslog.1` and `syslog`.
+
+    The result is None for different logs, and for names with a date, which do not reveal whether a file is missing.
+    """
+    older_log, (_, older_number) = rotation_of(older_path)
+    newer_log, (_, newer_number) = rotation_of(newer_path)
+    # The newest file has no number, and a long number is a date.
+    if older_log != newer_log or max(len(older_number), len(newer_number)) > 4:
+        return None
+    return int(older_number or 0) - int(newer_number or 0)

@@ -84,3 +84,32 @@ def test_a_journal_that_begins_after_corosync_crashed_does_not_blame_the_network
     lines = logs_of(files)["gamma"]
     lock_lost = next(time_of(line) for line in lines if "lost lock" in line)
     assert list(no_other_cause(case_of(files), case_of(vacuumed(files, lock_lost)))) == []
+
+
+def syslog(minute, *messages):
+    """Return a complete log of one minute that begins with these messages."""
+    routine = ["CRON[800]: (root) CMD (true)", "kernel: vmbr0: port 2(tap100i0) entered forwarding state"]
+    routine += ["systemd[1]: Started session-4.scope.", "pvestatd[900]: status update time (5.1 seconds)"]
+    lines = enumerate([*messages, *routine])
+    return "".join(f"2026-03-14T02:{minute}:{second:02}+00:00 oak {text}\n" for second, text in lines).encode()
+
+
+KERNEL = "kernel: Linux version 6.8.12-1-pve (build@proxmox) #1 SMP"
+SYSTEMD = "systemd[1]: systemd 252.36-1~deb12u1 running in system mode (+PAM +AUDIT)"
+JOURNALD = "systemd-journald[410]: Journal started"
+FINISHED = "systemd[1]: Startup finished in 4.1s (kernel) + 9.2s (userspace) = 13.3s."
+
+
+@pytest.mark.parametrize(
+    ("first_lines", "is_boot"),
+    [((JOURNALD, SYSTEMD), False), ((SYSTEMD, JOURNALD), False), ((SYSTEMD, JOURNALD, FINISHED), True)],
+)
+def test_a_log_that_begins_with_an_upgrade_of_systemd_shows_no_boot(first_lines, is_boot, case_of):
+    case = case_of({"oak/var/log/syslog": syslog(10, *first_lines)})
+    assert any(boot.start for boot in case.history.boots) is is_boot
+
+
+@pytest.mark.parametrize(("older_file", "manner"), [("syslog.1", "unclean"), ("syslog.2", "unknown")])
+def test_a_missing_rotated_file_may_hold_the_shutdown(older_file, manner, case_of):
+    case = case_of({f"oak/var/log/{older_file}": syslog(10), "oak/var/log/syslog": syslog(40, KERNEL)})
+    assert [boot.manner for boot in case.history.boots] == [manner, "open"]

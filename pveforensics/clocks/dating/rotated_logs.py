@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.grouping import group_by_key
-from pveforensics.sources.logfiles import is_full_system_log, rotation_of
+from pveforensics.sources.logfiles import is_full_system_log, rotation_of, rotations_between
 from pveforensics.sources.logs.coverage import BACK_US, HOLE_US
 from pveforensics.sources.readings import ScannedLog
 from pveforensics.timebase import Instant
@@ -73,7 +73,7 @@ def _end_if_continued(older: ScannedLog, newer: ScannedLog, clocks: Mapping[str,
 
     The result is None if a file is missing between them, if that cannot be determined, or if they overlap.
     """
-    if not _have_consecutive_numbers(older.path, newer.path) or not older.runs or not newer.runs:
+    if rotations_between(older.path, newer.path) != 1 or not older.runs or not newer.runs:
         return None
     last_run = older.runs[-1]
     first_run = newer.runs[0]
@@ -82,12 +82,3 @@ def _end_if_continued(older: ScannedLog, newer: ScannedLog, clocks: Mapping[str,
     if end is None or start is None:
         return None
     return end if -BACK_US <= start.us - end.us <= HOLE_US else None
-
-
-def _have_consecutive_numbers(older_path: str, newer_path: str) -> bool:
-    """Return whether the names show that no file is missing between two files, as with `syslog.1` and `syslog`."""
-    _, (_, older_number) = rotation_of(older_path)
-    _, (_, newer_number) = rotation_of(newer_path)
-    # The newest file has no number. A long number is a date, which does not reveal whether a file is missing.
-    is_dated_name = max(len(older_number), len(newer_number)) > 4
-    return not is_dated_name and int(older_number or 0) == int(newer_number or 0) + 1

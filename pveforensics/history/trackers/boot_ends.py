@@ -20,6 +20,7 @@ from pveforensics.history.trackers.last_contact import has_left_cleanly
 from pveforensics.history.trackers.undated_lines import stated_moment
 from pveforensics.model import Coverage, Event, Evidence
 from pveforensics.resources import read_table
+from pveforensics.sources.logfiles import rotations_between
 from pveforensics.sources.logs.coverage import HOLE_US
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -580,9 +581,19 @@ def _why_coverage_is_insufficient(view: TimelineIndex, life: NodeLife) -> str:
     paths_with_start = _paths_covering(logs, next_boot.at.us, (next_boot.last or next_boot.at).us + SECOND)
     if not paths_with_start:
         return "no complete log contains the next boot, so the lines before it may be missing"
-    # A single file has no lines missing in between, but two files that are far apart may have.
-    if paths_with_end.isdisjoint(paths_with_start) and next_boot.at.us - end.us > HOLE_US:
+    return _why_lines_may_be_missing(paths_with_end, paths_with_start, next_boot.at.us - end.us)
+
+
+def _why_lines_may_be_missing(paths_with_end: set[str], paths_with_start: set[str], gap_us: int) -> str:
+    """Return why lines may be missing between the files that end a boot and those that begin the next, if they may."""
+    # A single file has no lines missing in between.
+    if not paths_with_end.isdisjoint(paths_with_start):
+        return ""
+    if gap_us > HOLE_US:
         return "the logs have a gap before the next boot that may hide a shutdown"
+    rotations = (rotations_between(older, newer) for older in paths_with_end for newer in paths_with_start)
+    if min(filter(None, rotations), default=1) > 1:
+        return "a rotated log file from before the next boot is missing and may contain a shutdown"
     return ""
 
 

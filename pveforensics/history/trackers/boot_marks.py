@@ -161,7 +161,7 @@ def _marked_boots(view: TimelineIndex, node: str, signs: list[Instant], restarts
         start, kinds = _start(view, node, groups), {mark.kind for mark in marks}
         if kinds == {"boot_record"}:
             boots.recorded.append(start)
-        elif _is_boot_confirmed(start, kinds, restarts):
+        elif _is_boot_confirmed(start, kinds, restarts) and not _may_be_upgrade(view, node, start, kinds, signs):
             boots.logged.append(start)
             boots.matched_rows.extend(mark for mark in marks if mark.kind == "boot_record")
     return boots
@@ -174,6 +174,19 @@ def _is_boot_confirmed(start: BootStart, kinds: set[str], restarts: list[BootSta
     if len(kinds) >= 2 and not kinds.isdisjoint({"boot_systemd_started", "boot_finished"}):
         return True
     return any(_is_near(start, restart.at, _BOOT_SPAN_US, _BOOT_SPAN_US) for restart in restarts)
+
+
+def _may_be_upgrade(view: TimelineIndex, node: str, start: BootStart, kinds: set[str], signs: list[Instant]) -> bool:
+    """Return whether a log begins with markers that a package upgrade also leaves, and nothing else shows a boot.
+
+    An upgrade restarts the loggers and re-executes systemd. The stops that would reveal this precede the log.
+    """
+    at = start.at
+    if at is None or start.after is not None or not kinds.isdisjoint(STRONG | FINISHING):
+        return False
+    # An upgrade does not restart watchdog-mux.
+    has_watchdog_started = view.times_of(node, "watchdog_driver").any_between(at.us, at.us + _BOOT_SPAN_US)
+    return not has_watchdog_started and not _has_logged_its_end(view, node, at, signs)
 
 
 def _include_early_lines(start: BootStart, signs: list[Instant]) -> BootStart:

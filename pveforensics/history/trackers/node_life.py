@@ -130,9 +130,7 @@ def _life_between_boots(
     if last is None and end_in_wtmp(view, node, next_boot_at) is None:
         return None
     # A log that begins with the start of rsyslogd and of the cluster services begins with a boot.
-    service_starts = view.times_of(
-        node, "corosync_started", "pmxcfs_started", "watchdog_driver", "boot_systemd_started"
-    )
+    service_starts = view.times_of(node, "corosync_started", "pmxcfs_started", "watchdog_driver")
     rsyslog_starts = view.events_between(node, signs[0].us, signs[0].us + SECOND, "rsyslog_started") if signs else ()
     log_begins_with_boot = any(service_starts.any_between(at.us, at.us + 30 * SECOND) for at, _ in rsyslog_starts)
     start = signs[0] if log_begins_with_boot and (following is None or next_boot_at is not None) else None
