@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.findings.same_steps import merge_equal_steps
+from pveforensics.findings.same_steps import is_protective, merge_equal_steps
 from pveforensics.grouping import group_by_key
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState
 from pveforensics.rulepack.vocabulary import HASTES
@@ -59,20 +59,17 @@ def order_actions(
     ordered = sorted(map(ranking.put_main_finding_first, steps), key=ranking.rank)
     node_names = {node.name for node in at_end.nodes}
     merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
-    candidates = sorted(filter(ranking.may_be_immediate, merged), key=ranking.urgency)
+    candidates = sorted(
+        filter(ranking.may_be_immediate, merged), key=lambda step: (not is_protective(step), ranking.urgency(step))
+    )
     actions = _choose_actions([step for step in candidates if not _is_caution(step)], ranking.rules)
     caution = _choose_caution([step for step in candidates if _is_caution(step)], ranking)
-    immediate = [*_put_checks_first(sorted(actions, key=_is_not_protective)), *caution]
+    immediate = [*_put_checks_first(actions), *caution]
     others = _put_checks_first([step for step in merged if step not in immediate])
     return (
         *(replace(step, immediate=True) for step in immediate),
         *(replace(step, immediate=False) for step in others),
     )
-
-
-def _is_not_protective(step: AdvisedStep) -> bool:
-    """Return False for a step that only holds off a loss of data. It is harmless, and cannot wait for any check."""
-    return (step.remedy.step, step.haste) != ("hold", "overwritten")
 
 
 def _put_checks_first(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:

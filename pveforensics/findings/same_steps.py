@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.model import AdvisedStep, Finding, join_names
-from pveforensics.wording import sort_names
+from pveforensics.wording import guest_label, sort_names
 
 ANY_NODE = "any node"
 
@@ -27,7 +27,38 @@ def merge_equal_steps(
     merged = _merge_by(merged, _check_at_any_time)
     merged = _absorb_vague_steps(merged, by_id, scope)
     merged = _merge_across_nodes(merged, by_id, known, scope)
-    return _merge_by(_absorb_any_node(merged), _action_on_node)
+    merged = _merge_by(_absorb_any_node(merged), _action_on_node)
+    return [_for_all_guests(group, by_id) for group in _group_by(merged, _kind_of_protection)]
+
+
+def is_protective(step: AdvisedStep) -> bool:
+    """Return whether a step only holds off a loss of data. It is harmless, and cannot wait for any check."""
+    return (step.remedy.step, step.haste) == ("hold", "overwritten")
+
+
+def _kind_of_protection(step: AdvisedStep) -> Hashable:
+    """Return a key that is equal for protective steps with the same subcommand, and unique for any other step."""
+    if not is_protective(step) or not step.remedy.command:
+        return id(step)
+    return step.remedy.node, *step.remedy.command.split()[:2]
+
+
+def _for_all_guests(group: Sequence[AdvisedStep], by_id: Mapping[str, Finding]) -> AdvisedStep:
+    """Return one step with the commands of all, so that the few immediate actions leave no guest unprotected."""
+    first = group[0]
+    if len(group) == 1:
+        return first
+    step = _join_findings(first, group)
+    others = sort_names(_guests_of(step, by_id) - _guests_of(first, by_id))
+    labels = join_names([guest_label(guest) for guest in others])
+    text = f"{first.remedy.text}. The command does the same for {labels}" if others else first.remedy.text
+    command = "; ".join(member.remedy.command for member in group)
+    return replace(step, remedy=replace(first.remedy, text=text, command=command))
+
+
+def _guests_of(step: AdvisedStep, by_id: Mapping[str, Finding]) -> set[str]:
+    findings = (by_id[name] for name in step.findings if name in by_id)
+    return {guest for finding in findings for guest in finding.guests}
 
 
 def split_nodes(where: str, known: Collection[str]) -> list[str]:

@@ -53,6 +53,7 @@ hold:
   - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up"
 press:
   - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
+    on: "{back.fields.node_before}"
     follows_check: true
     haste: overwritten
 why: |

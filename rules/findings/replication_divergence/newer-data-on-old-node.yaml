@@ -36,6 +36,8 @@ hold:
   - text: "Do not start {lost.fields.guest} on {lost.fields.target} until you have decided which data is correct"
 press:
   - text: "While replication of {lost.fields.guest} is disabled, rename its disks on {lost.fields.target} with the prefix `old-` to preserve their data, then enable the job again"
+    on: "{lost.fields.target}"
+    follows_check: true
     caution: "Do this only on {lost.fields.target}. On {lost.fields.source}, the guest would lose its active disk."
     haste: overwritten
 why: |

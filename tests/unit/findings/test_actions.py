@@ -123,3 +123,18 @@ def test_a_change_is_immediate_only_with_the_check_of_its_precondition():
     unlock = Remedy("unlock", command="qm unlock 7", haste="off", follows_check=True, requires=Precondition(check))
     others = [Remedy(f"check {number}", "look", haste="off") for number in range(3)]
     assert "unlock" not in texts(order(finding("a", check, unlock, *others)), immediate=True)
+
+
+def test_the_immediate_actions_protect_the_data_of_every_guest_before_anything_else():
+    def at_risk(vmid):
+        check = Remedy("check", "look", f"zfs list tank/vm-{vmid}-disk-0")
+        disable = Remedy(f"Disable the job of VM {vmid}", "hold", f"pvesr disable {vmid}-0", haste="overwritten")
+        rename = Remedy(f"rename {vmid}", haste="overwritten", follows_check=True)
+        return finding(f"old-data-{vmid}", check, disable, rename, end=None, guests=(f"vm:{vmid}",), start=200 - vmid)
+
+    guests = [at_risk(vmid) for vmid in range(101, 106)]
+    failback = Remedy("failback", "hold", "ha-manager groupset front --nofailback 1", haste="overwritten")
+    first, second, *_ = order(*guests, finding("failback", failback, end=None), leading=guests)
+    assert sorted(first.remedy.command.split("; ")) == [f"pvesr disable {vmid}-0" for vmid in range(101, 106)]
+    assert first.remedy.text.count("VM 10") == 5
+    assert (second.remedy, second.immediate) == (failback, True)
