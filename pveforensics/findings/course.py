@@ -35,9 +35,7 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         is_ended_by_later_step = _is_recovery_step(rule, rule.end.name)
     elif isinstance(first_step.clause, SnapshotClause) and rule.course in (Course.OUTAGE, Course.FAULT):
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
-    elif isinstance(first_step.clause, ThresholdClause) and _is_still_repeating(
-        rule, first_step.clause, match, context
-    ):
+    elif _is_still_repeating(rule, match, context):
         return None, Ending.OPEN
     # If the messages of an open outage stopped early, it is known to have lasted only until the last of them.
     if end is None and rule.course is Course.OUTAGE and LAPSED_AT in match.fields and match.start is not None:
@@ -52,9 +50,10 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
 
 
-def _is_still_repeating(rule: Rule, clause: ThresholdClause, series: FactMatch, context: RuleContext) -> bool:
+def _is_still_repeating(rule: Rule, series: FactMatch, context: RuleContext) -> bool:
     """Return whether the messages of a lasting problem repeat up to the end of the node's log."""
-    if rule.course not in (Course.OUTAGE, Course.FAULT):
+    clause = rule.find[0].clause
+    if not isinstance(clause, ThresholdClause) or rule.course not in (Course.OUTAGE, Course.FAULT):
         return False
     if series.start is None or series.end is None or series.start.us == series.end.us:
         return False
