@@ -9,7 +9,7 @@ from pveforensics.findings.incidents.grouping import group_findings
 from pveforensics.findings.incidents.impact import backups_by_guest, guests_hit, last_backups
 from pveforensics.findings.incidents.links import find_links, related_pairs, surrounding_findings, time_order
 from pveforensics.findings.incidents.order import count_recurrences, make_incident
-from pveforensics.model import Criticality, Finding, History, Incident, Link
+from pveforensics.model import Criticality, Finding, History, Incident, Interval, Link
 from pveforensics.rulepack.clauses import CausalPath
 
 
@@ -20,7 +20,7 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
     an incident that they overlap.
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
-    incidents = sorted(_make_incidents(tuple(by_id.values()), paths), key=_start_order)
+    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history.intervals), key=_start_order)
     guests = guests_hit(incidents, by_id, history.intervals)
     backups = backups_by_guest(history.backups)
     incidents = [replace(each, guests=guests.get(each.id, ())) for each in incidents]
@@ -28,9 +28,11 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
     return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
 
 
-def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath]) -> list[Incident]:
+def _make_incidents(
+    findings: tuple[Finding, ...], paths: Sequence[CausalPath], intervals: Sequence[Interval]
+) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
-    links = find_links(findings, paths)
+    links = find_links(findings, paths, intervals)
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, Link
+from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, Interval, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -33,9 +33,48 @@ TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is 
 CONTEXT_S = 60.0  # An informational finding belongs to an incident if it is at most this far from it.
 
 
-def find_links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:
-    """Return the links that times and nodes allow, without cycles and without those that a chain of links implies."""
-    return _drop_implied_links(_links(findings, [leads for leads in paths if not leads.only_related]))
+def find_links(
+    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval] = ()
+) -> list[Link]:
+    """Return the links that times and nodes allow, without cycles and without those that a chain of links implies.
+
+    The downtimes among `intervals` show which guests the loss of a node did not affect.
+    """
+    by_id = {finding.id: finding for finding in findings}
+    downtimes = [state for state in intervals if state.state == "down" and state.subject.startswith("guest:")]
+    links = _links(findings, [leads for leads in paths if not leads.only_related])
+    plausible = [link for link in links if not _spared_guests(by_id[link.cause], by_id[link.effect], downtimes)]
+    return _drop_implied_links(plausible)
+
+
+def _spared_guests(loss: Finding, effect: Finding, downtimes: Sequence[Interval]) -> bool:
+    """Return whether the guests of an HA failure went down on other nodes, after HA had dealt with the loss of a node."""
+    if loss.class_ not in _NODE_LOSS_CLASSES or effect.class_ not in _HA_CLASSES or effect.start is None:
+        return False
+    subjects = {f"guest:{guest}" for guest in effect.guests}
+    own = [down for down in downtimes if down.subject in subjects and _overlaps(down, effect)]
+    if not own or {down.subject for down in own} != subjects:
+        return False
+    settled_us = _settled_us(loss, downtimes)
+    for down in own:
+        was_elsewhere = down.fields.get("node_before", "") not in ("", *loss.nodes)
+        if not was_elsewhere or down.fields.get("recovered_to") or down.start is None or down.start.us <= settled_us:
+            return False
+    return True
+
+
+def _settled_us(loss: Finding, downtimes: Sequence[Interval]) -> float:
+    """Return when HA had dealt with a lost node: its guests ran again, or else the node had been back for some time."""
+    on_node = (down for down in downtimes if down.fields.get("node_before") in loss.nodes)
+    restarts = [down.end.us if down.end else math.inf for down in on_node if _overlaps(down, loss)]
+    rejoined_us = loss.end.us + _REJOIN_S * SECOND if loss.end else math.inf
+    return min(max(restarts, default=math.inf), rejoined_us)
+
+
+def _overlaps(down: Interval, finding: Finding) -> bool:
+    """Return whether a downtime overlaps a finding. A downtime can be logged a moment after the failure."""
+    begins_in_time = down.start is None or down.start.us <= end_us(finding) + GRACE_S * SECOND
+    return begins_in_time and (down.end is None or down.end.us >= start_us(finding))
 
 
 def related_pairs(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[tuple[str, str]]:

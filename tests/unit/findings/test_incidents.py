@@ -477,3 +477,20 @@ def test_a_planned_reboot_whose_vote_was_missing_belongs_to_the_quorum_loss():
     before = finding("planned_shutdown", 10, 280, nodes=("gamma",))
     (incident,) = order_incidents([before, during, lost], NOTHING_HAPPENED)
     assert set(incident.findings) == {lost.id, during.id}
+
+
+def downtime(guest, start, end, node, **fields):
+    return Interval(f"guest:{guest}", "down", at(start), end and at(end), {"node_before": node, **fields})
+
+
+def test_a_failed_start_follows_a_fence_only_if_the_fence_can_have_affected_the_guest():
+    failed = finding("ha_failure", 360, 370, nodes=("beta",), rule="start-fails", guests=("vm:7",))
+    restarted = downtime("vm:5", 165, 300, "alpha")
+
+    def count_incidents(*downtimes):
+        return len(order_incidents([FENCED, failed], History(Cluster(), intervals=downtimes)))
+
+    assert count_incidents(restarted, downtime("vm:7", 361, None, "beta")) == 2
+    assert count_incidents(restarted, downtime("vm:7", 165, None, "alpha", recovered_to="beta")) == 1
+    assert count_incidents(downtime("vm:7", 361, None, "beta")) == 1  # HA may just have moved it to beta.
+    assert count_incidents(restarted) == 1
