@@ -10,7 +10,7 @@ from pveforensics.account.failures import NODE_ENDING_CLASSES, is_problem
 from pveforensics.findings.incidents.links import reach, start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality, Finding, Incident
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import DAY, MINUTE
 
 _SIDE_EFFECTS = frozenset(
     {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
@@ -18,6 +18,7 @@ _SIDE_EFFECTS = frozenset(
 """The classes of what fails while a node is down and resumes automatically when it is back."""
 
 _SETTLED_US = 10 * MINUTE
+_RECENT_US = 7 * DAY
 
 _CLASS_WEIGHTS = {
     "fencing": 96,
@@ -189,6 +190,17 @@ def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | Non
     # ended and the worst one has not, does not take the lead.
     repeats = [view for view in views if view.kind == worst.kind and view.weight >= worst.weight - _AFFECTS_GUESTS]
     return max(repeats, key=time_us)
+
+
+def prefer_ongoing(index: CaseIndex, recovered: IncidentView, views: Sequence[IncidentView]) -> IncidentView:
+    """Return the worst ongoing incident instead of a recovered one. A minor failure yields to a recent outage."""
+    is_severe = any(problem.criticality.rank >= Criticality.HIGH.rank for problem in recovered.problems)
+    is_recent = index.end is None or recovered.end is None or index.end.us - recovered.end.us < _RECENT_US
+    least = Criticality.MEDIUM if is_severe and is_recent else Criticality.LOW
+    failures = (index.findings[name] for name in index.case.at_end.ongoing if name in index.findings)
+    urgent = {failure.id for failure in failures if failure.criticality.rank >= least.rank}
+    ongoing = [view for view in views if any(problem.id in urgent for problem in view.problems)]
+    return choose_leading_incident(ongoing) or recovered
 
 
 def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:

@@ -23,6 +23,7 @@ from pveforensics.account.incident_view import (
     choose_leading_incident,
     count_repeats,
     is_planned_work,
+    prefer_ongoing,
     view_alone,
     view_incidents,
 )
@@ -93,6 +94,8 @@ def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: Mapping[Inci
     view = choose_leading_incident(views)
     if view is None:
         return open_without_failure(index, times, has_side_effects=bool(accounts))
+    if accounts[view].status is Status.RECOVERED:
+        view = prefer_ongoing(index, view, views)
     lead = accounts[view]
     headline = write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
     return Opening(headline, lead.status, view)
