@@ -44,7 +44,7 @@ guarded:
   - {match: '\b(qm|pct)\s+unlock\b', why: two tasks could then write to the same disks}
   - {match: '\b(qm|pct)\s+(stop|shutdown)\b|\bha-manager\s+set\b.*\b(disabled|stopped)\b', why: it can stop the only good instance of a guest}
   - {match: '\bmv\s+/etc/pve/nodes/\*', why: the guest can then be started while it runs on its old node}
-  - {match: '\b(qm|pct)\s+(destroy|rollback|restore)\b|\bqmrestore\b|\bzfs\s+(destroy|rollback|receive|recv)\b', why: it replaces or deletes guest data}
+  - {match: '\b(qm|pct)\s+(destroy|rollback|restore|delsnapshot)\b|\bqmrestore\b|\bzfs\s+(destroy|rollback|receive|recv)\b', why: it replaces or deletes guest data}
   - {match: '\b(mkfs|wipefs|blkdiscard|lvremove|vgremove|pvremove|fsck|xfs_repair)\b|\bdd\s|\bzpool\s+(import\s+-f|labelclear)', why: it overwrites data on a disk}
   - {match: '\bpvecm\s+(expected|delnode|qdevice)\b', why: it can cause a split-brain or keep corosync from starting}
 

@@ -444,11 +444,17 @@
 
 - id: volume-missing
   means: missing
-  match: 'volume ''(?P<volume>[^'']+)'' does not exist|no such logical volume (?P<volume_>\S+)|cannot open ''(?P<volume__>[^''@]+)'': dataset does not exist'
+  match: 'volume ''(?P<volume>[^'']+?(?:\.(?P<format>qcow2|raw|vmdk|iso))?)'' does not exist|no such logical volume (?P<volume_>\S+)|cannot open ''(?P<volume__>[^''@]+)'': dataset does not exist'
   because: "volume {error.fields.volume} was not found[[ on {elsewhere}]]"
   sample: "volume 'local:iso/a.iso' does not exist"
   press:
     - text: "Check which node or storage has volume {error.fields.volume}, and restore it or remove it from the configuration of the guest"
+      on: "every node"
+      command: "timeout -k 5 20 ls -lL \"$(pvesm path {error.fields.volume})\""
+      expect: "at least one node lists the file. If none does, it was moved or deleted, or its storage is not mounted."
+      where: {format: {not: ""}}
+    - text: "Check which node or storage has volume {error.fields.volume}, and restore it or remove it from the configuration of the guest"
+      where: {format: ""}
 
 - id: thin-pool-missing
   means: unavailable

@@ -26,6 +26,20 @@
   expect: "each affected guest is `stopped`."
   quotes_command: true
 
+- id: guest-running
+  text: "Check the current status[[ of {guests}]]"
+  on: "any node"
+  command: "pvesh get /cluster/resources --type vm"
+  expect: "each affected guest is `running`."
+  quotes_command: true
+
+- id: snapshot-incomplete
+  text: "Check that the snapshot[[ of {guests}]] is still incomplete"
+  on: "any node"
+  command: "grep -E '^(lock:|snapstate:|\\[)' /etc/pve/nodes/*/*/{vmid}.conf"
+  expect: "a `snapstate` line follows the name of the snapshot, and there is no `lock` line."
+  otherwise: "keep the snapshot."
+
 # `qm status` and `pct status` fail on a node that does not own the configuration, so only the process shows a second instance.
 - id: guest-runs-twice
   text: "Check whether {guests} is still running on two nodes"

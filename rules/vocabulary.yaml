@@ -154,9 +154,10 @@ states:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to unseen_on, seen_by: any}
     running: {fields: node basis, seen_by: any}
     listed: {fields: node status, seen_by: any}
-    error: {fields: node source, seen_by: any}
+    error: {fields: sid node source, seen_by: any}
     flagged: {fields: guest status, seen_by: any}
-    unplaced: {fields: node source, seen_by: any}
+    unplaced: {fields: sid node source, seen_by: any}
+    incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten saved saved_in job_basis closed_by, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     failback: {fields: guest to by id, shown_by: ha_resources}

@@ -39,8 +39,10 @@ def _have_nodes_returned(index: CaseIndex, finding: Finding) -> bool:
 
 
 def _have_guests_restarted(index: CaseIndex, finding: Finding) -> bool:
-    """Return whether a finding took guests down and each of them was started again afterward."""
-    if finding.impact.effect != "down" or finding.start is None or not finding.guests:
+    """Return whether a finding took guests down or kept them from starting, and each was started afterward."""
+    needs_only_a_start = set(finding.needs_working) == {f"running:{guest}" for guest in finding.guests}
+    is_about_downtime = finding.impact.effect == "down" or needs_only_a_start
+    if not is_about_downtime or finding.start is None or not finding.guests:
         return False
     for guest in finding.guests:
         starts = [down.end for down in index.intervals(f"guest:{guest}", "down")]

@@ -42,3 +42,11 @@ def has_ended(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bo
     if old.end is None or not all(finding.needs_working for finding in ongoing):
         return False
     return all(new.shows_working(thing, old.end) for finding in ongoing for thing in finding.needs_working)
+
+
+def works_again(pair: FindingPair, new: ComparedReport) -> bool:
+    """Return whether only the new report shows that what failed in an event, such as the start of a guest, is working."""
+    was_unresolved = any(finding.course == Course.EVENT and finding.recovered_by is None for finding in pair.old)
+    if not was_unresolved or not pair.new or len(pair.new) > len(pair.old):
+        return False
+    return all(finding.recovered_by is not None and finding.id not in new.ongoing for finding in pair.new)

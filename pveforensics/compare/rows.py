@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.case.schema import Evidence, Finding, Span
 from pveforensics.compare.pairing import FindingPair, nodes_of, pair_findings
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words, times_words
-from pveforensics.compare.recoveries import DATA_LOST_RULE, DATA_SAVED_RULE, has_ended, join_outcomes
+from pveforensics.compare.recoveries import DATA_LOST_RULE, DATA_SAVED_RULE, has_ended, join_outcomes, works_again
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, find_blindness, find_witnesses
@@ -232,6 +232,8 @@ def _judge_outcome(pair: FindingPair, old: ComparedReport, new: ComparedReport) 
         return RowVerdict(
             "repaired", "Resolved", "It was ongoing in the old bundle. The new one shows that it has ended."
         )
+    if works_again(pair, new):
+        return RowVerdict("repaired", "Resolved", "The new bundle shows that what failed is working again.")
     return None
 
 

@@ -37,6 +37,9 @@ _WRITES_TO_ETC_PVE = re.compile(
 _NEEDS_OWNER = re.compile(r"(?:(?:qm|pct) (?:guest )?[a-z_-]+|pvesr schedule-now) (?P<vmid>\d+)\b")
 """Commands that work only on the node that has the configuration of the guest."""
 
+_ON_OWNER = re.compile(r"the node of (?:vm|ct):(?P<vmid>\d+)")
+"""The value of `on` with which a rule asks for that node for any other command."""
+
 
 def give_advice(
     findings: Sequence[Finding], history: History, at_end: AtEnd
@@ -133,8 +136,8 @@ class _Adviser:
 
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
-        command = _NEEDS_OWNER.match(remedy.command)
-        owner = self._owners.get(command["vmid"]) if command else None
+        guest = _NEEDS_OWNER.match(remedy.command) or _ON_OWNER.fullmatch(remedy.node)
+        owner = self._owners.get(guest["vmid"]) if guest else None
         return replace(remedy, node=owner) if owner else remedy
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
@@ -228,6 +231,11 @@ def _has_recovered(finding: Finding) -> bool:
 def _owners_by_vmid(history: History, at_end: AtEnd) -> dict[str, str]:
     """Return the node of each guest at the end of the logs, or else the node that has its configuration."""
     nodes = {**history.guest_nodes, **{guest.guest: guest.node for guest in at_end.guests if guest.node}}
+    # HA moves a guest that fails to start, so it may no longer be on the node where it went down.
+    down = {f"guest:{guest.guest}" for guest in at_end.guests if guest.state is GuestState.DOWN}
+    for listing in history.intervals:
+        if listing.state == "listed" and listing.start is not None and listing.subject in down:
+            nodes[listing.subject.removeprefix("guest:")] = listing.fields["node"]
     known = {node.name for node in at_end.nodes} - {UNKNOWN_NODE}
     return {guest.partition(":")[2]: node for guest, node in nodes.items() if node in known}
 

@@ -15,6 +15,7 @@ from pveforensics.resources import read_table
 from pveforensics.timebase import Instant
 
 _FAILURES: Sequence[Mapping[str, Any]] = read_table(__file__, "later_output.toml")["failure"]
+_REPORT_FAILED_TASKS = ("task_failure", "ha_replication_mismatch")
 _FIELD = re.compile(r"\{(\w+)\}")
 
 
@@ -30,7 +31,7 @@ def find_proof_of_recovery(things: Sequence[str], after_us: int, working: Mappin
 
 def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[str, Interval]) -> Finding:
     """Return the finding with `needs_working`, and with `recovered_by` if output shows all of that working again."""
-    finding = replace(finding, needs_working=_things_that_failed(failure))
+    finding = replace(finding, needs_working=_things_that_failed(failure, finding.rule))
     if failure.what == "inquorate" and failure.fields.get("closed_by") == "dump":
         # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
         return replace(finding, recovered_by=failure.end, recovery_proof=failure.evidence[-1:])
@@ -47,7 +48,7 @@ def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[s
 
 def has_logged_recovery(finding: Finding) -> bool:
     """Return whether a failure ends with its recovery. The end of a failed task is the failure itself."""
-    return finding.ending is Ending.RECOVERY and finding.class_ != "task_failure"
+    return finding.ending is Ending.RECOVERY and finding.class_ not in _REPORT_FAILED_TASKS
 
 
 def is_ended_by_output(state: Interval, working: Mapping[str, Interval]) -> bool:
@@ -69,18 +70,24 @@ def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
     return replace(merged, recovered_by=recovered_by, recovery_proof=tuple(lines))
 
 
-def _things_that_failed(failure: FactMatch) -> tuple[str, ...]:
+def _things_that_failed(failure: FactMatch, rule: str = "") -> tuple[str, ...]:
     """Return the things that must work for a failure to be over, or nothing if no output can show that."""
     found = f"{failure.subject.partition(':')[0]}.{failure.what}" if failure.subject else failure.what
     fields = {**failure.fields, "node": failure.node}
     for entry in _FAILURES:
-        tests = entry.get("where", {}).items()
-        if found not in entry["found"] or any(fields.get(name, "") not in values for name, values in tests):
+        if found not in entry["found"] or rule not in entry.get("rules", (rule,)) or not _has_fields(entry, fields):
             continue
         filled = [_fill(template, fields) for template in entry["things"]]
         if all(filled):
             return tuple(thing for things in filled for thing in things)
     return ()
+
+
+def _has_fields(entry: Mapping[str, Any], fields: Mapping[str, str]) -> bool:
+    """Return whether the fields of a failure pass the `where` and `contains` tests of an entry."""
+    if any(fields.get(name, "") not in values for name, values in entry.get("where", {}).items()):
+        return False
+    return all(any(text in fields.get(name, "") for text in texts) for name, texts in entry.get("contains", {}).items())
 
 
 def _fill(template: str, fields: Mapping[str, str]) -> list[str]:

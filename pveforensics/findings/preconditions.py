@@ -25,17 +25,22 @@ class PreconditionEvidence:
     def __init__(self, history: History, at_end: AtEnd) -> None:
         self._replicas: dict[str, Interval] = {}
         self._locks: dict[str, Interval] = {}
+        self._with_incomplete_snapshot: set[str] = set()
         for interval in history.intervals:
             if interval.state == "replica":
                 self._replicas[interval.fields["jobid"]] = interval
             elif interval.state == "set" and interval.subject.startswith("lock:"):
                 self._locks[interval.fields["guest"]] = interval
+            elif interval.state == "incomplete_snapshot":
+                self._with_incomplete_snapshot.add(interval.fields["guest"])
         self._configured = history.guest_nodes
         self._guest_states = {guest.guest: guest.state for guest in at_end.guests}
         self._tests: dict[str, Callable[[Finding], Iterable[Passes]]] = {
             "replica-unchanged": lambda finding: map(self._is_replica_unchanged, self._jobs_of(finding)),
             "lock-stale": lambda finding: map(self._is_lock_stale, finding.guests),
             "guest-stopped": lambda finding: map(self._is_guest_stopped, finding.guests),
+            "guest-running": lambda finding: map(self._is_guest_running, finding.guests),
+            "snapshot-incomplete": lambda finding: map(self._is_snapshot_incomplete, finding.guests),
         }
 
     def guard(self, remedy: Remedy, finding: Finding) -> Iterator[Remedy]:
@@ -99,6 +104,12 @@ class PreconditionEvidence:
 
     def _is_guest_stopped(self, guest: str) -> Passes:
         return _IS_STOPPED.get(self._guest_states.get(guest, GuestState.UNKNOWN), Passes.MAYBE)
+
+    def _is_guest_running(self, guest: str) -> Passes:
+        return {Passes.YES: Passes.NO, Passes.NO: Passes.YES}.get(self._is_guest_stopped(guest), Passes.MAYBE)
+
+    def _is_snapshot_incomplete(self, guest: str) -> Passes:
+        return Passes.YES if guest in self._with_incomplete_snapshot else Passes.MAYBE
 
 
 def _expected_result(remedy: Remedy, precondition: Precondition) -> str:

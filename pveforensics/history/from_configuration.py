@@ -59,6 +59,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Estate, Sequence[Interval
     failback.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
+    node_tasks.incomplete_snapshots,
     cluster.track,
     guests.track,
     dumped_states.failed_units,

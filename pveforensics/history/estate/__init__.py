@@ -88,6 +88,8 @@ class Guest(Struct, frozen=True):
     landed: str = ""
     landing: Evidence | None = None
     came_from: str = ""
+    incomplete_snapshots: Mapping[str, Evidence] = field(default_factory=dict)
+    """The `snapstate` line of each snapshot whose creation or removal has not finished."""
 
     @property
     def template(self) -> bool:

@@ -112,6 +112,17 @@ def locked_guests(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) ->
             yield _lock_interval(view, estate, guest, _LockHolder("no", "image_gone"))
 
 
+def incomplete_snapshots(view: TimelineIndex, estate: Estate, _: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<node>` incomplete_snapshot for each unfinished snapshot that no task can be working on."""
+    for guest in estate.guests.values():
+        if not guest.incomplete_snapshots or (guest.lock and _holder(view, guest).is_held != "no"):
+            continue
+        subject = f"guest:{guest.sid}@{guest.landed or guest.node}"
+        for name, line in guest.incomplete_snapshots.items():
+            fields = {"guest": guest.sid, "snapshot": name, "lock": guest.lock}
+            yield Interval(subject, "incomplete_snapshot", None, None, fields, (line,))
+
+
 def _may_have_memory_image(estate: Estate, guest: Guest) -> bool:
     """Return whether the guest's configuration names saved memory that no dataset list shows to be missing."""
     return any(estate.holds(guest.node, disk) is not False for disk in guest.disks if disk.kind == "vmstate")

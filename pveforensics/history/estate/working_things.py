@@ -21,6 +21,15 @@ from pveforensics.timebase import MINUTE, Instant
 _MOST_PERCENT_USED = 95
 _SAME_COLLECTION_US = MINUTE
 
+_FAILED_STARTS = (
+    "ha_service_start_failed",
+    "ha_service_relocating",
+    "ha_service_recovery_failed",
+    "guest.container_start_failed",
+    "task.guest_of_all",
+)
+_SETTLED_HA_STATES = ("started", "stopped", "disabled", "ignored")
+
 _CACHE_EXPIRES_S = 300
 """pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
 
@@ -54,7 +63,8 @@ def track(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) ->
         *_writing_pmxcfs(view),
         *_members(view),
         *_replication_jobs(estate),
-        *_started_guests(intervals),
+        *_started_guests(view, intervals),
+        *_ha_services(view, intervals),
         *_repeated_backups(view, intervals),
         *_guest_locks(view, estate, intervals),
     )
@@ -163,14 +173,40 @@ def _replication_jobs(estate: Estate) -> Iterator[_OutputReading]:
             yield _OutputReading(f"job:{job_id}", is_working, sync.last if is_working else None, (sync.evidence,))
 
 
-def _started_guests(intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
     """Yield `running:<guest>` for the guests whose start failed and that a guest list shows."""
-    failed_starts = (task for task in intervals if task.state == "failed" and task.fields.get("how") == "start")
-    subjects = {f"guest:{task.fields.get('guest', '')}" for task in failed_starts}
+    subjects = {f"guest:{guest}" for guest in _guests_not_started(view, intervals)}
     for listing in intervals:
         if listing.state == "listed" and listing.subject in subjects:
             thing = f"running:{listing.subject.removeprefix('guest:')}"
             yield _OutputReading(thing, listing.fields["status"] == "running", listing.start, listing.evidence)
+
+
+def _guests_not_started(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[str]:
+    """Yield the guests that a task, HA or a backup failed to start. Other guests are too many."""
+    for task in (interval.fields for interval in intervals if interval.state == "failed"):
+        yield from task.get("left_stopped", "").split()
+        if task.get("how") == "start":
+            yield task.get("guest", "")
+    for _, event in view.events_of_all(*_FAILED_STARTS):
+        kind = event.fields.get("gtype", "ct").lower()
+        yield event.fields.get("sid") or f"{kind}:{event.fields.get('vmid', '')}"
+
+
+def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `ha-service:<sid>` for the services that were in the error state."""
+    changes = (event for _, event in view.events_of_all("crm_service_state_changed") if event.fields["to"] == "error")
+    reports = (event for _, event in view.events_of_all("ha_service_error_state", "ha_service_in_error"))
+    shown = (interval for interval in intervals if interval.state == "error")
+    sids = sorted({fact.fields.get("sid", "") for fact in (*changes, *reports, *shown)} - {""})
+    for dump in view.dumps("ha_status"):
+        if dump.fields.get("quorate") != "yes":
+            continue
+        services = {row["name"]: row for row in dump.rows if row.get("type") == "service"}
+        for sid in sids:
+            if row := services.get(sid):
+                is_cleared = row.get("status") in _SETTLED_HA_STATES
+                yield _OutputReading(f"ha-service:{sid}", is_cleared, dump.at, lines_of_rows(dump, row))
 
 
 def _repeated_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
@@ -189,9 +225,9 @@ def _repeated_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Ite
 
 
 def _guest_locks(view: TimelineIndex, estate: Estate, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
-    """Yield `unlocked:<guest>` for the guests whose lock refused an action. Other guests are too many."""
+    """Yield `unlocked:<guest>` for the guests with a refused action or a failed task. Other guests are too many."""
     collected = min(filter(None, (dump.at for dump in view.dumps("collect_manifest"))), default=None)
-    refused = {interval.fields.get("guest", "") for interval in intervals if interval.state == "met"}
+    refused = {interval.fields.get("guest", "") for interval in intervals if interval.state in ("met", "failed")}
     for sid in sorted(refused & estate.guests.keys()):
         guest = estate.guests[sid]
         if guest.evidence is not None:

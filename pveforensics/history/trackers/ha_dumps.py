@@ -51,7 +51,8 @@ def _services(view: TimelineIndex) -> Iterator[Interval]:
             if sid and state and row.get("type") == "service" and (sid, state, dump.at) not in seen:
                 seen.add((sid, state, dump.at))
                 node = view.resolve(row.get("node", ""))
-                subject, fields = f"guest:{sid}@{node}" if node else f"guest:{sid}", {"node": node, "source": dump.kind}
+                subject = f"guest:{sid}@{node}" if node else f"guest:{sid}"
+                fields = {"sid": sid, "node": node, "source": dump.kind}
                 yield Interval(subject, state, dump.at, dump.at, fields, lines_of_rows(dump, row))
 
 

@@ -37,20 +37,22 @@ look:
     on: "the node of {guests}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed start or stop. Run `pvenode task log` with its UPID to see the error."
+    while: lasting
 hold:
   - text: "Do not start {guests} on another node until you have confirmed that no instance is running anywhere and that the disks are available there"
+    while: lasting
 press:
-  - text: "If a guest in the error state ({guests}) is running, remove it from HA to clear the error without stopping it, then add it again with `ha-manager add` once `ha-manager status` no longer lists it"
-    follows_check: true
+  - text: "Remove {guests} from HA to clear the error without stopping it, then add it again with `ha-manager add` once `ha-manager status` no longer lists it"
+    requires: guest-running
+    while: lasting
     on: "any node"
     caution: "Note the guest's settings in `ha-manager config` first. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
     command: "ha-manager remove {error.fields.sid}"
-    allow: {passed: "a running guest can be in the error state"}
   - text: "Fix the error in the task log, disable the HA service of {guests} to clear the error state, then set `--state started`"
     requires: guest-stopped
     while: down
     on: "any node"
-    caution: "That command would shut down a running guest."
+    caution: "Disabling the service shuts down the guest if it is running."
     command: "ha-manager set {error.fields.sid} --state disabled"
 why: |
   HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not

@@ -30,14 +30,17 @@ find:
 guests: "{start.fields.guest}"
 look:
   - text: "Check which node has the disks of {guests}"
-    on: "any node"
+    on: "every node"
     command: "lvs; zfs list"
-    expect: "the node that last ran the guest lists its disks. Run the command on each node."
+    expect: "the node that last ran the guest lists its disks."
+    where: {reason: {contains: [logical volume, dataset, zvol]}}
+    while: down
 hold:
   - text: "Do not create a new disk for {guests} or restore a backup until you have checked the other nodes for its data"
+    while: down
 press: []
 later:
-  - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
+  - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
 why: |
   HA selects a node by load and priority, not by storage, and a recovery moves only the configuration of a guest.
 not_to_confuse:

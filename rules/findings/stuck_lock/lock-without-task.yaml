@@ -1,7 +1,7 @@
 id: lock-without-task
 class: stuck_lock
 title: "{lock.fields.guest} has a stale {lock.fields.lock} lock"
-summary: "The configuration of {lock.fields.guest}[[ on {node}]] still has a {lock.fields.lock} lock, although {lock.fields.reason}.[[ The configuration was last written at {lock.fields.written}, so the lock is at least that old.]] {lock.fields.cleared_by}."
+summary: "The configuration of {lock.fields.guest}[[ on {node}]] still has a {lock.fields.lock} lock, although {lock.fields.reason}.[[ The configuration was last written at {lock.fields.written}, so the lock is at least that old.]] {lock.fields.cleared_by}.[[ The interrupted snapshot {left.fields.snapshot} is incomplete and remains after the unlock.]]"
 course: fault
 kind: state
 headline:
@@ -37,6 +37,7 @@ confidence_when:
 per: node
 find:
   - {as: lock, state: lock.set, where: {held: "no"}, on: same}
+  - {as: left, state: guest.incomplete_snapshot, where: {guest: "{lock.fields.guest}"}, on: same, optional: true}
 guests: "{lock.fields.guest}"
 look: []
 hold:
@@ -47,6 +48,11 @@ press:
     command: "{lock.fields.tool} unlock {lock.fields.vmid}"
     requires: lock-stale
     follows_check: true
+    while: lasting
+  - text: "[[After the unlock, delete snapshot {left.fields.snapshot} of {guests}, which the interrupted task left incomplete]]"
+    on: "{node}"
+    command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
+    requires: snapshot-incomplete
     while: lasting
 why: |
   A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery

@@ -175,3 +175,19 @@ def test_a_failed_backup_is_over_once_the_guest_was_backed_up_to_the_same_storag
 def test_free_space_does_not_end_write_errors_that_continue_until_the_collection(tmp_path):
     lines = [line.replace("10:00:0", "10:28:5") for line in FULL]
     assert analyzed(tmp_path, lines, output("df -lT", df(40))).summary.status != "recovered"
+
+
+@pytest.mark.parametrize(("lock", "status"), [("lock: snapshot\n", "ongoing"), ("", "recovered")])
+def test_a_killed_snapshot_is_over_after_the_unlock_and_its_remains_can_be_deleted(lock, status, tmp_path):
+    config = f"cores: 1\nhostname: web\n{lock}memory: 512\n\n[friday]\nmemory: 512\nsnapstate: prepare\n"
+    task = "UPID:oak:00001000:00002000:69F86E20:vzsnapshot:105:root@pam: 1 69F86E25 unable to read tail (got 0 bytes)\n"
+    files = {
+        "oak/var/log/syslog": log(),
+        "oak/etc/pve/nodes/oak/lxc/105.conf": config,
+        "oak/var/log/pve/tasks/active": task,
+        "oak/collect/manifest.tsv": manifest(),
+    }
+    case = case_of(tmp_path, files)
+    assert case.summary.status == status
+    changes = [step.remedy.command for step in case.steps if step.remedy.command.startswith("pct ")]
+    assert changes == [*(["pct unlock 105"] if lock else []), "pct delsnapshot 105 friday --force"]
