@@ -56,11 +56,14 @@ def _spared_guests(loss: Finding, effect: Finding, downtimes: Sequence[Interval]
     if not own or {down.subject for down in own} != subjects:
         return False
     settled_us = _settled_us(loss, downtimes)
-    for down in own:
-        was_elsewhere = down.fields.get("node_before", "") not in ("", *loss.nodes)
-        if not was_elsewhere or down.fields.get("recovered_to") or down.start is None or down.start.us <= settled_us:
-            return False
-    return True
+    return all(_began_elsewhere_after(down, loss.nodes, settled_us) for down in own)
+
+
+def _began_elsewhere_after(down: Interval, lost_nodes: Sequence[str], after_us: float) -> bool:
+    """Return whether a downtime began on a known other node after a time, and involved no HA recovery."""
+    was_elsewhere = down.fields.get("node_before", "") not in ("", *lost_nodes)
+    is_later = down.start is not None and down.start.us > after_us
+    return was_elsewhere and is_later and not down.fields.get("recovered_to")
 
 
 def _settled_us(loss: Finding, downtimes: Sequence[Interval]) -> float:

@@ -202,7 +202,6 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
     lines = {row["key"]: line for row in current_rows if (line := evidence_of_row(dump, row))}
     disks = [_disk(key, value, kind, lines.get(key)) for key, value in options.items()]
     snapshots = [row["section"] for row in dump.rows if row["section"] not in ("", "PENDING")]
-    unfinished = (row for row in dump.rows if row["section"] and row["key"] == "snapstate")
     return Guest(
         sid=f"{kind}:{vmid}",
         vmid=vmid,
@@ -211,11 +210,17 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
         lock=options.get("lock", ""),
         disks=tuple(disk for disk in disks if disk),
         snapshots=tuple(dict.fromkeys(snapshots)),
-        incomplete_snapshots={row["section"]: line for row in unfinished if (line := evidence_of_row(dump, row))},
+        incomplete_snapshots=_incomplete_snapshots(dump),
         options=options,
         lines=lines,
         evidence=dump.evidence[0] if dump.evidence else None,
     )
+
+
+def _incomplete_snapshots(dump: Snapshot) -> dict[str, Evidence]:
+    """Return the `snapstate` lines of a guest configuration, by the name of their snapshot."""
+    unfinished = (row for row in dump.rows if row["section"] and row["key"] == "snapstate")
+    return {row["section"]: line for row in unfinished if (line := evidence_of_row(dump, row))}
 
 
 _DISK_KIND_BY_KEY = {

@@ -193,12 +193,18 @@ def _guests_not_started(view: TimelineIndex, intervals: Sequence[Interval]) -> I
         yield event.fields.get("sid") or f"{kind}:{event.fields.get('vmid', '')}"
 
 
+def _services_in_error(view: TimelineIndex, intervals: Sequence[Interval]) -> list[str]:
+    """Return the HA services that a log or a status shows in the error state."""
+    changes = (event.fields for _, event in view.events_of_all("crm_service_state_changed"))
+    entered = (fields for fields in changes if fields.get("to") == "error")
+    reports = (event.fields for _, event in view.events_of_all("ha_service_error_state", "ha_service_in_error"))
+    shown = (interval.fields for interval in intervals if interval.state == "error")
+    return sorted({fields.get("sid", "") for fields in (*entered, *reports, *shown)} - {""})
+
+
 def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
     """Yield `ha-service:<sid>` for the services that were in the error state."""
-    changes = (event for _, event in view.events_of_all("crm_service_state_changed") if event.fields["to"] == "error")
-    reports = (event for _, event in view.events_of_all("ha_service_error_state", "ha_service_in_error"))
-    shown = (interval for interval in intervals if interval.state == "error")
-    sids = sorted({fact.fields.get("sid", "") for fact in (*changes, *reports, *shown)} - {""})
+    sids = _services_in_error(view, intervals)
     for dump in view.dumps("ha_status"):
         if dump.fields.get("quorate") != "yes":
             continue
