@@ -133,6 +133,8 @@ class _PairJudge:
         if seconds <= _SAME_MOMENT_S:
             owner = f" of {list_nodes(self.witnesses)}" if self.witnesses else ""
             why = f"The new bundle has no logs{owner} from after the end of the old logs."
+            if seconds > 0:
+                why = f"The new logs{owner} add at most a minute to the old logs, too little to rule out a recurrence."
             return _unknown(Blindness(why, "Collect a bundle with later logs."))
         length = length_words(seconds)
         if fence := self._find_fence_after_near_miss():

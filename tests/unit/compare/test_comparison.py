@@ -14,6 +14,7 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.model import NotRead
 from pveforensics.pipeline import load_or_analyze
 from pveforensics.rulepack import load_pack
+from pveforensics.timebase import parse_moment, rfc3339
 
 DISK = Fault("disk-errors", "beta")
 NAS = Fault("nas-not-responding", "beta", hour=4)
@@ -95,6 +96,20 @@ def test_worse_depends_on_the_length_of_the_logs(compare):
 def test_an_event_in_both_logs_belongs_to_the_old_bundle(compare):
     assert statuses(compare(SICK, SICK._replace(hours=24)), DISK.rule) == ["quiet"]
     assert statuses(compare(SICK, SICK), DISK.rule, "root-nearly-full") == ["cannot_tell", "still_there"]
+
+
+def test_logs_that_add_only_seconds_are_not_called_missing(compare, document_of):
+    old = document_of(SICK)
+
+    def extend(node):
+        span = node.coverage[-1]
+        end = rfc3339(parse_moment(span.end).plus(40).us)
+        return replace(node, coverage=[*node.coverage[:-1], replace(span, end=end)])
+
+    new = replace(old, nodes=[extend(node) for node in old.nodes])
+    (row,) = (row for row in compare(old, new).rows if row.rule == DISK.rule)
+    assert row.status == "cannot_tell"
+    assert row.why.startswith("The new logs of beta add at most a minute")
 
 
 def test_a_rule_that_one_report_lacks_is_unknown(compare, document_of):
