@@ -523,6 +523,8 @@ class History(Struct, frozen=True):
     machine_ids: Mapping[str, str] = NO_FIELDS
     versions: Mapping[str, tuple[ComponentVersion, ...]] = field(default_factory=dict)
     """The versions of each node at the end of the logs."""
+    journal_starts: Mapping[str, Instant] = field(default_factory=dict)
+    """The time of the oldest entry that the journal of each node still has, if that is known."""
 
 
 class Facts(Struct, frozen=True):

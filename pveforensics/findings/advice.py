@@ -12,6 +12,7 @@ from pveforensics.findings.preconditions import PreconditionEvidence
 from pveforensics.findings.recovery_steps import ENDS_A_NODE, write_recovery_steps
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.findings.vacuumed_journals import reads_removed_entries
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -73,6 +74,7 @@ class _Adviser:
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
         self._boots = history.boots
+        self._journal_starts = history.journal_starts
         self._versions = _major_versions(history)
         self._forbidden = _forbidden_commands(findings)
         self._preconditions = PreconditionEvidence(history, at_end)
@@ -129,6 +131,8 @@ class _Adviser:
         """
         for remedy in map(self._on_owner_of_guest, finding.remedies):
             node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
+            if reads_removed_entries(remedy.command, self._journal_starts.get(node)):
+                continue
             is_needed = not self._is_obsolete(remedy, finding) and self._fits_version(remedy, node)
             if is_needed and not self.is_forbidden(remedy, finding.id):
                 cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))

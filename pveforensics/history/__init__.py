@@ -10,7 +10,7 @@ from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
-from pveforensics.history.trackers import TRACKERS, node_life, partitions
+from pveforensics.history.trackers import TRACKERS, boot_records, node_life, partitions
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import FOREVER_US
@@ -75,6 +75,9 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
             notes, history.machine_ids, machines.find_machine_ids, view, loss="machine IDs are missing"
         ),
         versions=attempt(notes, history.versions, versions.find_versions, view, loss="versions are missing"),
+        journal_starts=attempt(
+            notes, history.journal_starts, boot_records.find_journal_starts, view, loss="journal starts are missing"
+        ),
     )
     history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
     return Reconstruction(history, view)

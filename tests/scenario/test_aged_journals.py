@@ -7,6 +7,7 @@ import compose
 import pytest
 from aged_journals import filtered, logs_of, rotated, time_of, vacuumed
 from cluster_story import write_tree
+from collected_state import manifest, output
 from invariants import ACCOUNT_CHECKS
 from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
 
@@ -113,3 +114,16 @@ def test_a_log_that_begins_with_an_upgrade_of_systemd_shows_no_boot(first_lines,
 def test_a_missing_rotated_file_may_hold_the_shutdown(older_file, manner, case_of):
     case = case_of({f"oak/var/log/{older_file}": syslog(10), "oak/var/log/syslog": syslog(40, KERNEL)})
     assert [boot.manner for boot in case.history.boots] == [manner, "open"]
+
+
+@pytest.mark.parametrize(("first_entry", "is_advised"), [("02:10:00", True), ("02:40:00", False)])
+def test_no_step_asks_for_journal_entries_that_were_vacuumed(first_entry, is_advised, case_of):
+    row = f"  0 {'5e' * 16} Sat 2026-03-14 {first_entry} UTC Sat 2026-03-14 02:40:04 UTC\n"
+    listing = output("journalctl --list-boots --no-pager", f"IDX BOOT ID FIRST ENTRY LAST ENTRY\n{row}")
+    files = {
+        "oak/var/log/syslog": syslog(10) + syslog(40, KERNEL),
+        "oak/commands/journal-boots.txt": listing.encode(),
+        "oak/collect/manifest.tsv": manifest(("taken", "var/log/syslog", "900 bytes")).encode(),
+    }
+    (crash,) = (finding for finding in case_of(files).findings if finding.rule == "boot-without-shutdown")
+    assert any(remedy.command.startswith("journalctl --until") for remedy in crash.remedies) is is_advised

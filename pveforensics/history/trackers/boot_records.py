@@ -95,6 +95,15 @@ def listed_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
     return sorted(found, key=lambda record: record.at.us)
 
 
+def find_journal_starts(view: TimelineIndex) -> dict[str, Instant]:
+    """Return the time of the oldest entry that the journal of each node still had when `collect` ran.
+
+    A boot list from any other source may have been shortened, as with `tail`.
+    """
+    collected = (node for node in view.nodes if view.snapshots_of(node, "collect_manifest"))
+    return {node: rows[0].at for node in collected if (rows := listed_boots(view, node))}
+
+
 def _has_lost_first_entries(row: BootRecord, previous: BootRecord | None, logins: list[BootRecord]) -> bool:
     """Return whether the login records date the boot of a row long before its first entry.
 
