@@ -45,6 +45,7 @@ def commands(case):
 def test_a_guest_that_is_down_gets_the_steps_for_that_state_on_its_current_node(tmp_path):
     files = collected("error", "stopped", node="elm") | {"elm/var/log/syslog": log(node="elm", until="10:29:10")}
     case = analyzed(tmp_path, FAILED_START, files)
+    assert "VM 310 is down" in case.at_end.statement
     advised = commands(case)
     assert "ha-manager set vm:310 --state disabled" in advised
     assert "ha-manager remove vm:310" not in advised
