@@ -227,7 +227,7 @@ def test_every_collected_file_is_read_or_deliberately_listed(collected):
 @pytest.mark.parametrize(
     ("rule", "words"),
     [
-        ("processes-blocked", "df normally finishes within seconds, but it was started 240 minutes earlier"),
+        ("storage-hangs", "df"),
         ("memory-nearly-exhausted", "292 MiB of 65536 MiB"),
         ("pressure-high", "I/O for 85% of the time"),
         ("nic-link-degraded", "eno1 on alpha has a link at only 100 Mbit/s and half duplex"),

@@ -53,8 +53,9 @@ def test_the_instances_on_the_forced_side_are_stopped_first(report, sides):
     case = report(forced_split(*sides))
     assert "split-brain" in case.summary.headline
     assert len(case.impact) == len(sides[0]) + len(sides[1])
-    assert case.steps[0].remedy.text.startswith("Stop VM")
-    assert not any(f"on {node} first" in steps(case) for node in sides[0])
+    stops = [step.remedy.requires.withheld for step in case.steps if step.remedy.requires]
+    assert case.steps[0].remedy.requires.withheld.startswith("Stop VM")
+    assert not any(f"on {node}, and keep" in stop for node in sides[0] for stop in stops)
     assert "are running on two nodes at once" in case.at_end.statement
 
 

@@ -13,8 +13,8 @@ component: replication
 course: fault
 kind: state
 impact: {effect: unknown, text: "Failback would overwrite newer data"}
-criticality: catastrophic
-severity_reason: "the migration destroys data even while the replication job is disabled"
+criticality: medium
+severity_reason: "the data is intact until HA migrates the guest"
 confidence: 0.9
 per: node
 find:

@@ -42,9 +42,10 @@ def test_a_short_consensus_keeps_a_long_token_below_the_limit():
 
 def test_a_running_guest_leaves_the_error_state_by_its_removal_from_ha():
     (finding,) = findings_of("service-in-error", {"alpha/syslog": STOP_FAILED})
-    steps = {each.command: each for each in finding.remedies if each.step == "press"}
-    assert set(steps) == {"ha-manager remove ct:300", "ha-manager set ct:300 --state disabled"}
-    assert "--purge 0" in steps["ha-manager remove ct:300"].caution
+    checks = {remedy.requires.withheld: remedy.expect for remedy in finding.remedies if remedy.requires}
+    assert set(checks) == {"ha-manager remove ct:300", "ha-manager set ct:300 --state disabled"}
+    assert checks["ha-manager remove ct:300"].startswith("each affected guest is `running`")
+    assert "--purge 0" in checks["ha-manager remove ct:300"]
 
 
 def test_a_guest_whose_stop_failed_is_not_down():

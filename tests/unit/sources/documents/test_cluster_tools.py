@@ -60,4 +60,4 @@ def test_a_tool_that_finds_no_daemon() -> None:
 
 def test_a_node_alone_needs_no_corosync() -> None:
     text = "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?\nCannot initialize CMAP service\n"
-    assert _rows("out.txt", text) == ()
+    assert _rows("out.txt", text)[0]["result"] == "standalone"

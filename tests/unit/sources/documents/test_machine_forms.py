@@ -134,7 +134,6 @@ def test_files_that_a_session_shows_are_read_as_such():
         "lo               UNKNOWN        127.0.0.1/8 ::1/128 \neno1             DOWN           \n",
         "driver: igb\nversion: 6.8.12\n",
         "               total        used        free      shared  buff/cache   available\nMem:            62Gi        58Gi       1.1Gi\n",
-        "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?\n",
     ],
 )
 def test_outputs_that_show_no_failure_are_recognized(text):

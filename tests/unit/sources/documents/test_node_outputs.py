@@ -40,5 +40,6 @@ def test_the_pressure_of_a_cgroup_is_not_that_of_the_node():
 
 
 def test_a_process_in_repeated_lists_counts_once():
-    (dump,) = snapshots("PID STAT ELAPSED COMMAND\n300 Dl 9000 kvm\n" * 3)
+    readings = snapshots("PID STAT ELAPSED COMMAND\n300 Dl 9000 kvm\n" * 3)
+    (dump,) = (reading for reading in readings if reading.kind == "processes")
     assert (dump.fields["count"], dump.fields["sign"]) == ("1", "")
