@@ -413,13 +413,26 @@ def _raid_volumes_of_dump(dump: Snapshot) -> Iterator[Report]:
 
 
 def _full_mounts_of_dump(dump: Snapshot) -> Iterator[Report]:
-    """Yield the writable file systems, other than the root file system, that `df` shows as full."""
-    for row in dump.rows:
-        if not _is_full(row["available"], row["size"]) or row["mount"] == "/":
-            continue
-        if not _FULL_BY_NATURE.match(f"{row['device']} {row['mount']}"):
+    """Yield the writable file systems, other than the root file system, that `df` shows as full.
+
+    The datasets of a ZFS pool share its free space, so a full pool stands for all of them.
+    """
+    full = [row for row in dump.rows if _is_full(row["available"], row["size"]) and row["mount"] != "/"]
+    pools = {row["device"] for row in full if _is_top_dataset(row)}
+    for row in full:
+        lines = lines_of_rows(dump, row)
+        is_in_full_pool = row["device"].partition("/")[0] in pools
+        if row["device"] in pools:
+            yield StorageSign(name=row["device"], by="pool", kind="zfs", state="full", source="dump"), lines
+        elif not is_in_full_pool and not _FULL_BY_NATURE.match(f"{row['device']} {row['mount']}"):
             name = row["mount"].removeprefix("/mnt/pve/")
-            yield StorageSign(name=name, by="id", kind="", state="full", source="dump"), lines_of_rows(dump, row)
+            yield StorageSign(name=name, by="id", kind="", state="full", source="dump"), lines
+
+
+def _is_top_dataset(row: Mapping[str, str]) -> bool:
+    """Return whether a row of `df` is a ZFS pool itself. Without a type column, its default mount point shows that."""
+    is_zfs = row["type"].endswith("zfs") if row.get("type") else row["mount"] == f"/{row['device']}"
+    return is_zfs and "/" not in row["device"]
 
 
 def _md_array_of_dump(dump: Snapshot) -> Iterator[Report]:

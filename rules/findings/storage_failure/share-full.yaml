@@ -27,9 +27,20 @@ look:
   - text: "Check the free space and inodes on the storage"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; timeout -k 5 20 df -i"
+    where: {kind: {not: [zfs, zfspool]}}
+  - text: "Check which datasets and snapshots use the space of storage {store.fields.storage}"
+    on: "{node}"
+    command: "zfs list -o space,quota,refquota -S used"
+    where: {kind: [zfs, zfspool]}
+    while: lasting
 hold: []
 press:
   - text: "Free up space on the storage or raise its quota, and prune old backups through the retention settings instead of deleting them manually"
+    where: {kind: {not: [zfs, zfspool]}}
+  - text: "Free up space in the ZFS pool of storage {store.fields.storage} on {node} by deleting data that is no longer needed, or expand the pool or its quota"
+    caution: "Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data."
+    where: {kind: [zfs, zfspool]}
+    while: lasting
 why: |
   Backups to a full storage fail, and pvestatd cannot create the directories of the storage.
 not_to_confuse:
@@ -61,6 +72,15 @@ examples:
         nas:/archive           40T   40T  290G 100% /mnt/pve/archive
         //nas2/dump            40T   40T  1.2M 100% /mnt/pve/dump
     expect: {fires: {nodes: [alpha], count: 2}}
+  - name: a full ZFS pool is one finding for all of its datasets
+    files:
+      alpha/df.txt: |
+        Filesystem            Size  Used Avail Use% Mounted on
+        /dev/mapper/pve-root   94G   20G   70G  23% /
+        vault                 128K  128K     0 100% /vault
+        vault/media           900G  900G     0 100% /vault/media
+        vault/exports          20G   20G     0 100% /srv/exports
+    expect: {fires: {nodes: [alpha], count: 1}}
   - name: a volume group that is given out whole
     files:
       alpha/pvesm-status.txt: |
