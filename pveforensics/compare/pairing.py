@@ -5,11 +5,15 @@ from collections.abc import Callable, Sequence
 import msgspec
 
 from pveforensics.case.schema import Finding
+from pveforensics.compare.reports import moment_of
 from pveforensics.findings.subjects import CLUSTER
 from pveforensics.grouping import group_by_key
 
 _MOVABLE_THINGS = ("guest:", "job:", "osd:", "ceph:")
 """These are the same thing on any node."""
+
+_SAME_START_S = 5
+"""Two rules can date one failure by different lines, which are this close."""
 
 
 class FindingPair(msgspec.Struct, frozen=True):
@@ -47,7 +51,22 @@ def pair_findings(old: Sequence[Finding], new: Sequence[Finding]) -> list[Findin
         by_subject = group_by_key((single.findings[0].subject, single) for single in of_rule)
         exact = [pair for group in by_subject.values() for pair in _join(group, _are_at_one_place)]
         pairs += _join(exact, _is_part_of_other)
-    return pairs
+    of_subjects = group_by_key(((pair.findings[0].class_, pair.findings[0].subject), pair) for pair in pairs)
+    return [pair for group in of_subjects.values() for pair in _join(group, _is_found_by_other_rule)]
+
+
+def _is_found_by_other_rule(one: FindingPair, other: FindingPair) -> bool:
+    """Return whether each report has only one of two findings that began together, so that they are one failure.
+
+    A more general rule takes over when the log with the details is gone, as after the next run of a replication job.
+    """
+    old, new = (*one.old, *other.old), (*one.new, *other.new)
+    if len(old) != 1 or len(new) != 1 or "state" in (old[0].kind, new[0].kind):
+        return False
+    old_start, new_start = moment_of(old[0].start), moment_of(new[0].start)
+    if old_start is None or new_start is None:
+        return False
+    return abs(new_start.seconds_since(old_start)) <= _SAME_START_S and _share_node(one, other)
 
 
 def _join(pairs: Sequence[FindingPair], are_related: Callable[[FindingPair, FindingPair], bool]) -> list[FindingPair]:

@@ -194,3 +194,10 @@ def test_pairing(old, new, pairs):
 
 def test_the_length_of_logs_is_not_overstated():
     assert [length_words(hours * 3600) for hours in (71, 62, 30, 1)] == ["3 days", "2 days", "30 hours", "60 minutes"]
+
+
+@pytest.mark.parametrize(("start", "pairs"), [("2026-03-14T04:00:01.000Z", 1), ("2026-03-14T05:00:00.000Z", 2)])
+def test_a_failure_is_the_same_if_a_more_general_rule_finds_it(document_of, start, pairs):
+    found = next(finding for finding in document_of(SICK).findings if finding.rule == NAS.rule)
+    specific = replace(found, start="2026-03-14T04:00:00.000Z")
+    assert len(pair_findings([specific], [replace(specific, rule="storage-offline", start=start)])) == pairs
