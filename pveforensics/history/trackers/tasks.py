@@ -233,7 +233,17 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = _with_finished_backup(view, _with_lines_of_backup(view, failure))
         if task.type == "vzstart" and is_vague(task.reason):
             failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
-        yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+        if not _is_outside_window(view, failure):
+            yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _is_outside_window(view: TimelineIndex, task: NodeTask) -> bool:
+    """Return whether a task ended before `--since` or began after `--until`. Task lists are read in full."""
+    since, until = view.timeline.window
+    first, last = task.start or task.end, task.end or task.start
+    if first is None or last is None:
+        return False
+    return (since is not None and last.us < since.us) or (until is not None and first.us > until.us)
 
 
 def _start_on_clock_of_end(view: TimelineIndex, task: NodeTask) -> Instant | None:
