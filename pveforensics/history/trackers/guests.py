@@ -272,9 +272,14 @@ def _had_lost_quorum(view: TimelineIndex, death: NodeDeath) -> bool:
 
 
 def _follows_quorum_loss(window: Interval, death: NodeDeath) -> bool:
-    """Return whether a node went down after losing quorum, and at most three minutes after regaining it."""
-    lost = window.start if window.fields["opened_by"] == "lost" else None
-    return lost is not None and lost.us <= death.at.us <= (window.end or death.at).us + 3 * MINUTE
+    """Return whether a node went down without quorum, or at most three minutes after regaining a lost one.
+
+    Every start of corosync begins with a short wait for quorum, which explains nothing once it is over.
+    """
+    is_normal_start = window.fields["opened_by"] == "start" and window.fields["closed_by"] == "gained"
+    if window.start is None or is_normal_start:
+        return False
+    return window.start.us <= death.at.us <= (window.end or death.at).us + 3 * MINUTE
 
 
 def _planned_with_node(view: TimelineIndex, down: Interval) -> Interval:
