@@ -295,6 +295,7 @@
   effects: fencing
   shared: same
   within: 3m
+  lasted: 30s  # After a mere restart, the fence is due to whatever kept the node from rejoining.
   because: without corosync, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: quorum_loss

@@ -250,10 +250,14 @@ def _major_versions(history: History) -> dict[str, str]:
 
 
 def _forbidden_commands(findings: Iterable[Finding]) -> Mapping[str, set[str]]:
-    """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it."""
+    """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it.
+
+    A precaution that applies only while its problem lasts forbids nothing after the recovery.
+    """
     forbidden: dict[str, set[str]] = defaultdict(set)
     for finding in findings:
-        for command in (each for remedy in finding.remedies for each in remedy.forbids):
+        in_force = (remedy for remedy in finding.remedies if not (remedy.lasting and _has_recovered(finding)))
+        for command in (command for remedy in in_force for command in remedy.forbids):
             forbidden[command].add(finding.id)
     return forbidden
 

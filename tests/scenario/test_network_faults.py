@@ -121,3 +121,27 @@ def test_node_with_another_key_is_named(tmp_path, without):
             story.corosync(node, CUT + second, "KNET", text)
     (finding,) = [each for each in network_findings(report_of(story, tmp_path, without)) if "key" in each.title]
     assert list(finding.nodes) == ["cedar"]
+
+
+def test_a_wrong_key_explains_the_fence_after_a_restart_of_corosync(tmp_path):
+    story = Story(*THREE)
+    story.start_all(ha=THREE, master="ash")
+    story.quiet(60, CUT + 70, every=20)
+    story.say("cedar", CUT - 3, "systemd", "Stopping corosync.service - Corosync Cluster Engine...")
+    story.corosync("cedar", CUT - 3, "MAIN", "Node was shut down by a signal")
+    story.corosync("cedar", CUT - 2, "MAIN", "Corosync Cluster Engine exiting normally")
+    story.say("cedar", CUT - 2, "systemd", "Stopped corosync.service - Corosync Cluster Engine.")
+    story.start_corosync("cedar", CUT - 1)
+    story.expire("cedar", CUT + 10, CUT + 9)
+    story.boot("cedar", CUT + 90, dirty=True)
+    story.start_corosync("cedar", CUT + 102)
+    for second in (*range(0, 70, 4), *range(104, 200, 4)):
+        for node, sender in (("ash", "cedar"), ("birch", "cedar"), ("cedar", "ash")):
+            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + story.id(sender)}:5405 (size 80)!"
+            story.corosync(node, CUT + second, "KNET", text)
+    report = report_of(story, tmp_path)
+    rules = {finding.id: finding.rule for finding in report.findings}
+    (incident,) = [incident for incident in report.incidents if "self-fence" in map(rules.get, incident.findings)]
+    assert rules[incident.root] == "corosync-key-differs"
+    remedies = [remedy for finding in report.findings for remedy in finding.remedies]
+    assert not any(remedy.text.startswith("Restore the network") for remedy in remedies)

@@ -43,6 +43,9 @@ press:
   - text: "Copy /etc/corosync/authkey from a quorate node to {node}, and then restart corosync on {node}"
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
+    forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
+    haste: "off"
+    follows_check: true
     while: lasting
 why: |
   Corosync discards packets that it cannot decrypt, so the node stays alone although its network works. The key is a

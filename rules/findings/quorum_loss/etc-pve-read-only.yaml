@@ -35,7 +35,7 @@ hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
 press:
   - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes"]
+    acts: ["reconnect nodes", "restore the network"]
     while: lasting
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started, backups and replication jobs fail, and logins can

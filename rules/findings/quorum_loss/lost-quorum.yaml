@@ -152,7 +152,7 @@ hold:
     forbids: ["pvecm expected"]
 press:
   - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes"]
+    acts: ["reconnect nodes", "restore the network"]
     while: lasting
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started or changed, and backups and replication jobs fail. A

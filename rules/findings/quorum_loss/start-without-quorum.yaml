@@ -69,7 +69,7 @@ hold:
   - text: "Do not force guests to start without quorum, because they may be running on another node"
 press:
   - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes"]
+    acts: ["reconnect nodes", "restore the network"]
     while: lasting
 why: |
   After a boot, guests do not start until the node has quorum. HA does not arm the watchdog before then, so waiting for

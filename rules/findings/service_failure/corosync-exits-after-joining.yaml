@@ -33,6 +33,9 @@ press:
   - text: "Copy /etc/corosync/corosync.conf from a quorate node to {node} if its version is older, and then start corosync on {node}"
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
+    forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
+    haste: "off"
+    follows_check: true
     while: lasting
 why: |
   Corosync exits when it joins a cluster with a newer configuration version. Its peers log only a join and a leave.

@@ -55,6 +55,13 @@ def test_an_action_that_one_finding_holds_back_is_not_urged_by_another():
     assert "Make the job work" not in [step.remedy.text for step in steps]
 
 
+def test_a_step_that_lasts_only_as_long_as_its_problem_forbids_nothing_after_the_recovery():
+    ongoing = finding("wrong-key", "network_failure", Remedy("Copy it", lasting=True, forbids=("check cables",)))
+    other = finding("no-quorum", "quorum_loss", Remedy("Check them", command="check cables"))
+    assert "check cables" not in commands(advise(ongoing, other)[0])
+    assert "check cables" in commands(advise(replace(ongoing, recovered_by=at(5)), other)[0])
+
+
 def test_without_quorum_a_change_in_etc_pve_says_what_comes_first():
     locked = finding(
         "locked",
