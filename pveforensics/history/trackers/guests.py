@@ -33,6 +33,8 @@ _START_FOLLOWS_US = 15 * MINUTE
 """An LRM logs the start of a guest within this time after the CRM handed the guest to it."""
 _SAME_END_US = 30 * SECOND
 """The kernel, systemd and qmeventd all report the end of one process within this time."""
+_TOGETHER_US = 30 * SECOND
+"""Nodes whose last signs of life are at most this far apart went down together."""
 _SIGHTING_HOLDS_US = 30 * MINUTE
 """A guest that was seen running is taken to run for this long, unless a line says otherwise."""
 _RESET_AFTER_FENCE_STATE_S = 10
@@ -243,9 +245,11 @@ def _resolve_start_order(guest: _TrackedGuest, change: GuestWord) -> None:
 def _fallen_in_turn(view: TimelineIndex, downs: Sequence[Interval], deaths: Sequence[NodeDeath]) -> Iterator[Interval]:
     """Yield both nodes if a guest moved off a failed node and its new node failed too, within an hour.
 
-    This suggests that the guest takes its host down. A node that had lost quorum failed for another reason.
+    This suggests that the guest takes its host down. A node failed for another reason if it had lost quorum or went
+    down together with another node.
     """
-    unexplained = [death for death in deaths if not _had_lost_quorum(view, death)]
+    alone = (death for death in deaths if not _fell_with_another_node(death, deaths))
+    unexplained = [death for death in alone if not _had_lost_quorum(view, death)]
     failures = group_by_key((down.subject, (down, death)) for down, death in _downtimes_with_node(downs, unexplained))
     for subject, guest_failures in failures.items():
         for (down, first), (_, second) in pairwise(guest_failures):
@@ -264,6 +268,10 @@ def _downtimes_with_node(
         for death in deaths:
             if death.node == down.fields["node_before"] and down.start and death.holds(down.start):
                 yield down, death
+
+
+def _fell_with_another_node(death: NodeDeath, deaths: Sequence[NodeDeath]) -> bool:
+    return any(other.node != death.node and abs(other.at.us - death.at.us) <= _TOGETHER_US for other in deaths)
 
 
 def _had_lost_quorum(view: TimelineIndex, death: NodeDeath) -> bool:
