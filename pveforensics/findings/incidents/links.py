@@ -117,7 +117,7 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
 def _possible_causes(leads: CausalPath, by_class: Mapping[str, Sequence[Finding]], effect: Finding) -> list[Finding]:
     """Return the findings that can have led to an effect along a path.
 
-    What HA does follows the loss of a node. If one node was back before another one was lost, it follows the later loss.
+    What HA does follows the loss of a node. If the node was back well before the next loss, it follows that one.
     """
     near = (cause for class_ in leads.causes for cause in _near_causes(leads, by_class[class_], effect))
     causes = [cause for cause in near if _may_have_led_to(leads, cause, effect)]
@@ -129,10 +129,8 @@ def _possible_causes(leads: CausalPath, by_class: Mapping[str, Sequence[Finding]
 
 
 def _was_over_before(loss: Finding, later: Finding) -> bool:
-    """Return whether a lost node had been back for some time when another node was lost."""
-    if loss.end is None or not set(loss.nodes).isdisjoint(later.nodes):
-        return False
-    return start_us(later) - loss.end.us > _REJOIN_S * SECOND
+    """Return whether a lost node had been back for some time when it or another node was lost."""
+    return loss.end is not None and start_us(later) - loss.end.us > _REJOIN_S * SECOND
 
 
 def _links_to_statuses(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> Iterator[Link]:
