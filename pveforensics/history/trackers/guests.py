@@ -248,11 +248,12 @@ def _fallen_in_turn(view: TimelineIndex, downs: Sequence[Interval], deaths: Sequ
     This suggests that the guest takes its host down. A node failed for another reason if it had lost quorum or went
     down together with another node.
     """
-    alone = (death for death in deaths if not _fell_with_another_node(death, deaths))
-    unexplained = [death for death in alone if not _had_lost_quorum(view, death)]
-    failures = group_by_key((down.subject, (down, death)) for down, death in _downtimes_with_node(downs, unexplained))
+    explained = {death for death in deaths if _fell_with_another_node(death, deaths) or _had_lost_quorum(view, death)}
+    failures = group_by_key((down.subject, (down, death)) for down, death in _downtimes_with_node(downs, deaths))
     for subject, guest_failures in failures.items():
         for (down, first), (_, second) in pairwise(guest_failures):
+            if first in explained or second in explained:
+                continue
             has_moved = down.fields["node_after"] == second.node != first.node
             if has_moved and down.end is not None and 0 <= second.at.seconds_since(down.end) <= 3600:
                 fields = {"guest": subject.partition(":")[2]}

@@ -174,6 +174,39 @@ examples:
         Mar 14 01:18:25 gamma pve-ha-lrm[1900]: service status vm:100 started
         Mar 14 01:40:00 gamma CRON[2101]: (root) CMD (true)
     expect: {fires: false}
+  - name: the second node goes down again after a power cut of both
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.
+        Mar 14 01:05:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:09:00 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:14:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 01:16:02 alpha systemd[1]: Started x.service.
+        Mar 14 01:22:03 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 01:40:00 alpha CRON[2101]: (root) CMD (true)
+      beta: |
+        Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+        Mar 14 01:05:00 beta pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:11:20 beta pve-ha-lrm[1900]: starting service vm:100
+        Mar 14 01:11:25 beta pve-ha-lrm[1900]: service status vm:100 started
+        Mar 14 01:16:00 beta systemd[1]: Started x.service.
+        Mar 14 01:22:00 beta kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 01:23:00 beta pve-ha-lrm[1900]: starting service vm:100
+        Mar 14 01:23:05 beta pve-ha-lrm[1900]: service status vm:100 started
+        Mar 14 01:31:00 beta systemd[1]: Started x.service.
+        Mar 14 01:37:00 beta kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 01:40:00 beta CRON[2101]: (root) CMD (true)
+      gamma: |
+        Mar 14 01:00:00 gamma CRON[2101]: (root) CMD (true)
+        Mar 14 01:05:00 gamma pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:09:15 gamma pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 01:10:15 gamma pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+        Mar 14 01:11:15 gamma pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
+        Mar 14 01:11:16 gamma pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+        Mar 14 01:16:15 gamma pve-ha-crm[2061]: node 'beta': state changed from 'online' => 'unknown'
+        Mar 14 01:40:00 gamma CRON[2101]: (root) CMD (true)
+    expect: {fires: false}
   - name: the log of one other daemon
     lines:
       alpha: |
