@@ -100,6 +100,7 @@ class _PairJudge:
             evidence_old=_cite(self.before, self.old),
             evidence_new=_cite(self.after, self.new),
             accepted=main.accepted if is_accepted else None,
+            earlier=self._began_in_old_period(),
         )
 
     def _find_old_end(self) -> Instant | None:
@@ -113,6 +114,13 @@ class _PairJudge:
         if last is None or self.old_end is None or finding.id in self.new.ongoing:
             return True
         return last.us > self.old_end.us + _SAME_MOMENT_S * SECOND
+
+    def _began_in_old_period(self) -> bool:
+        """Return whether only the new report has the events, although they lie within the time of the old logs."""
+        if not self.predates_old_end or self.old_end is None:
+            return False
+        starts = (moment_of(finding.start) for finding in self.after)
+        return all(start is not None and start.us <= self.old_end.us for start in starts)
 
     def _verdict(self) -> RowVerdict:
         if self.outcome is not None:
@@ -152,11 +160,14 @@ class _PairJudge:
         return next(filter(self._is_after_old_logs, fences), None)
 
     def _judge_only_new(self) -> RowVerdict:
+        if self._began_in_old_period():
+            why = "It happened before the old logs end, but only the new bundle shows it."
+            return RowVerdict("cannot_tell", "Not new", why)
         blindness = find_blindness(self.after, self.new, self.old, "old", is_state=self.is_state)
         if blindness:
             return _unknown(replace(blindness, why=f"It is present, but it may not be new. {blindness.why}"))
         if self.predates_old_end:
-            return _unknown(Blindness("It happened before the old logs end, but only the new bundle shows it."))
+            return _unknown(Blindness("It happened as the old logs end, and only the new bundle shows it."))
         if self.is_state:
             return RowVerdict("new", "New", "The check ran on the old bundle and did not find this.")
         seconds = seconds_in(self.old.coverage(self.witnesses or self.old.nodes))

@@ -67,6 +67,7 @@ class Row(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     `result` is the status in words, such as `Not seen in 3 days of logs`, and `why` explains it. `title`, `criticality`
     and `confidence` are those of the newer finding, if there is one. `kind` is `event` or `state`. `head` is False for a
     finding that only accompanies another one in its incident. `collect` says what would settle an unknown status.
+    `earlier` is True for an event that only the new bundle shows, but that was over or quiet before the old logs end.
     """
 
     id: str = ""
@@ -88,6 +89,12 @@ class Row(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence_old: list[Evidence] = []
     evidence_new: list[Evidence] = []
     accepted: Acceptance | None = None
+    earlier: bool = False
+
+    @property
+    def may_be_new(self) -> bool:
+        """Whether the new bundle has the finding, and it is unknown whether the problem existed before."""
+        return self.status == "cannot_tell" and self.new.outcome == "found" and not self.earlier
 
 
 class Difference(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -63,7 +63,7 @@ def _count_sentence(rows: Sequence[Row], singular: str, plural: str) -> str:
 def _headline(rows: Sequence[Row]) -> list[Phrase]:
     """Name the finding that most needs attention and, if it fits, the next most important news."""
     unknown = _with_status(rows, "cannot_tell")
-    present = [row for row in unknown if row.new.outcome == "found"]
+    present = [row for row in unknown if row.may_be_new]
     alarming = _by_weight([*regressions(rows), *present])
     lasting = _by_weight(_with_status(rows, "still_there") or unknown)
     improved = _by_weight(_with_status(rows, "repaired", "quiet"))
@@ -94,8 +94,10 @@ def _rank(row: Row) -> int:
 
 def _label_of(row: Row) -> str:
     label = _HEADLINE_LABELS[row.status]
-    if row.status == "cannot_tell" and row.new.outcome == "found":
+    if row.may_be_new:
         label = "Possibly new"
+    elif row.earlier:
+        label = "Not new"
     return f"{label} (possible)" if row.confidence < _POSSIBLE_BELOW else label
 
 
@@ -121,7 +123,7 @@ def _new_or_worse(rows: Sequence[Row]) -> Fact:
         (_with_status(counted, "worse"), "is worse", "are worse"),
     ]
     answer = " ".join(_count_sentence(*group) for group in groups if group[0])
-    undecided = [row for row in _with_status(rows, "cannot_tell") if row.new.outcome == "found"]
+    undecided = [row for row in rows if row.may_be_new]
     detail = _count_sentence(undecided, "is present and may be new", "are present and may be new") if undecided else ""
     shown = _by_weight([*counted, *undecided])
     return Fact(topic="new_or_worse", answer=answer or "None found.", detail=detail, rows=_ids(shown))

@@ -81,7 +81,7 @@ class ComparisonContent:
         if loss:
             return "Worse" if loss > gain else "Mixed"
         has_gaps = "cannot_tell" in statuses or not (document.old.complete and document.new.complete)
-        may_be_worse = any(row.status == "cannot_tell" and row.new.outcome == "found" for row in rows)
+        may_be_worse = any(row.may_be_new for row in rows)
         if may_be_worse or not gain:
             return "Unknown" if has_gaps else "Unchanged"
         # An event that was not seen again may have happened outside the logs.

@@ -201,3 +201,9 @@ def test_a_failure_is_the_same_if_a_more_general_rule_finds_it(document_of, star
     found = next(finding for finding in document_of(SICK).findings if finding.rule == NAS.rule)
     specific = replace(found, start="2026-03-14T04:00:00.000Z")
     assert len(pair_findings([specific], [replace(specific, rule="storage-offline", start=start)])) == pairs
+
+
+def test_an_event_from_the_time_of_the_old_logs_is_never_new(compare):
+    comparison = compare(SICK._replace(without=("beta",)), SICK._replace(hours=24))
+    (row,) = [row for row in comparison.rows if row.rule == DISK.rule]
+    assert (row.result, row.may_be_new) == ("Not new", False)
