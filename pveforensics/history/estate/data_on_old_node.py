@@ -12,6 +12,8 @@ from pveforensics.history.trackers.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.timebase import SECOND, Instant
 
 _DISKS_WITH_DATA = ("disk", "rootfs", "mount")
+_FIRST_RUN_S = 300
+"""A job normally runs about a minute after its target has returned."""
 
 
 class RecoveredGuest(NamedTuple):
@@ -90,13 +92,17 @@ def may_have_run_unseen(view: TimelineIndex, estate: Estate, found: RecoveredGue
     """Return whether the job has had time to run back to the old node, although no file would show that.
 
     A successful run leaves no line in the journal, and neither does a disabled job. Without the job's state, a long
-    silence after the return of the old node can mean either.
+    silence after the return of the old node can mean either. Without the log of the new node, not even a failed
+    run would show, so it is enough that another log continues for a few minutes.
     """
     job = found.job
     if found.returned is None or job.disabled or estate.sync(job.vmid, found.after, found.before).last_known:
         return False
     if runs_copied_to(estate, found.before, job.id):
         return False  # A run back would have left a newer snapshot.
+    soon = found.returned, found.returned.plus(_FIRST_RUN_S)
+    if not view.boots_of(found.after):
+        return any(view.covered(node, *soon) for node in view.nodes)
     errors = view.dated_events(found.after, FAILED, *REFUSED)
     failures = (at for at, event in errors if event.fields.get("jobid") == job.id)
     quiet_since = max((found.returned, *failures))

@@ -22,6 +22,7 @@ Mar 14 01:12:12 beta pve-ha-lrm[2062]: service status vm:100 started
 """
 RETURNED = "Mar 14 01:20:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'online'\n"
 MUCH_LATER = "".join(f"Mar 14 0{hour}:00:00 beta CRON[2101]: (root) CMD (true)\n" for hour in (2, 3, 4))
+OF_OTHER_DAEMON = "Mar 14 01:20:30 beta pvestatd[1501]: status update time (6.1 seconds)\n"
 RAN_BACK = snap(DISK, EPOCH + 3600, GUID)
 
 
@@ -56,6 +57,16 @@ def restored(files):
 def test_a_journal_shows_the_job_and_whether_it_has_run_back(later, expected):
     fields = restored({"beta/var/log/syslog": RECOVERED + later})
     assert (fields and (fields["jobid"], fields["overwritten"])) == (expected and ("100-3", expected))
+
+
+@pytest.mark.parametrize(("later", "expected"), [("", "no"), (MUCH_LATER, "possibly")])
+def test_the_log_of_a_third_node_cannot_show_a_run_back(later, expected):
+    files = configured()
+    del files["beta/var/log/syslog"]
+    lines = (RECOVERED + RETURNED).splitlines(keepends=True)
+    of_master = "".join(line for line in lines if "pve-ha-lrm" not in line) + OF_OTHER_DAEMON + later
+    files["gamma/var/log/syslog"] = of_master.replace(" beta ", " gamma ")
+    assert restored(files)["overwritten"] == expected
 
 
 def test_a_start_on_a_local_pool_implies_a_replica_if_the_jobs_are_unknown():
