@@ -330,9 +330,19 @@
   lasted: 10m
   because: a node that stays without quorum for a long time is often reset manually
 
+# The status write fails at once, so an outage that has ended does not explain it.
+- causes: [quorum_loss, network_failure]
+  effects: near_miss
+  effect_rules: lrm-status-blocked
+  except_rules: [quorum-forced, both-halves, quorate-apart, ssh-between, corosync-unlisted]
+  shared: same
+  within: 2m
+  while_it_lasts: true
+  because: the HA services cannot write to /etc/pve while their node has no quorum or no stable membership
+
 - causes: quorum_loss
   effects: near_miss
-  except_rules: [quorum-forced, both-halves, quorate-apart]
+  except_rules: [quorum-forced, both-halves, quorate-apart, lrm-status-blocked]
   shared: same
   within: 2m
   because: without quorum, the HA services cannot write to /etc/pve or renew their locks
@@ -346,7 +356,7 @@
 
 - causes: network_failure
   effects: near_miss
-  except_rules: [ssh-between, corosync-unlisted]
+  except_rules: [ssh-between, corosync-unlisted, lrm-status-blocked]
   shared: same
   within: 2m
   because: a node that loses contact with its peers can be unable to renew its HA lock in time

@@ -9,7 +9,7 @@ classes: [  # The classes of findings.
 causes: [  # The causes of findings, which are also used in the answers to questions.
   network, storage_stall, starved_host, kernel_panic, hardware, power_loss, reset_button_or_bmc, hypervisor_reset, thermal, out_of_memory,
   daemon_crash, clock_step, operator, planned, configuration, node_removed, others_down, disk_full, server_off, fencing, unknown,
-  service_hang, lock_taken,
+  service_hang, lock_taken, corosync_key,
 ]
 
 files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.

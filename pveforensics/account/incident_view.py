@@ -203,6 +203,20 @@ def prefer_ongoing(index: CaseIndex, recovered: IncidentView, views: Sequence[In
     return choose_leading_incident(ongoing) or recovered
 
 
+def prefer_later_outage(index: CaseIndex, earlier: IncidentView, views: Sequence[IncidentView]) -> IncidentView:
+    """Return a later, catastrophic incident that is ongoing instead of one in which no failure is known to last."""
+    ongoing = set(index.case.at_end.ongoing)
+    if earlier.end is None or any(problem.id in ongoing for problem in earlier.problems):
+        return earlier
+    ended_us = earlier.end.us
+
+    def is_later_outage(view: IncidentView) -> bool:
+        lasting = (problem.criticality for problem in view.problems if problem.id in ongoing)
+        return view.start is not None and view.start.us > ended_us and Criticality.CATASTROPHIC in lasting
+
+    return choose_leading_incident(list(filter(is_later_outage, views))) or earlier
+
+
 def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:
     """Return how many incidents at different times are of the same kind as this one, and about the same thing."""
     subject = lead.head.headline.subject

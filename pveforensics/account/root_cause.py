@@ -11,7 +11,7 @@ from pveforensics.account.clauses import nodes_of
 from pveforensics.account.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, failure_time, is_problem
 from pveforensics.account.fences import mechanism_clause, missing_votes_clause
 from pveforensics.account.incident_view import IncidentView, is_same_failure
-from pveforensics.findings.incidents.links import CLASSES, reach
+from pveforensics.findings.incidents.links import names_as_cause, reach
 from pveforensics.model import Cause, Criticality, Finding
 from pveforensics.timebase import MINUTE
 
@@ -133,6 +133,8 @@ def _is_only_lost_contact(cause: Finding, head: Finding) -> bool:
         return set(cause.nodes) <= set(head.nodes)
     if cause.class_ != "network_failure" or head.class_ not in NODE_ENDING_CLASSES:
         return False
+    if head.causes and head.causes[0].cause != "network" and _describes(cause, head.causes[0]):
+        return False  # The finding shows a specific fault, such as a wrong corosync key.
     is_weighed_as_other = bool(cause.causes) and cause.causes[0].cause != "network"
     return cause.criticality is Criticality.INFO or is_weighed_as_other
 
@@ -164,8 +166,7 @@ def _was_over(cause: Finding, effect: Finding) -> bool:
 
 def _describes(finding: Finding, cause: Cause) -> bool:
     """Return whether a finding is of a class that shows this cause, such as a network failure for `network`."""
-    names = CLASSES.get(finding.class_, {}).get("weighed_as", ())
-    return cause.cause in names or finding.class_ in CAUSES.get(cause.cause, {}).get("classes", ())
+    return cause.cause in names_as_cause(finding) or finding.class_ in CAUSES.get(cause.cause, {}).get("classes", ())
 
 
 def is_cause_settled(head: Finding, root: Finding) -> bool:

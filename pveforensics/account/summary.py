@@ -23,6 +23,7 @@ from pveforensics.account.incident_view import (
     choose_leading_incident,
     count_repeats,
     is_planned_work,
+    prefer_later_outage,
     prefer_ongoing,
     view_alone,
     view_incidents,
@@ -96,6 +97,8 @@ def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: Mapping[Inci
         return open_without_failure(index, times, has_side_effects=bool(accounts))
     if accounts[view].status is Status.RECOVERED:
         view = prefer_ongoing(index, view, views)
+    else:
+        view = prefer_later_outage(index, view, views)
     lead = accounts[view]
     headline = write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
     return Opening(headline, lead.status, view)

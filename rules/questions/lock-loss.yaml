@@ -20,6 +20,7 @@ hypotheses:
       - {weight: 3.0, disproves: false, because: "quorum depended on a node whose log of that time is missing, and that node may have gone down", all: [{state: node.votes_lost, where: {how: unknown, faults: several}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
       - {weight: 5.0, because: "corosync on the node logged no error, as it would have after a network failure", state: node.lock_renewal, where: {mechanism: corosync_silent}, on: same, between: [end.start, end.start]}
     excluded_by:
+      - {because: "the packets of the node arrived but could not be decrypted", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
       - {because: "corosync logged no link, token or quorum loss when the watchdog updates stopped", state: node.lock_renewal, where: {network: sound}, on: same, between: [end.start, end.start]}
       - {because: "the node lost quorum when other nodes went down or left the cluster as planned", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
     decided_by: "the switch logs and port counters, and `ip -s link` and `ethtool -S` for the cluster NICs of all nodes"
@@ -118,7 +119,15 @@ hypotheses:
     prior: -2.0
     for:
       - {weight: 4.0, because: "corosync was stopped cleanly shortly before", state: service.down, on: same, where: {unit: corosync, ended: clean}, between: [end.start - 5m, end.start]}
+    excluded_by:
+      - {because: "corosync was running again, but its key did not match", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the shell history and the task log of the node"
+  - name: wrong-key
+    cause: corosync_key
+    prior: -6.0
+    for:
+      - {weight: 11.0, stated: true, because: "the corosync key or cipher of the node differed from that of its peers", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
+    decided_by: "the checksum of /etc/corosync/authkey on all nodes"
   - name: unknown
     cause: unknown
     prior: 0.0

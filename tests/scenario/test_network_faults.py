@@ -143,5 +143,22 @@ def test_a_wrong_key_explains_the_fence_after_a_restart_of_corosync(tmp_path):
     rules = {finding.id: finding.rule for finding in report.findings}
     (incident,) = [incident for incident in report.incidents if "self-fence" in map(rules.get, incident.findings)]
     assert rules[incident.root] == "corosync-key-differs"
+    (fence,) = [finding for finding in report.findings if finding.rule == "self-fence"]
+    assert fence.causes[0].cause == "corosync_key"
     remedies = [remedy for finding in report.findings for remedy in finding.remedies]
     assert not any(remedy.text.startswith("Restore the network") for remedy in remedies)
+
+
+def test_a_node_that_is_alone_now_leads_over_its_earlier_fence(tmp_path):
+    story = Story(*THREE)
+    story.start_all(ha=THREE, master="ash")
+    story.say("cedar", 300, "pvedaemon", "VM 100 started with PID 40211.")
+    story.quiet(60, CUT, every=20)
+    lost = story.lose((THREE[:2], ("cedar",)), CUT, quorate=THREE[:2])
+    story.expire("cedar", lost, CUT)
+    story.rejoin("cedar", CUT + 200, dirty=True, ha=False)
+    story.quiet(CUT + 300, CUT + 1500, every=20)
+    story.lose((THREE[:2], ("cedar",)), CUT + 1400, quorate=THREE[:2])
+    headline = report_of(story, tmp_path, without=THREE[:2]).summary.headline
+    assert "quorum" in headline
+    assert "watchdog" not in headline

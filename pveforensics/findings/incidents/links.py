@@ -347,10 +347,15 @@ def _latest_effect_us(leads: CausalPath, lasted: int | None) -> float:
     return max(lasted, 0) + after_end_s * SECOND
 
 
+def names_as_cause(finding: Finding) -> tuple[str, ...]:
+    """Return the names, such as `network`, under which other findings weigh this one as their cause."""
+    known = CLASSES.get(finding.class_, {})
+    return (*known.get("weighed_as", ()), *known.get("also_weighed_as", {}).get(finding.rule, ()))
+
+
 def _weight_of_cause(cause: Finding, effect: Finding) -> float | None:
     """Return the confidence that the effect gives to this kind of cause: 0 if ruled out, and None if not considered."""
-    known = CLASSES.get(cause.class_, {})
-    names = (*known.get("weighed_as", ()), *known.get("also_weighed_as", {}).get(cause.rule, ()))
+    names = names_as_cause(cause)
     ruled_out = (0.0 for each in effect.ruled_out if each.cause in names)
     return max((each.confidence for each in effect.causes if each.cause in names), default=next(ruled_out, None))
 
