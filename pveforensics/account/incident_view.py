@@ -183,7 +183,11 @@ def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | Non
         moment = view.start or view.end
         return moment.us if moment else 0
 
-    worst = max(views, key=lambda view: (view.weight, view.head.criticality.rank, time_us(view)), default=None)
+    def weight(view: IncidentView) -> int:
+        """A rule adds weight for a problem that needs action, which a repaired one no longer does."""
+        return view.weight - (view.head.headline.weight if view.head.recovered_by else 0)
+
+    worst = max(views, key=lambda view: (weight(view), view.head.criticality.rank, time_us(view)), default=None)
     if worst is None:
         return None
     # A repeat may weigh less by the bonus for affected guests. One that is lighter still, for example because it has
