@@ -101,6 +101,7 @@ states:
     paused: {fields: ms threshold}
     bmc_record: {fields: what part record}
     hung: {fields: by reset_by unit}
+    login_hung: {shown_by: collect_manifest}
     burdened: {fields: how memory swap load before}
     cut_off_alive: {}
     last_word: {fields: source lrm mode entry, seen_by: any}

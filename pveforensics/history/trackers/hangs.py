@@ -61,10 +61,31 @@ class _Collection(NamedTuple):
         return distinct_lines(*timeouts[:1], *waiting[:2], *timeouts[1:], *waiting[2:])
 
 
+def track(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the hangs that the collection of each node shows, and the logins that hung."""
+    yield from _hangs_on_node(view)
+    yield from _hung_logins(view)
+
+
 @for_every_node
-def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+def _hangs_on_node(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `service:pve-cluster@<n>` hung and `mount:<layer>@<n>` hung. Both start at the time of the collection."""
     yield from filter(None, (hung_pmxcfs(view, node), _hung_storage(view, node)))
+
+
+def _hung_logins(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield `node:<n>` login_hung for a node that accepted the connection of `collect --cluster`, but not its login.
+
+    A node that was collected in another way, such as on its console, has better evidence of its own.
+    """
+    manifests = list(view.dumps("collect_manifest"))
+    collected = {manifest.node for manifest in manifests if manifest.fields["node"]}
+    began = min(filter(None, (manifest.at for manifest in manifests)), default=None)
+    for manifest in manifests:
+        for row in manifest.rows:
+            node = view.resolve(row["what"]) if row.get("login_hung") else ""
+            if node and node not in collected:
+                yield Interval(f"node:{node}", "login_hung", began, None, evidence=lines_of_rows(manifest, row))
 
 
 def _collection_of(view: TimelineIndex, node: str) -> _Collection:

@@ -64,6 +64,8 @@ def read(page: DocumentPage) -> DocumentReading:
 def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:
     """Return a row with the `command` that ran, whether it `timed_out`, and whether it opened a file `on_etc_pve`."""
     row = {"outcome": outcome, "what": what, "why": why, "command": "", "timed_out": "", "on_etc_pve": ""}
+    if outcome == "missing" and "--login-limit" in why:
+        return row | {"login_hung": "yes"}  # In the manifest of a cluster archive, `what` is a node.
     if _ETC_PVE_TIMEOUT.search(why):
         return row | {"command": "find etc/pve", "timed_out": "yes", "on_etc_pve": "yes"}
     if not what.startswith("commands/") or outcome not in ("ok", "failed", "limit", "hangs"):
