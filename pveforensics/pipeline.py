@@ -11,9 +11,6 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from pveforensics.account.at_end import add_state_at_end
-from pveforensics.account.one_guest.account import restrict_to_guest
-from pveforensics.account.summary import add_account
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
@@ -30,9 +27,9 @@ from pveforensics.errors import InputError
 from pveforensics.findings.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
+from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.incidents import order_incidents
-from pveforensics.findings.stopwatch import add_stopwatch
 from pveforensics.findings.unexplained import drop_lines_of_successful_tasks, find_unexplained_lines
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
@@ -45,6 +42,9 @@ from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
+from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.summary.one_guest.account import restrict_to_guest
 
 if TYPE_CHECKING:
     from pveforensics.inventory.stock import Inventory
@@ -127,7 +127,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     history = reconstruction.history
     facts = facts_of(names, timeline, history)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
-    verdicts = replace(verdicts, findings=add_stopwatch(verdicts.findings, facts))
+    verdicts = replace(verdicts, findings=add_fence_timing(verdicts.findings, facts))
     alarms = drop_lines_of_successful_tasks(
         date_alarming_lines(sources.logs, names, dated, options), timeline.snapshots
     )
@@ -142,7 +142,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     case = add_state_at_end(case)
     case = accept_findings(case, entries)
     findings, steps = give_advice(case.findings, history, case.at_end)
-    advised = add_account(replace(case, findings=findings, steps=steps))
+    advised = add_summary(replace(case, findings=findings, steps=steps))
     if options.guest is not None:
         return restrict_to_guest(advised, case, options.guest)
     return _add_next_failure(advised, reconstruction)

@@ -7,7 +7,6 @@ from os.path import realpath
 from msgspec.structs import asdict
 
 from pveforensics import pipeline
-from pveforensics.account.migration import complete_document
 from pveforensics.api import arguments
 from pveforensics.api.arguments import AnyPath
 from pveforensics.api.cases import AnalyzedCase, LoadedCase
@@ -19,6 +18,7 @@ from pveforensics.outputs import check_outputs, write_file
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.rulepack import load_pack
+from pveforensics.summary.migration import complete_document
 
 __all__ = ["AnalyzedCase", "LoadedCase", "Prediction", "analyze", "load", "whatif"]
 

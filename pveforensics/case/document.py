@@ -126,7 +126,7 @@ def sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> di
     return {key: replace(line, converted=True) if line.path in converted else line for key, line in lines}
 
 
-def replace_account(document: schema.Document, case: model.Case) -> schema.Document:
+def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the account and the actions of the case that was restored from it."""
     cited = CitedLines(document.evidence)
     parts = {

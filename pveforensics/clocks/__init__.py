@@ -52,7 +52,7 @@ def _add_everyday_lines(
         return logs
     dumps = [dump for document in sources.documents for dump in document.snapshots if dump.kind == "guest_config"]
     locked = {dump.fields.get("vmid", "") for dump in dumps if dump.fields.get("lock")}
-    from pveforensics.sources.logs.everyday.select_lines import select_everyday_lines  # noqa: PLC0415 - loaded where it is needed
+    from pveforensics.sources.logs.routine.select_lines import select_everyday_lines  # noqa: PLC0415 - loaded where it is needed
 
     return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)
 

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.cluster_state.build import build_cluster_state
-from pveforensics.history.estate import machines, unknown_keys, versions
+from pveforensics.history.configuration import machines, unknown_keys, versions
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.bundle_time import newest_time
-from pveforensics.history.estate import (
-    Estate,
+from pveforensics.history.configuration import (
+    Configuration,
     diverged_replicas,
     dumped_states,
     failback,
@@ -19,14 +19,14 @@ from pveforensics.history.estate import (
     unmounted_storages,
     working_things,
 )
-from pveforensics.history.estate.build import estate_of_view
-from pveforensics.history.estate.changes import changes, newest_changes
-from pveforensics.history.estate.node_tasks import find_good_backups
-from pveforensics.history.estate.storage_uses import find_ceph_users, find_uses
+from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.configuration.changes import changes, newest_changes
+from pveforensics.history.configuration.node_tasks import find_good_backups
+from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
-from pveforensics.history.time_bombs import cluster, guests
+from pveforensics.history.risks import cluster, guests
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers.guest_changes import container_numbers
@@ -52,7 +52,7 @@ ABOUT = {
 }
 """The subject of each row of the placement table. Rows that are not listed concern disks."""
 
-CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Estate, Sequence[Interval]], Iterable[Interval]], ...] = (
+CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[Interval]], Iterable[Interval]], ...] = (
     diverged_replicas.track,
     replication_runs.track,
     recovered_guests.track,
@@ -85,16 +85,18 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     fields to existing intervals. It also collects the changes, backups and guest names. A step that is run through
     `attempt` and fails only adds a line to `notes`.
     """
-    estate = attempt(notes, estate_of_view(view), move_stranded_guests_back, view, estate_of_view(view))
-    homes = dict.fromkeys(guest.node for guest in estate.guests.values())
-    now_by_node = {node: _time_of_replica_ages(view, estate, node) for node in homes}
-    guest_placements = list(placements(estate, now_by_node))
+    configuration = attempt(
+        notes, configuration_of_view(view), move_stranded_guests_back, view, configuration_of_view(view)
+    )
+    homes = dict.fromkeys(guest.node for guest in configuration.guests.values())
+    now_by_node = {node: _time_of_replica_ages(view, configuration, node) for node in homes}
+    guest_placements = list(placements(configuration, now_by_node))
     new_intervals = [*_placement_intervals(guest_placements)]
     for tracker in CONFIGURATION_TRACKERS:
-        new_intervals += attempt(notes, (), tracker, view, estate, history.intervals)
+        new_intervals += attempt(notes, (), tracker, view, configuration, history.intervals)
     intervals = list(history.intervals)
     for find in (recovered_guests.find_data_ages, find_uses, find_ceph_users, replication_runs.find_recovered_jobs):
-        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, estate, history.intervals)
+        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)
         for position, fields in added:
             intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
     intervals = [replication_runs.end_at_last_failure(each) for each in intervals]
@@ -109,7 +111,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         f"only {shown:,} of {total:,} {what} are listed" for what, shown, total in list_sizes if shown < total
     )
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
-    configured = {guest.sid: guest.name for guest in estate.guests.values() if guest.name}
+    configured = {guest.sid: guest.name for guest in configuration.guests.values() if guest.name}
     names = {**names_in_backup_logs(view), **listed_names(view), **configured}
     return replace(
         history,
@@ -118,19 +120,19 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         changes=changed,
         backups=backups,
         guest_names=names,
-        guest_nodes={guest.sid: guest.landed or guest.node for guest in estate.guests.values()},
+        guest_nodes={guest.sid: guest.landed or guest.node for guest in configuration.guests.values()},
         limits=limits,
         containers=container_numbers(view),
     )
 
 
-def _time_of_replica_ages(view: TimelineIndex, estate: Estate, source: str) -> Instant | None:
+def _time_of_replica_ages(view: TimelineIndex, configuration: Configuration, source: str) -> Instant | None:
     """Return the time at which to measure the age of a node's replicas, or None if nothing dates the bundle.
 
     This is the end of the node's logs. If it has none, or has replicated since, it is the newest time in the bundle.
     """
     log_end = view.last_sign(source)
-    runs = (sync.seen for sync in estate.syncs if sync.source == source and sync.seen is not None)
+    runs = (sync.seen for sync in configuration.syncs if sync.source == source and sync.seen is not None)
     if log_end is None or any(run.us > log_end.us for run in runs):
         return newest_time(view)
     return log_end

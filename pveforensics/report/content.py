@@ -3,8 +3,6 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from pveforensics.account.failures import HARMLESS_CLASSES
-from pveforensics.account.migration import complete_document
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
@@ -14,6 +12,8 @@ from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.summary.failures import HARMLESS_CLASSES
+from pveforensics.summary.migration import complete_document
 from pveforensics.wording import count_words, name_guests, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document

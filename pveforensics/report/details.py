@@ -3,10 +3,9 @@
 from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
-from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
+from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.findings.stopwatch import is_on_time
 from pveforensics.grouping import group_by_key
 from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.report.clock import timestamp
@@ -15,6 +14,7 @@ from pveforensics.report.content import ReportContent, describe_occurrences
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
+from pveforensics.summary.root_cause import cause_name
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, guest_label, sort_names
 

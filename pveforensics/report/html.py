@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
-from pveforensics.account.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
@@ -20,6 +19,7 @@ from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import Piece, plain_prose, split_prose
 from pveforensics.report.safe_text import show_hidden_characters
 from pveforensics.resources import templates_folder
+from pveforensics.summary.root_cause import cause_name
 from pveforensics.wording import count_words
 
 if TYPE_CHECKING:

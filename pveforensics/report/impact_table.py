@@ -2,11 +2,11 @@
 
 from typing import NamedTuple
 
-from pveforensics.account.impact import duration_of
 from pveforensics.case import schema
 from pveforensics.model import ImpactRow
 from pveforensics.report.clock import timestamp
 from pveforensics.report.phrases import as_sentence
+from pveforensics.summary.impact import duration_of
 from pveforensics.timebase import upper_bound_words
 from pveforensics.wording import guest_label
 

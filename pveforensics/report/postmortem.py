@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from pveforensics.account.root_cause import cause_name
 from pveforensics.case import schema
 from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
@@ -22,6 +21,7 @@ from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Chapter, Outline
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
+from pveforensics.summary.root_cause import cause_name
 from pveforensics.wording import count_words
 
 _OUTCOMES = {

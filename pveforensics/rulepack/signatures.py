@@ -49,7 +49,7 @@ class Signature(Struct, frozen=True):
     are searched anyway, because the signature takes lines away from a more general one.
 
     A line that ends with `everyday` (any line, if that is empty) is routine and matters only next to other events. Long
-    logs keep such lines unparsed until these events are known (`sources/logs/everyday/gathered.py`).
+    logs keep such lines unparsed until these events are known (`sources/logs/routine/gathered.py`).
     """
 
     id: str

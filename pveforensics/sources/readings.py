@@ -100,7 +100,7 @@ class NulRun(Struct, frozen=True):
 
 
 class EverydayLines(Struct, frozen=True):
-    """The routine lines of one long log, which `logs/everyday/gathered.py` packs until it is known which matter."""
+    """The routine lines of one long log, which `logs/routine/gathered.py` packs until it is known which matter."""
 
     count: int
     columns: bytes

@@ -12,10 +12,10 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from msgspec import Struct
 
-from pveforensics.account.one_guest.mentions import number_of, numbers_in_event, pattern_of_mentions
 from pveforensics.clocks.dating.window import parse_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Case, Event, GuestStory, Options
+from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event, pattern_of_mentions
 from pveforensics.timebase import FOREVER_US, Instant
 
 NEVER = FOREVER_US

@@ -71,7 +71,7 @@ class ClusterStepWriter:
         clause, state = describe_failure(failure), self._state
         if failure.is_planned:
             policy = f"The HA shutdown policy is `{state.ha.shutdown_policy}`."
-            is_known = state.ha.has_datacenter_cfg and bool(state.estate.resources)
+            is_known = state.ha.has_datacenter_cfg and bool(state.configuration.resources)
             return self._step(0, f"{clause}. {policy}" if is_known else f"{clause}.", state.ha.shutdown_policy_evidence)
         if failure.kind in (FailureKind.NODE, FailureKind.CUT):
             is_master = failure.node == state.ha.master
@@ -148,11 +148,11 @@ class ClusterStepWriter:
             yield self._step(WATCHDOG_S, text, *self._lrm_lines(fenced))
         undetermined = (each.nodes for each in outcome.unknowns if each.kind is UncertaintyKind.LRM_STATUS)
         spared = sorted(outcome.connectivity.inquorate.difference(outcome.fenced, *undetermined))
-        if spared and state.estate.resources is not None:
+        if spared and state.configuration.resources is not None:
             verb = inflect(spared, "keeps", "keep")
             text = f"{self._nodes(spared)} {verb} running with a read-only /etc/pve, because HA is idle there."
             yield self._step(0, text, *self._lrm_lines(spared))
-        if lacks_quorum(outcome) and state.estate.resources:
+        if lacks_quorum(outcome) and state.configuration.resources:
             yield self._step(WATCHDOG_S if outcome.fenced else 0, "Without quorum, HA recovers no guest.")
 
     def _lrm_lines(self, nodes: Sequence[str]) -> list[Evidence | None]:

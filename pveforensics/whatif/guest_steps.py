@@ -157,7 +157,7 @@ class GuestStepWriter:
         return f"{action}, because {reason}."
 
     def _explain_choice(self, choice: NodeChoice) -> str:
-        is_group = choice.rule in (self._state.estate.groups or ())
+        is_group = choice.rule in (self._state.configuration.groups or ())
         rule = f"HA {'group' if is_group else 'rule'} '{choice.rule}'" if choice.rule else "its HA rule"
         return _CHOICES[choice.reason].format(rule=rule, related=list_guests(choice.related) or "other guests")
 
@@ -193,7 +193,7 @@ class GuestStepWriter:
 
     def _lacks_onboot(self, sid: str) -> bool:
         """Return whether the configuration of a guest is known and does not start it with its node."""
-        guest = self._state.estate.guests.get(sid)
+        guest = self._state.configuration.guests.get(sid)
         return guest is not None and guest.options.get("onboot", "0") == "0"
 
     def _is_in_error_state(self, sid: str) -> bool:

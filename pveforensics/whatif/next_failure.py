@@ -11,7 +11,7 @@ from pveforensics.whatif.severity import is_uncertain, rank_outcome, rate_outcom
 
 def predict_next_failure(state: ClusterState) -> NextFailure | None:
     """Return the result of all single failures, or None without the configuration of a cluster with HA guests."""
-    if len(state.nodes) < 2 or not state.estate.resources:
+    if len(state.nodes) < 2 or not state.configuration.resources:
         return None
     player = ScenarioPlayer(state)
     outcomes = [player.play((failure,)) for failure in single_failures(state)]

@@ -88,7 +88,7 @@ def label_guests(state: ClusterState, sids: Collection[str], most: int = _MOST_N
 
 def name_of_guest(state: ClusterState, sid: str) -> str:
     """Return the configured name of a guest, or nothing if its configuration is not in the bundle."""
-    guest = state.estate.guests.get(sid)
+    guest = state.configuration.guests.get(sid)
     return guest.name if guest else ""
 
 

@@ -46,7 +46,7 @@ def find_storage_losses(state: ClusterState, faults: StorageFaults) -> StorageAc
 
 
 def _nodes_that_use(state: ClusterState, storage: SharedStorage, running: frozenset[str]) -> list[str]:
-    section = (state.estate.storages or {}).get(storage.id)
+    section = (state.configuration.storages or {}).get(storage.id)
     return sorted(running & section.nodes if section and section.nodes is not None else running)
 
 

@@ -107,7 +107,7 @@ def test_a_short_log_needs_no_arrays_and_nothing_that_reads_other_things(loaded,
     }
     readers = {
         "pveforensics.sources.logs.journal",
-        "pveforensics.sources.logs.everyday.select_lines",
+        "pveforensics.sources.logs.routine.select_lines",
         "pveforensics.sources.logs.scan.page_scan",
     }
     others = {"pveforensics.timeline", "pveforensics.inventory.stock"}

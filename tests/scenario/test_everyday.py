@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from pveforensics.sources.logs.everyday import select_lines
+from pveforensics.sources.logs.routine import select_lines
 from pveforensics.timebase import SECOND, merge_spans
 
 ALL, CHOSEN = 1 << 40, 0

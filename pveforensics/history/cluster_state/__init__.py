@@ -9,7 +9,7 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from msgspec import Struct, field
 
-from pveforensics.history.estate import Estate
+from pveforensics.history.configuration import Configuration
 from pveforensics.model import Cluster, Evidence
 from pveforensics.timebase import Instant
 
@@ -81,7 +81,7 @@ class HaServiceStatus(Struct, frozen=True):
 
 
 class HaManager(Struct, frozen=True):
-    """The status and the cluster-wide settings of HA. The settings of each resource are in `Estate.resources`.
+    """The status and the cluster-wide settings of HA. The settings of each resource are in `Configuration.resources`.
 
     `services` is keyed by service ID, and `evidence` is the status that names the master. `disarm_mode` is `freeze`
     or `ignore` while HA is disarmed, and otherwise empty.
@@ -158,10 +158,10 @@ class ClusterState(Struct, frozen=True, dict=True):
     """A cluster at `as_of`, the newest timestamp of its bundle.
 
     `nodes` is in the order of corosync.conf, and is empty if the bundle has no cluster configuration. `guests` has the
-    same keys as `estate.guests`. `shared_storages` has the enabled shared storages by ID.
+    same keys as `configuration.guests`. `shared_storages` has the enabled shared storages by ID.
     """
 
-    estate: Estate
+    configuration: Configuration
     cluster: Cluster
     as_of: Instant | None = None
     nodes: Mapping[str, ClusterNode] = field(default_factory=dict)

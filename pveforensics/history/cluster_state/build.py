@@ -7,31 +7,31 @@ from pveforensics.history.cluster_state.ha_manager import find_ha_manager
 from pveforensics.history.cluster_state.network import find_qdevice, find_shared_storages
 from pveforensics.history.cluster_state.nodes import find_nodes
 from pveforensics.history.cluster_state.settings import corosync_settings
-from pveforensics.history.estate.build import estate_of_view
+from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 
 def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) -> ClusterState:
     """Return the state at the newest timestamp of the bundle. `intervals` are the states that the logs show."""
-    configured = estate_of_view(view)
+    configured = configuration_of_view(view)
     corosync = corosync_settings(view)
     nodes = find_nodes(view, corosync, intervals)
     ha = find_ha_manager(view, configured, intervals)
-    estate = with_guests_on_last_nodes(view, configured, ha, nodes)
+    configuration = with_guests_on_last_nodes(view, configured, ha, nodes)
     replicas = (interval.fields for interval in intervals if interval.state == "replica")
     locks = (
         interval.fields for interval in intervals if interval.subject.startswith("lock:") and interval.state == "set"
     )
     return ClusterState(
-        estate=estate,
+        configuration=configuration,
         cluster=view.cluster,
         as_of=newest_time(view),
         nodes=nodes,
-        guests=find_guests(view, estate, ha, nodes),
+        guests=find_guests(view, configuration, ha, nodes),
         ha=ha,
         qdevice=find_qdevice(view, corosync, intervals),
-        shared_storages=find_shared_storages(view, estate),
+        shared_storages=find_shared_storages(view, configuration),
         unchanged_replicas=frozenset((job["guest"], job["target"]) for job in replicas if job["unchanged"] == "yes"),
         stale_locks=frozenset(lock["guest"] for lock in locks if lock["held"] == "no"),
     )

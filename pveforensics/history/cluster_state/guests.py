@@ -8,12 +8,12 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
 from pveforensics.history.cluster_state.ha_manager import newest_ha_status, node_after_change, time_of_ha_status_us
 from pveforensics.history.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
+from pveforensics.history.configuration import Configuration, Guest, ReplicationJob
 from pveforensics.history.copies_of_etc_pve import copy_of_file
-from pveforensics.history.estate import Estate, Guest, ReplicationJob
 from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.placement import move_stranded_guests_back
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
 
 _MIB = 1024 * 1024
 _DEFAULT_MEMORY_MIB = 512  # VMs and containers have the same default.
@@ -32,17 +32,21 @@ _RUNS_BY_LISTED_STATUS = {
 
 
 def with_guests_on_last_nodes(
-    view: TimelineIndex, estate: Estate, ha: HaManager, nodes: Mapping[str, ClusterNode]
-) -> Estate:
-    """Return the estate with each guest on its last known node, which an outdated copy of /etc/pve does not show."""
-    last_nodes = _nodes_in_other_copy(view, estate, ha) | _nodes_in_later_logs(view, estate, nodes)
+    view: TimelineIndex, configuration: Configuration, ha: HaManager, nodes: Mapping[str, ClusterNode]
+) -> Configuration:
+    """Return the configuration with each guest on its last known node, which an outdated copy of /etc/pve does not show."""
+    last_nodes = _nodes_in_other_copy(view, configuration, ha) | _nodes_in_later_logs(view, configuration, nodes)
     guests = {
-        sid: replace(guest, node=last_nodes[sid]) if last_nodes.get(sid) in estate.nodes else guest
-        for sid, guest in estate.guests.items()
+        sid: replace(guest, node=last_nodes[sid]) if last_nodes.get(sid) in configuration.nodes else guest
+        for sid, guest in configuration.guests.items()
     }
     homes = {guest.vmid: guest.node for guest in guests.values()}
-    jobs = None if estate.jobs is None else tuple(_job_from(homes.get(job.vmid, ""), job) for job in estate.jobs)
-    moved = replace(estate, guests=guests, jobs=jobs)
+    jobs = (
+        None
+        if configuration.jobs is None
+        else tuple(_job_from(homes.get(job.vmid, ""), job) for job in configuration.jobs)
+    )
+    moved = replace(configuration, guests=guests, jobs=jobs)
     # A recovered guest gains the node that it came from. A stranded one stays where its configuration is.
     recovered = move_stranded_guests_back(view, moved).guests
     return replace(moved, guests={sid: guests[sid] if each.landed else each for sid, each in recovered.items()})
@@ -53,7 +57,7 @@ def _job_from(home: str, job: ReplicationJob) -> ReplicationJob:
     return replace(job, source=job.target, target=job.source) if job.source and job.target == home else job
 
 
-def _nodes_in_other_copy(view: TimelineIndex, estate: Estate, ha: HaManager) -> dict[str, str]:
+def _nodes_in_other_copy(view: TimelineIndex, configuration: Configuration, ha: HaManager) -> dict[str, str]:
     """Return the node of each HA guest whose configuration is from a copy of /etc/pve with an older manager_status."""
     since_us = time_of_ha_status_us(view)
     older = (dump for dump in view.dumps("manager_status") if time_of_dump_us(view, dump) < since_us)
@@ -61,11 +65,15 @@ def _nodes_in_other_copy(view: TimelineIndex, estate: Estate, ha: HaManager) -> 
     return {
         sid: service.node
         for sid, service in (ha.services or {}).items()
-        if (guest := estate.guests.get(sid)) and guest.evidence and guest.evidence.path.startswith(outdated_copies)
+        if (guest := configuration.guests.get(sid))
+        and guest.evidence
+        and guest.evidence.path.startswith(outdated_copies)
     }
 
 
-def _nodes_in_later_logs(view: TimelineIndex, estate: Estate, nodes: Mapping[str, ClusterNode]) -> dict[str, str]:
+def _nodes_in_later_logs(
+    view: TimelineIndex, configuration: Configuration, nodes: Mapping[str, ClusterNode]
+) -> dict[str, str]:
     """Return the last logged node of each guest whose configuration was copied before that message.
 
     Only manager_status dates a copy of /etc/pve. An undated copy is outdated if it has the guest on an offline node.
@@ -75,7 +83,7 @@ def _nodes_in_later_logs(view: TimelineIndex, estate: Estate, nodes: Mapping[str
     offline = {name for name, node in nodes.items() if node.is_offline}
     found: dict[str, str] = {}
     for change in guest_changes(view):
-        guest = estate.guests.get(change.guest)
+        guest = configuration.guests.get(change.guest)
         is_later = change.at.us > copied.us if copied else guest is not None and guest.node in offline
         if is_later and (node := node_after_change(change)):
             found[change.guest] = node
@@ -85,16 +93,16 @@ def _nodes_in_later_logs(view: TimelineIndex, estate: Estate, nodes: Mapping[str
 
 
 def find_guests(
-    view: TimelineIndex, estate: Estate, ha: HaManager, nodes: Mapping[str, ClusterNode]
+    view: TimelineIndex, configuration: Configuration, ha: HaManager, nodes: Mapping[str, ClusterNode]
 ) -> dict[str, GuestRuntime]:
-    """Return the state of each guest in the estate."""
+    """Return the state of each guest in the configuration."""
     listed = group_by_key(_listings(view))
     changes = group_by_key(((change.guest, change.node), change) for change in guest_changes(view))
     booted_us = {boot.node: boot.start.us for boot in view.boots if boot.start is not None}
     offline = {name for name, node in nodes.items() if node.is_offline}
     ha_status_us = time_of_ha_status_us(view)
     found = {}
-    for sid, guest in estate.guests.items():
+    for sid, guest in configuration.guests.items():
         key = sid, guest.node
         last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[key], *_running_in_logs(changes[key])))
         is_before_boot = last is not None and UNDATED_US < last.at_us < booted_us.get(guest.node, 0)
@@ -120,7 +128,7 @@ def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observa
         yield Observation(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
 
 
-def _running_in_logs(changes: Sequence[GuestWord]) -> Iterator[Observation[bool]]:
+def _running_in_logs(changes: Sequence[GuestChange]) -> Iterator[Observation[bool]]:
     for change in changes:
         if change.what in _RUNS_BY_CHANGE:
             yield Observation(change.at.us, _RUNS_BY_CHANGE[change.what], first_line(change.evidence))

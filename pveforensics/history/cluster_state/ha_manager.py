@@ -17,11 +17,11 @@ from pveforensics.history.cluster_state.recency import (
     time_of_dump_us,
 )
 from pveforensics.history.cluster_state.settings import FileSettings, datacenter_settings
+from pveforensics.history.configuration import Configuration
 from pveforensics.history.copies_of_etc_pve import copy_of_file
-from pveforensics.history.estate import Estate
 from pveforensics.history.evidence import evidence_of_row
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE
 
@@ -49,7 +49,7 @@ def time_of_ha_status_us(view: TimelineIndex) -> int:
     return UNDATED_US if status is None else time_of_dump_us(view, status)
 
 
-def find_ha_manager(view: TimelineIndex, estate: Estate, intervals: tuple[Interval, ...]) -> HaManager:
+def find_ha_manager(view: TimelineIndex, configuration: Configuration, intervals: tuple[Interval, ...]) -> HaManager:
     """Return the newest status of HA with all later logged changes, and the settings in datacenter.cfg."""
     status = newest_ha_status(view)
     master = newest(_masters(view, intervals))
@@ -59,10 +59,10 @@ def find_ha_manager(view: TimelineIndex, estate: Estate, intervals: tuple[Interv
     has_file = any(source.path.endswith("datacenter.cfg") for source in view.timeline.sources)
     return HaManager(
         master=master.value if master else None,
-        services=_services(view, estate),
+        services=_services(view, configuration),
         disarm_mode=disarm.value if disarm else "",
         evidence=master.evidence if master else None,
-        has_datacenter_cfg=bool(datacenter.by_key) or has_file or estate.whole,
+        has_datacenter_cfg=bool(datacenter.by_key) or has_file or configuration.whole,
         shutdown_policy=datacenter.value("datacenter.ha.shutdown_policy", "conditional"),
         shutdown_policy_evidence=datacenter.line("datacenter.ha.shutdown_policy"),
         scheduler=datacenter.value("datacenter.crs.ha", "basic"),
@@ -117,7 +117,7 @@ def _version_numbers(version: str) -> tuple[int, ...]:
     return tuple(int(part) for part in re.findall(r"\d{1,6}", version)[:3])
 
 
-def _services(view: TimelineIndex, estate: Estate) -> dict[str, HaServiceStatus] | None:
+def _services(view: TimelineIndex, configuration: Configuration) -> dict[str, HaServiceStatus] | None:
     """Return the services in the HA status with their later logged changes, or None if there is no status.
 
     Logs alone show only the services that changed, so the others would seem to be unmanaged.
@@ -130,7 +130,7 @@ def _services(view: TimelineIndex, estate: Estate) -> dict[str, HaServiceStatus]
     since_us = time_of_ha_status_us(view)
     for change in guest_changes(view):
         if change.at.us > since_us and change.guest in services:
-            services[change.guest] = _after_change(services[change.guest], change, estate)
+            services[change.guest] = _after_change(services[change.guest], change, configuration)
     return services
 
 
@@ -145,16 +145,16 @@ def _service(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]) -> H
     )
 
 
-def _after_change(service: HaServiceStatus, change: GuestWord, estate: Estate) -> HaServiceStatus:
+def _after_change(service: HaServiceStatus, change: GuestChange, configuration: Configuration) -> HaServiceStatus:
     """Return a service with the state or the node that a log message gives it."""
     line = first_line(change.evidence)
     if change.what == "state":
         return replace(service, state=change.to, target="", evidence=line)
     node = node_after_change(change)
-    return replace(service, node=node, evidence=line) if node in estate.nodes else service
+    return replace(service, node=node, evidence=line) if node in configuration.nodes else service
 
 
-def node_after_change(change: GuestWord) -> str:
+def node_after_change(change: GuestChange) -> str:
     """Return the node on which a log message shows a guest, or an empty string if it shows none."""
     if change.what == "recovered":
         return change.to

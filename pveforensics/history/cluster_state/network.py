@@ -14,7 +14,7 @@ from pveforensics.history.cluster_state import (
 )
 from pveforensics.history.cluster_state.recency import first_line, newest_dump
 from pveforensics.history.cluster_state.settings import FileSettings
-from pveforensics.history.estate import Estate, Storage, split_words
+from pveforensics.history.configuration import Configuration, Storage, split_words
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Member, Snapshot
@@ -119,15 +119,15 @@ def _is_unreachable_in_logs(view: TimelineIndex, intervals: Sequence[Interval]) 
     return bool(failing) and failing == log_ends.keys()
 
 
-def find_shared_storages(view: TimelineIndex, estate: Estate) -> dict[str, SharedStorage]:
+def find_shared_storages(view: TimelineIndex, configuration: Configuration) -> dict[str, SharedStorage]:
     """Return the enabled shared storages with their servers."""
-    storages = (each for each in (estate.storages or {}).values() if each.shared and not each.disabled)
-    return {storage.id: _shared_storage(view, estate, storage) for storage in storages}
+    storages = (each for each in (configuration.storages or {}).values() if each.shared and not each.disabled)
+    return {storage.id: _shared_storage(view, configuration, storage) for storage in storages}
 
 
-def _shared_storage(view: TimelineIndex, estate: Estate, storage: Storage) -> SharedStorage:
+def _shared_storage(view: TimelineIndex, configuration: Configuration, storage: Storage) -> SharedStorage:
     """Return a storage with its own servers, or with those of the storage that it is built on."""
-    base = estate.storage(storage.options.get("base", "").partition(":")[0])
+    base = configuration.storage(storage.options.get("base", "").partition(":")[0])
     provider = base or storage
     servers = tuple(_resolve(view, host, provider.evidence) for host in provider.servers)
     is_ceph = storage.type in ("rbd", "cephfs")

@@ -9,8 +9,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.estate import AffinityRule, Estate, Guest, HaResource, ReplicationJob
-from pveforensics.history.estate.affinity import affinity_of, are_all_targets_known, nodes_taken_by_others
+from pveforensics.history.configuration import AffinityRule, Configuration, Guest, HaResource, ReplicationJob
+from pveforensics.history.configuration.affinity import affinity_of, are_all_targets_known, nodes_taken_by_others
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement.checks import (
     PlacementCheck,
@@ -52,41 +52,41 @@ class GuestPlacement(Struct, frozen=True):
     lower: tuple[str, ...] = ()
 
 
-def placements(estate: Estate, now: dict[str, Instant | None]) -> Iterator[GuestPlacement]:
+def placements(configuration: Configuration, now: dict[str, Instant | None]) -> Iterator[GuestPlacement]:
     """Yield the placements of all guests that HA would restart on another node.
 
     `now` maps each guest's own node to the time at which the age of replicas is measured.
     """
-    for resource in estate.resources or ():
-        guest = estate.guests.get(resource.sid)
+    for resource in configuration.resources or ():
+        guest = configuration.guests.get(resource.sid)
         if guest is not None and resource.should_run and not guest.template:
-            yield from _placements_of_guest(estate, resource, guest, now.get(guest.node))
+            yield from _placements_of_guest(configuration, resource, guest, now.get(guest.node))
 
 
 def _placements_of_guest(
-    estate: Estate, resource: HaResource, guest: Guest, now: Instant | None
+    configuration: Configuration, resource: HaResource, guest: Guest, now: Instant | None
 ) -> Iterator[GuestPlacement]:
     """Yield, for each node that HA may choose for a guest, whether the guest would start there.
 
     If the guest's HA group is not defined in the bundle, the result is `unknown` for all other nodes. If its rules
     leave no node to try, a `start_fails` result is yielded for its own node.
     """
-    bound = affinity_of(estate, resource)
+    bound = affinity_of(configuration, resource)
     if resource.group and bound is None:
         why = f"HA group {resource.group} is not defined in the bundle, so the nodes that HA may choose are unknown"
         unknown = PlacementCheck(
             PlacementRow.UNDETERMINED, "unknown", why, distinct_lines(resource.evidence), bad=False
         )
-        yield from (GuestPlacement(guest, node, unknown) for node in estate.nodes if node != guest.node)
+        yield from (GuestPlacement(guest, node, unknown) for node in configuration.nodes if node != guest.node)
         return
     lines = distinct_lines(resource.evidence, bound.evidence if bound is not None else None)
-    targets = ha_targets(estate, resource, guest.node)
-    taken = nodes_taken_by_others(estate, resource)
-    if not any(target.first for target in targets) and _is_confined(estate, bound, taken):
+    targets = ha_targets(configuration, resource, guest.node)
+    taken = nodes_taken_by_others(configuration, resource)
+    if not any(target.first for target in targets) and _is_confined(configuration, bound, taken):
         why = _why_no_node_is_left(guest, bound, taken, has_lower_priorities=bool(targets))
         verdict = PlacementCheck(PlacementRow.NO_OTHER_NODE, "start_fails", why, lines)
         yield GuestPlacement(guest, guest.node, verdict, (verdict,))
-    yield from _with_untried_nodes([_judge_node(estate, guest, bound, target, lines, now) for target in targets])
+    yield from _with_untried_nodes([_judge_node(configuration, guest, bound, target, lines, now) for target in targets])
 
 
 def _with_untried_nodes(placements: Sequence[GuestPlacement]) -> Sequence[GuestPlacement]:
@@ -97,9 +97,9 @@ def _with_untried_nodes(placements: Sequence[GuestPlacement]) -> Sequence[GuestP
     return [replace(each, lower=untried) if each.first else each for each in placements]
 
 
-def _is_confined(estate: Estate, bound: AffinityRule | None, taken: Mapping[str, str]) -> bool:
+def _is_confined(configuration: Configuration, bound: AffinityRule | None, taken: Mapping[str, str]) -> bool:
     """Return whether rules explain the lack of a target, rather than nodes that are missing from the bundle."""
-    return (bound is not None or bool(taken)) and are_all_targets_known(estate, bound)
+    return (bound is not None or bool(taken)) and are_all_targets_known(configuration, bound)
 
 
 def _why_no_node_is_left(
@@ -125,7 +125,7 @@ def _why_unlisted_node_is_possible(bound: AffinityRule, node: str) -> str:
 
 
 def _judge_node(
-    estate: Estate,
+    configuration: Configuration,
     guest: Guest,
     bound: AffinityRule | None,
     candidate: HaTarget,
@@ -138,7 +138,7 @@ def _judge_node(
     explanation of the worst check is extended if the node is outside a rule that is not strict, if the replicas differ
     in age, or if HA has already moved the guest there (`landed`).
     """
-    checks = check_guest(estate, guest, candidate.node, now)
+    checks = check_guest(configuration, guest, candidate.node, now)
     worst = overall_check(checks)
     lacks_disk = worst.verdict == "start_fails" and worst.row in _DISK_IS_MISSING
     # The disk was never meant to be on a node outside the rule, so the fault is that the rule is not strict.
@@ -163,8 +163,8 @@ def _describe_disk_age(check: PlacementCheck) -> str:
     return f"{check.subject} {age}"
 
 
-def move_stranded_guests_back(view: TimelineIndex, estate: Estate) -> Estate:
-    """Return the estate with each stranded guest assigned to the node that has its disks.
+def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration) -> Configuration:
+    """Return the configuration with each stranded guest assigned to the node that has its disks.
 
     A guest is stranded if HA recovered it to a node where it cannot run properly. `landed` then names that node. For
     other recovered guests, `came_from` names the previous node.
@@ -172,7 +172,7 @@ def move_stranded_guests_back(view: TimelineIndex, estate: Estate) -> Estate:
     A recovery moves only the configuration (pve-ha-manager:src/PVE/HA/Env/PVE2.pm `steal_service`). Without this
     correction, the only good copy of a disk would be reported as a leftover on the old node.
     """
-    guests, jobs = dict(estate.guests), estate.jobs
+    guests, jobs = dict(configuration.guests), configuration.jobs
     changes = guest_changes(view)
     last_start = {(change.guest, change.node): change.at for change in changes if change.what == "started"}
     last_recovery = {change.guest: change for change in changes if change.what == "recovered"}
@@ -184,19 +184,21 @@ def move_stranded_guests_back(view: TimelineIndex, estate: Estate) -> Estate:
             guest is None
             or guest.node != recovery.to
             or recovery.was == recovery.to
-            or recovery.was not in estate.nodes
+            or recovery.was not in configuration.nodes
         ):
             continue
         moved_back = replace(guest, node=recovery.was, landed=recovery.to, landing=next(iter(recovery.evidence), None))
         former_jobs = _jobs_before_move(jobs, guest, recovery.was)
-        check = decisive_check(check_guest(replace(estate, jobs=former_jobs), moved_back, recovery.to, recovery.at))
+        check = decisive_check(
+            check_guest(replace(configuration, jobs=former_jobs), moved_back, recovery.to, recovery.at)
+        )
         has_failed = sid in last_failure_us and last_failure_us[sid] >= recovery.at.us
         has_started = (sid, recovery.to) in last_start and last_start[sid, recovery.to] >= recovery.at
-        if _is_stranded(estate, guest, check, has_failed=has_failed, has_started=has_started):
+        if _is_stranded(configuration, guest, check, has_failed=has_failed, has_started=has_started):
             guests[sid], jobs = moved_back, former_jobs
         else:
             guests[sid] = replace(guest, came_from=recovery.was, landing=moved_back.landing)
-    return replace(estate, guests=guests, jobs=jobs)
+    return replace(configuration, guests=guests, jobs=jobs)
 
 
 def _last_start_failures(view: TimelineIndex) -> dict[str, int]:
@@ -222,7 +224,7 @@ def _jobs_before_move(
 
 
 def _is_stranded(
-    estate: Estate, guest: Guest, check: PlacementCheck | None, *, has_failed: bool, has_started: bool
+    configuration: Configuration, guest: Guest, check: PlacementCheck | None, *, has_failed: bool, has_started: bool
 ) -> bool:
     """Return whether a guest that HA recovered cannot run properly on its new node.
 
@@ -235,5 +237,5 @@ def _is_stranded(
         return False
     if has_failed:
         return check.verdict in ("start_fails", "wrong_data")
-    has_disk = any(estate.holds(guest.node, disk) for disk in guest.disks)
+    has_disk = any(configuration.holds(guest.node, disk) for disk in guest.disks)
     return check.verdict == "start_fails" and check.sure >= 0.9 and not has_started and not has_disk

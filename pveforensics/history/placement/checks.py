@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.estate import Disk, Estate, Guest, ReplicationJob, ReplicationState, Storage
+from pveforensics.history.configuration import Configuration, Disk, Guest, ReplicationJob, ReplicationState, Storage
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.model import Evidence
 from pveforensics.timebase import SECOND, Instant, duration_words
@@ -96,28 +96,30 @@ class _OptionVerdict(NamedTuple):
     why: str
 
 
-def check_guest(estate: Estate, guest: Guest, node: str, now: Instant | None) -> tuple[PlacementCheck, ...]:
+def check_guest(
+    configuration: Configuration, guest: Guest, node: str, now: Instant | None
+) -> tuple[PlacementCheck, ...]:
     """Check everything that may prevent the guest from starting on the node. Replica ages are measured at `now`."""
-    return (*_check_disks(estate, guest, node, now), *_check_options(estate, guest, node))
+    return (*_check_disks(configuration, guest, node, now), *_check_options(configuration, guest, node))
 
 
-def node_traits(estate: Estate, node: str) -> Hashable:
+def node_traits(configuration: Configuration, node: str) -> Hashable:
     """Return all that the checks of a portable guest read about a node. See `is_portable`."""
     storages = []
-    for storage in (estate.storages or {}).values():
-        status, total, _ = estate.status_of(node, storage.id)
+    for storage in (configuration.storages or {}).values():
+        status, total, _ = configuration.status_of(node, storage.id)
         is_size_compared = storage.shared and storage.type == "dir"
         storages.append((storage.is_usable_on(node), storage.shared and status, is_size_compared and total))
-    return tuple(storages), estate.bridges.get(node)
+    return tuple(storages), configuration.bridges.get(node)
 
 
-def is_portable(estate: Estate, guest: Guest) -> bool:
+def is_portable(configuration: Configuration, guest: Guest) -> bool:
     """Return whether a guest has no local disk and no PCI, USB or mapped device.
 
     If such a guest passes all checks on one node, it has the same checks on every node with the same `node_traits`.
     """
     for disk in guest.disks:
-        storage = estate.storage(disk.storage)
+        storage = configuration.storage(disk.storage)
         if storage is not None and not storage.shared and disk.kind not in ("cdrom", "cloudinit"):
             return False
     return not any(key.startswith(tuple(_RESOURCE_MAPPING_OPTIONS)) for key in guest.options)
@@ -151,14 +153,16 @@ def _check_result(
 # --- disks -------------------------------------------------------------------------------------------
 
 
-def _check_disks(estate: Estate, guest: Guest, node: str, now: Instant | None) -> Iterator[PlacementCheck]:
+def _check_disks(
+    configuration: Configuration, guest: Guest, node: str, now: Instant | None
+) -> Iterator[PlacementCheck]:
     """Check the volumes that the guest needs to start, including the saved memory of a hibernated VM."""
     for disk in guest.disks:
         # A guest does not start without these kinds of disks and drives.
         if disk.storage and disk.kind in {"disk", "efi", "tpm", "rootfs", "mount", "cdrom", "cloudinit"}:
-            yield _check_disk(estate, guest, disk, node, now)
+            yield _check_disk(configuration, guest, disk, node, now)
         elif disk.kind == "vmstate" and guest.lock == "suspended":
-            found = _check_disk(estate, guest, disk, node, now)
+            found = _check_disk(configuration, guest, disk, node, now)
             # HA recovery removes the lock, so the start is attempted.
             if found.verdict in ("start_fails", "wrong_data"):
                 why = f"the guest is hibernated, and its saved memory on storage {disk.storage} is not available on {node}"
@@ -168,16 +172,18 @@ def _check_disks(estate: Estate, guest: Guest, node: str, now: Instant | None) -
             yield found
 
 
-def _check_disk(estate: Estate, guest: Guest, disk: Disk, node: str, now: Instant | None) -> PlacementCheck:
+def _check_disk(
+    configuration: Configuration, guest: Guest, disk: Disk, node: str, now: Instant | None
+) -> PlacementCheck:
     """Check whether a disk is available on the node, depending on the type of its storage."""
-    if estate.storages is None:
+    if configuration.storages is None:
         return _check_result(
             disk,
             PlacementRow.UNDETERMINED,
             "unknown",
             f"storage.cfg is not in the bundle, so the type of storage {disk.storage} is unknown",
         )
-    storage = estate.storage(disk.storage)
+    storage = configuration.storage(disk.storage)
     if storage is None or storage.disabled:
         how, line = ("disabled", storage.evidence) if storage is not None else ("not defined", None)
         return _check_result(
@@ -211,11 +217,11 @@ def _check_disk(estate: Estate, guest: Guest, disk: Disk, node: str, now: Instan
         # The confidence is lower because the node may have its own copy of the image.
         return _check_result(disk, PlacementRow.LOCAL_IMAGE, "start_fails", why, *lines, sure=0.7)
     if storage.shared:
-        return _on_shared_storage(estate, guest, disk, storage, node)
+        return _on_shared_storage(configuration, guest, disk, storage, node)
     if storage.type == "zfspool":
-        return _on_zfs(estate, guest, disk, storage, node, now)
+        return _on_zfs(configuration, guest, disk, storage, node, now)
     if storage.type in ("dir", "btrfs", "lvm", "lvmthin"):
-        return _on_local_storage(estate, guest, disk, storage, node)
+        return _on_local_storage(configuration, guest, disk, storage, node)
     why = f"it is unknown whether all nodes share storage {storage.id} of type {storage.type}"
     return _check_result(disk, PlacementRow.UNDETERMINED, "unknown", why, storage.evidence)
 
@@ -227,15 +233,17 @@ def _row_of_restricted(storage: Storage) -> PlacementRow:
     return PlacementRow.NOT_REPLICATED if storage.type == "zfspool" else PlacementRow.LOCAL_STORAGE
 
 
-def _on_shared_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str) -> PlacementCheck:
+def _on_shared_storage(
+    configuration: Configuration, guest: Guest, disk: Disk, storage: Storage, node: str
+) -> PlacementCheck:
     """Check that a shared storage is active on the node, and that a shared directory has the same size there."""
-    status, total, line = estate.status_of(node, storage.id)
+    status, total, line = configuration.status_of(node, storage.id)
     if status == "inactive":
         why = f"storage {storage.id} of {disk.key} was inactive on {node} when its status was collected"
         return _check_result(
             disk, PlacementRow.SHARED_STORAGE_INACTIVE, "start_fails", why, line, disk.evidence, bad=False
         )
-    home_status, home_total, home_line = estate.status_of(guest.node, storage.id)
+    home_status, home_total, home_line = configuration.status_of(guest.node, storage.id)
     # `shared` is only a claim. Different sizes show that each node has its own file system at that path.
     if (
         storage.type == "dir"
@@ -261,13 +269,15 @@ def _on_shared_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storag
     )
 
 
-def _on_local_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str) -> PlacementCheck:
+def _on_local_storage(
+    configuration: Configuration, guest: Guest, disk: Disk, storage: Storage, node: str
+) -> PlacementCheck:
     """Check a volume that cannot be replicated. The node either lacks it or has another with the same name."""
     group = storage.options.get("vgname", "")
-    if storage.type == "lvm" and estate.same_group(group, guest.node, node):
+    if storage.type == "lvm" and configuration.same_group(group, guest.node, node):
         why = f"{guest.node} and {node} list identical volumes in {group}, so it may be a shared LUN although {storage.id} is not marked as shared"
         return _check_result(disk, PlacementRow.UNDETERMINED, "unknown", why, storage.evidence, disk.evidence)
-    namesake_line = estate.volumes.get(node, {}).get((group, disk.name))
+    namesake_line = configuration.volumes.get(node, {}).get((group, disk.name))
     if namesake_line is not None:
         why = f"{node} has a different volume named {disk.name} on its local storage {storage.id}"
         return _check_result(
@@ -278,11 +288,11 @@ def _on_local_storage(estate: Estate, guest: Guest, disk: Disk, storage: Storage
 
 
 def _on_zfs(
-    estate: Estate, guest: Guest, disk: Disk, storage: Storage, node: str, now: Instant | None
+    configuration: Configuration, guest: Guest, disk: Disk, storage: Storage, node: str, now: Instant | None
 ) -> PlacementCheck:
     """Check a disk on a local ZFS pool, which is available on another node only through replication."""
     lines = (disk.evidence, storage.evidence)
-    if estate.jobs is None:
+    if configuration.jobs is None:
         return _check_result(
             disk,
             PlacementRow.UNDETERMINED,
@@ -290,19 +300,28 @@ def _on_zfs(
             "replication.cfg is not in the bundle, so it is unknown whether the disk is replicated",
             *lines,
         )
-    jobs, dataset, has_dataset = estate.jobs_of(guest.vmid), estate.dataset(disk), estate.holds(node, disk)
+    jobs, dataset, has_dataset = (
+        configuration.jobs_of(guest.vmid),
+        configuration.dataset(disk),
+        configuration.holds(node, disk),
+    )
     # `has_dataset` is None if no dataset list shows whether the node has the disk.
     job = next((job for job in jobs if job.target == node and not job.removing), None)
-    if has_dataset is not False and _is_former_home(estate, guest, disk, node):
+    if has_dataset is not False and _is_former_home(configuration, guest, disk, node):
         why = f"{disk.key} has not been replicated back to {node}, so it lacks the data written since the guest left that node"
         return _check_result(disk, PlacementRow.FORMER_HOME, "stale", why, guest.landing, *lines, bad=False)
     if has_dataset and (job is None or not disk.replicated):
         why = f"{node} has a dataset {dataset} that no replication job updates"
         return _check_result(
-            disk, PlacementRow.UNMANAGED_DATASET, "wrong_data", why, estate.listing(node).evidence.get(dataset), *lines
+            disk,
+            PlacementRow.UNMANAGED_DATASET,
+            "wrong_data",
+            why,
+            configuration.listing(node).evidence.get(dataset),
+            *lines,
         )
     if job is not None:
-        return _replicated(estate, guest, disk, job, now)
+        return _replicated(configuration, guest, disk, job, now)
     hint = "" if has_dataset is False else f" (run `zfs list` on {node} to check for an old replica)"
     if jobs:
         targets = ", ".join(sorted({each.target for each in jobs}))
@@ -319,23 +338,25 @@ def _on_zfs(
     )
 
 
-def _is_former_home(estate: Estate, guest: Guest, disk: Disk, node: str) -> bool:
+def _is_former_home(configuration: Configuration, guest: Guest, disk: Disk, node: str) -> bool:
     """Return whether the guest used to run on `node` and has not been replicated back to it yet.
 
     A successful replication to `node` rules this out. Without one, a logged HA recovery from `node` proves it.
     Otherwise the job to `node` must be known never to have succeeded, while the guest's current node has snapshots of
     that job. Only `node` can have sent those, before the job changed direction.
     """
-    sync = estate.sync(guest.vmid, guest.node, node)
+    sync = configuration.sync(guest.vmid, guest.node, node)
     if sync.last is not None:
         return False
     if guest.came_from == node:
         return True
-    jobs = [job for job in estate.jobs_of(guest.vmid) if job.target == node]
-    return sync.last_known and any(estate.copied_runs(guest.node, disk, job.id) for job in jobs[:1])
+    jobs = [job for job in configuration.jobs_of(guest.vmid) if job.target == node]
+    return sync.last_known and any(configuration.copied_runs(guest.node, disk, job.id) for job in jobs[:1])
 
 
-def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, now: Instant | None) -> PlacementCheck:
+def _replicated(
+    configuration: Configuration, guest: Guest, disk: Disk, job: ReplicationJob, now: Instant | None
+) -> PlacementCheck:
     """Check a disk whose guest has a replication job to the node. The replica may be current, outdated or missing."""
     node = job.target
     if not disk.replicated:
@@ -343,7 +364,7 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
         return _check_result(
             disk, PlacementRow.EXCLUDED_FROM_REPLICATION, "start_fails", why, disk.evidence, job.evidence
         )
-    status, _, line = estate.status_of(node, disk.storage)
+    status, _, line = configuration.status_of(node, disk.storage)
     if status == "inactive":
         why = (
             f"replication job {job.id} is configured, "
@@ -352,15 +373,15 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
         return _check_result(
             disk, PlacementRow.REPLICATION_BROKEN, "start_fails", why, line, disk.evidence, job.evidence
         )
-    sync = estate.sync(guest.vmid, guest.node, node)
-    last, snapshot_line = _last_sync(estate, disk, job, sync)
+    sync = configuration.sync(guest.vmid, guest.node, node)
+    last, snapshot_line = _last_sync(configuration, disk, job, sync)
     lines = (disk.evidence, job.evidence, sync.evidence, snapshot_line)
-    has_replica = estate.holds(node, disk)
+    has_replica = configuration.holds(node, disk)
     if sync.last_known and sync.last is None and not has_replica:
         why = f"replication job {job.id} to {node} has never completed"
         return _check_result(disk, PlacementRow.REPLICATION_BROKEN, "start_fails", why, *lines, never_copied=True)
     if has_replica is False:
-        why = f"replication job {job.id} is configured, but {node} has no dataset {estate.dataset(disk)}"
+        why = f"replication job {job.id} is configured, but {node} has no dataset {configuration.dataset(disk)}"
         return _check_result(disk, PlacementRow.REPLICATION_BROKEN, "start_fails", why, *lines)
     age, data = _age_of_replica(last, now)
     if job.disabled or sync.failures > _MOST_FAILURES:
@@ -376,7 +397,7 @@ def _replicated(estate: Estate, guest: Guest, disk: Disk, job: ReplicationJob, n
 
 
 def _last_sync(
-    estate: Estate, disk: Disk, job: ReplicationJob, sync: ReplicationState
+    configuration: Configuration, disk: Disk, job: ReplicationJob, sync: ReplicationState
 ) -> tuple[Instant | None, Evidence | None]:
     """Return when the replica of a disk was last synced, and the line of the snapshot that shows it, if any.
 
@@ -384,11 +405,11 @@ def _last_sync(
     instead if the target lists no such snapshot, or if that run is newer than everything in the target's list, which
     may then have been collected before it.
     """
-    runs = estate.copied_runs(job.target, disk, job.id)
+    runs = configuration.copied_runs(job.target, disk, job.id)
     if not runs:
         return sync.last, None
     newest = max(runs)
-    if sync.last is not None and sync.last.us > max(newest, estate.listing(job.target).latest) * SECOND:
+    if sync.last is not None and sync.last.us > max(newest, configuration.listing(job.target).latest) * SECOND:
         return sync.last, None
     return Instant(newest * SECOND, SECOND), runs[newest]
 
@@ -404,12 +425,12 @@ def _age_of_replica(last_sync: Instant | None, now: Instant | None) -> tuple[flo
 # --- devices, bridges, scripts and locks -------------------------------------------------------------
 
 
-def _check_options(estate: Estate, guest: Guest, node: str) -> Iterator[PlacementCheck]:
+def _check_options(configuration: Configuration, guest: Guest, node: str) -> Iterator[PlacementCheck]:
     """Check the guest's devices, bridges, snippets, host paths and lock."""
     for key, value in guest.options.items():
         if key in ("hookscript", "cicustom"):
-            yield from _snippets(estate, guest, key, value, node)
-        elif found := _check_option(estate, guest, key, value, node):
+            yield from _snippets(configuration, guest, key, value, node)
+        elif found := _check_option(configuration, guest, key, value, node):
             yield _check_result(key, *found, guest.lines.get(key))
     for disk in guest.disks:
         if disk.kind in ("bind", "device") and guest.sid.startswith("ct:"):
@@ -424,17 +445,17 @@ def _check_options(estate: Estate, guest: Guest, node: str) -> Iterator[Placemen
                 why,
                 guest.lines.get(disk.key),
             )
-    if guest.lock and guest.lock != "suspended" and guest.lock not in estate.recovery_clears:
+    if guest.lock and guest.lock != "suspended" and guest.lock not in configuration.recovery_clears:
         why = f"the guest is locked ({guest.lock}), and HA recovery does not remove that lock"
         yield _check_result(
             "lock", PlacementRow.LOCK_SURVIVES_RECOVERY, "start_fails", why, guest.lines.get("lock"), bad=False
         )
 
 
-def _snippets(estate: Estate, guest: Guest, key: str, value: str, node: str) -> Iterator[PlacementCheck]:
+def _snippets(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> Iterator[PlacementCheck]:
     """Yield a failed check for each hook script or cloud-init snippet that is not on storage shared with the node."""
     for found in _VOLUME.finditer(value.replace("=", " ").replace(",", " ")):
-        storage = estate.storage(found["storage"]) if estate.storages is not None else None
+        storage = configuration.storage(found["storage"]) if configuration.storages is not None else None
         if storage is not None and not (storage.shared and storage.is_usable_on(node)):
             why = f"{key} {found['storage']}:{found['file']} is on local storage, and the guest cannot start on a node that lacks the file"
             yield _check_result(
@@ -448,7 +469,7 @@ def _snippets(estate: Estate, guest: Guest, key: str, value: str, node: str) -> 
             )
 
 
-def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
+def _check_option(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
     """Check an option that may depend on the host, such as `net0` or `usb1`. Return None if there is no dependency."""
     kind = key.rstrip("0123456789")
     if kind in ("serial", "parallel") and value.startswith("/dev/"):
@@ -457,16 +478,16 @@ def _check_option(estate: Estate, guest: Guest, key: str, value: str, node: str)
     if kind == key:
         return None  # All remaining host-dependent options are numbered.
     if kind == "net":
-        return _check_bridge(estate, guest, key, value, node)
+        return _check_bridge(configuration, guest, key, value, node)
     if kind == "dev":
         why = f"{key} passes through a host device, and the container cannot start on a node that lacks it"
         return _OptionVerdict(PlacementRow.HOST_PATH, "unknown", why)
     if kind not in _RESOURCE_MAPPING_OPTIONS:
         return None
     if mapping := resource_mapping_of(key, value):
-        return _check_mapping(estate, key, *mapping, node)
+        return _check_mapping(configuration, key, *mapping, node)
     if kind == "hostpci":
-        return _check_pci_device(estate, guest, key, value, node)
+        return _check_pci_device(configuration, guest, key, value, node)
     if "host=" in value:
         why = f"{key} passes through a USB device, and the guest starts without it on a node where it is not plugged in"
         return _OptionVerdict(PlacementRow.USB_DEVICE, "unknown", why)
@@ -486,21 +507,21 @@ def resource_mapping_of(key: str, value: str) -> tuple[str, str] | None:
     return (mapping_type, found["name"]) if found else None
 
 
-def _check_bridge(estate: Estate, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
+def _check_bridge(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
     """Report a bridge that the guest's own node defines and the target does not. SDN networks are cluster-wide."""
     bridge = bridge_of(value)
-    if not bridge or node not in estate.bridges:
+    if not bridge or node not in configuration.bridges:
         return None
-    missing = estate.bridges.get(guest.node, frozenset()) - estate.bridges[node] - estate.vnets
+    missing = configuration.bridges.get(guest.node, frozenset()) - configuration.bridges[node] - configuration.vnets
     if bridge not in missing:
         return None
     why = f"{key} needs bridge {bridge}, which {node} does not have"
     return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why)
 
 
-def _check_mapping(estate: Estate, key: str, mapping_type: str, name: str, node: str) -> _OptionVerdict:
+def _check_mapping(configuration: Configuration, key: str, mapping_type: str, name: str, node: str) -> _OptionVerdict:
     """Check whether a resource mapping has an entry for the node."""
-    entries = estate.mappings or ()
+    entries = configuration.mappings or ()
     if not any(entry_type == mapping_type for entry_type, _, _ in entries):
         why = f"{key} uses the mapping {name}, but the resource mappings are not in the bundle"
         return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "unknown", why)
@@ -510,15 +531,15 @@ def _check_mapping(estate: Estate, key: str, mapping_type: str, name: str, node:
     return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "ok", f"the mapping {name} has an entry for {node}")
 
 
-def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict:
+def _check_pci_device(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict:
     """Check whether the node has the same device as the guest's own node at a passed-through PCI address."""
     unlisted = f"{key} passes through a PCI device by address, and the bundle does not show the device at that address"
     found = _PCI.match(value)
-    if not found or node not in estate.devices:
+    if not found or node not in configuration.devices:
         return _OptionVerdict(PlacementRow.PCI_DEVICE, "unknown", f"{unlisted} on {node}")
     address = found["address"]
-    at_home = _pci_device_at(estate, guest.node, address)
-    at_target = _pci_device_at(estate, node, address)
+    at_home = _pci_device_at(configuration, guest.node, address)
+    at_target = _pci_device_at(configuration, node, address)
     if not at_target:
         return _OptionVerdict(PlacementRow.PCI_DEVICE, "start_fails", f"{node} has no device at {address} for {key}")
     if not at_home:
@@ -529,7 +550,7 @@ def _check_pci_device(estate: Estate, guest: Guest, key: str, value: str, node: 
     return _OptionVerdict(PlacementRow.PCI_DEVICE, "ok", f"{node} has the same device at {address}")
 
 
-def _pci_device_at(estate: Estate, node: str, address: str) -> str | None:
+def _pci_device_at(configuration: Configuration, node: str, address: str) -> str | None:
     """Return the IDs of the device at an address. An address without a function number means function 0."""
-    devices = estate.devices.get(node, {})
+    devices = configuration.devices.get(node, {})
     return devices.get(address) or devices.get(f"{address}.0")

@@ -7,8 +7,13 @@ from typing import NamedTuple
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.history.estate import AffinityRule, Estate, HaResource
-from pveforensics.history.estate.affinity import affinity_of, node_priorities, nodes_taken_by_others, possible_nodes
+from pveforensics.history.configuration import AffinityRule, Configuration, HaResource
+from pveforensics.history.configuration.affinity import (
+    affinity_of,
+    node_priorities,
+    nodes_taken_by_others,
+    possible_nodes,
+)
 
 
 class ChoiceReason(StrEnum):
@@ -118,12 +123,12 @@ def choose_by_count(choice: NodeChoice, counts: Mapping[str, int]) -> NodeChoice
     return replace(choice, node=emptiest[0], reason=reason, guests=fewest)
 
 
-def ha_targets(estate: Estate, resource: HaResource, home: str) -> tuple[HaTarget, ...]:
+def ha_targets(configuration: Configuration, resource: HaResource, home: str) -> tuple[HaTarget, ...]:
     """Return the nodes to which HA may recover a guest from its own node `home`, highest priority first."""
-    rule = affinity_of(estate, resource)
-    apart = {node: [sid] for node, sid in nodes_taken_by_others(estate, resource).items()}
-    others = [node for node in estate.nodes if node != home]
+    rule = affinity_of(configuration, resource)
+    apart = {node: [sid] for node, sid in nodes_taken_by_others(configuration, resource).items()}
+    others = [node for node in configuration.nodes if node != home]
     first = frozenset(choose_by_rules(rule, others, RelatedGuests(apart)).candidates)
-    priorities = possible_nodes(estate, resource, home)
+    priorities = possible_nodes(configuration, resource, home)
     ranked = sorted(priorities, key=lambda node: (-priorities[node], node))
     return tuple(HaTarget(node, first=node in first, listed=rule is None or node in rule.nodes) for node in ranked)

@@ -64,7 +64,7 @@ _NUMBER = re.compile(r"[1-9]\d{0,8}", re.ASCII)
 _UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d{0,8})\.service)", re.ASCII)
 
 
-class GuestWord(Struct, frozen=True):
+class GuestChange(Struct, frozen=True):
     """One change that a log line shows for a guest on `node`.
 
     `what` is one of:
@@ -90,7 +90,7 @@ class GuestWord(Struct, frozen=True):
 
 
 @remembered
-def guest_changes(view: TimelineIndex) -> list[GuestWord]:
+def guest_changes(view: TimelineIndex) -> list[GuestChange]:
     """Return the changes of all guests, sorted by time."""
     lines = ((at, event) for node in sorted(view.nodes) for at, event in view.dated_events(node, *_KINDS))
     changes = (_change_of_event(view, at, event) for at, event in lines)
@@ -140,7 +140,7 @@ def settle_guest_types(view: TimelineIndex, guests: str) -> str:
     return " ".join(name_guest(view, guest[3:]) if guest.startswith("vm:") else guest for guest in guests.split())
 
 
-def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestWord | None:
+def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestChange | None:
     """Return the change of a guest that an event shows, if any."""
     fields, kind = event.fields, event.kind
     if kind in ("task.start", "task.end"):
@@ -149,7 +149,7 @@ def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestWor
     # qmeventd logs the start and the finish of a cleanup, and only the start marks the end of the process.
     if not guest or (kind == "guest.cleanup" and fields.get("what") != "Starting"):
         return None
-    change = GuestWord(at, guest, "", event.node, evidence=event.evidence[:1])
+    change = GuestChange(at, guest, "", event.node, evidence=event.evidence[:1])
     match kind:
         case "crm_service_state_changed":
             found = re.search(r"\bnode = (?P<node>[^,\s)]+)", fields.get("params", ""))
@@ -176,7 +176,7 @@ def _guest_of_event(view: TimelineIndex, event: Event) -> str:
     return name_guest(view, number) if _NUMBER.fullmatch(number) else ""
 
 
-def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord | None:
+def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChange | None:
     """Return the request that the start of a task shows, or the outcome that its end shows."""
     kind, number = event.fields.get("type", ""), event.fields.get("tid", "")
     if event.kind == "task.start":
@@ -187,7 +187,7 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestWord
         to = "boot" if what == "started" and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
-    return GuestWord(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
+    return GuestChange(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
 
 
 def _order_of_task(kind: str) -> str:
@@ -244,14 +244,14 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 _PROCESS_ENDED = frozenset({"ended", "unit_ended"})
 
 
-def _ran_twice(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[Interval]:
+def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
     """Yield the periods in which one guest had a process on two nodes.
 
     Whenever a process ends, its lifetime is compared with the latest start on each other node.
     """
     moves = SortedTimes.build(change.at for change in changes if change.what == "moved" or change.to == "move")
-    first_start_by_node: dict[str, GuestWord] = {}
-    last_start_by_node: dict[str, GuestWord] = {}
+    first_start_by_node: dict[str, GuestChange] = {}
+    last_start_by_node: dict[str, GuestChange] = {}
     reported_starts: set[Instant] = set()
     nodes_with_end: set[str] = set()
     for change in changes:
@@ -281,7 +281,7 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[Interv
                     )
 
 
-def _runs_since_log_begins(view: TimelineIndex, end: GuestWord) -> GuestWord | None:
+def _runs_since_log_begins(view: TimelineIndex, end: GuestChange) -> GuestChange | None:
     """Return a substitute start for a process whose start is not logged: the beginning of the node's complete log.
 
     `end` is the end of a guest's process. A complete log would show its start, so the process must be older than that
@@ -292,14 +292,14 @@ def _runs_since_log_begins(view: TimelineIndex, end: GuestWord) -> GuestWord | N
 
 
 def _doubled_interval(
-    start: GuestWord, other: str, end: Instant | None, by: str, lines: tuple[Evidence, ...]
+    start: GuestChange, other: str, end: Instant | None, by: str, lines: tuple[Evidence, ...]
 ) -> Interval:
     """Return the interval in which a guest ran twice, from its second `start` while it also ran on node `other`."""
     fields = {"guest": start.guest, "vmid": start.guest.partition(":")[2], "other": other, "by": by}
     return Interval(f"guest:{start.guest}@{start.node}", "doubled", start.at, end, fields, tuple(dict.fromkeys(lines)))
 
 
-def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[Interval]:
+def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
     """Yield the periods after HA recovered a guest from a node that kept running and logged no stop of that guest."""
     for taken in changes:
         if taken.what != "recovered" or taken.was == taken.node:
@@ -319,14 +319,14 @@ def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestWord]) 
             yield _doubled_by_recovery(taken, start, end, boot)
 
 
-def start_after_recovery(changes: list[GuestWord], taken: GuestWord) -> GuestWord | None:
+def start_after_recovery(changes: list[GuestChange], taken: GuestChange) -> GuestChange | None:
     """Return the start of a guest on the node to which HA recovered it."""
     after = (change for change in changes if taken.at.us <= change.at.us <= taken.at.us + RECOVERY_US)
     return next((change for change in after if change.node == taken.node and change.what == "started"), None)
 
 
 def _boot_that_survived(
-    view: TimelineIndex, on_old_node: list[GuestWord], taken: GuestWord, start: GuestWord
+    view: TimelineIndex, on_old_node: list[GuestChange], taken: GuestChange, start: GuestChange
 ) -> Boot | None:
     """Return the boot of a guest's old node if that node kept running while HA started the guest elsewhere.
 
@@ -347,7 +347,7 @@ def _boot_that_survived(
     return None
 
 
-def _doubled_by_recovery(taken: GuestWord, start: GuestWord, end: GuestWord | None, boot: Boot) -> Interval:
+def _doubled_by_recovery(taken: GuestChange, start: GuestChange, end: GuestChange | None, boot: Boot) -> Interval:
     """Return the time with two instances, which ends with the old process or, at the latest, with its node's boot."""
     lines = (*taken.evidence, *start.evidence)
     boot_end = boot.end if boot.manner in ("clean", "unclean") else None
@@ -356,7 +356,7 @@ def _doubled_by_recovery(taken: GuestWord, start: GuestWord, end: GuestWord | No
     return _doubled_interval(start, taken.was, boot_end, "recovery", lines)
 
 
-def _starts_during_process(view: TimelineIndex, since: GuestWord, start: GuestWord, end: GuestWord) -> bool:
+def _starts_during_process(view: TimelineIndex, since: GuestChange, start: GuestChange, end: GuestChange) -> bool:
     """Return whether `start` on another node is clearly between the start (`since`) and the `end` of a process.
 
     It is not if the first node rebooted meanwhile, because that would have ended the process without a message.

@@ -5,7 +5,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
 from pveforensics.model import Event
 from pveforensics.timebase import SECOND, Instant
 
@@ -17,13 +17,13 @@ _CLEANUP_FOLLOWS_US = 15 * SECOND
 _SAME_KILL_US = 5 * SECOND
 
 
-def guest_kills(view: TimelineIndex) -> Iterator[GuestWord]:
+def guest_kills(view: TimelineIndex) -> Iterator[GuestChange]:
     """Yield a `killed` change for each line that shows an OOM kill or a crash of a known VM's process."""
     for node in view.nodes:
         for at, event in view.dated_events(node, *_OOM_KINDS, *_CRASH_KINDS):
             if guest := _guest_of(view, at, event):
                 how = "killed" if event.kind in _OOM_KINDS else "crashed"
-                yield GuestWord(at, guest, "killed", node, to=how, evidence=event.evidence[:1])
+                yield GuestChange(at, guest, "killed", node, to=how, evidence=event.evidence[:1])
 
 
 def _guest_of(view: TimelineIndex, at: Instant, event: Event) -> str:
@@ -59,7 +59,7 @@ def _started_with_pid(view: TimelineIndex, at: Instant, event: Event) -> str:
     return ""
 
 
-def _only_guest_that_ended(changes: Sequence[GuestWord], at: Instant, node: str) -> str:
+def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: str) -> str:
     """Return the VM whose process ended on the node right after the line, if there is exactly one."""
     first = bisect_left(changes, at.us - SECOND, key=lambda change: change.at.us)
     last = bisect_right(changes, at.us + _CLEANUP_FOLLOWS_US, key=lambda change: change.at.us)

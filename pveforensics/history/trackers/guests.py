@@ -12,7 +12,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestWord, guest_changes
+from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestChange, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
 from pveforensics.history.trackers.membership import is_off_on_purpose
@@ -67,19 +67,19 @@ class _TrackedGuest(Struct):
     start_basis: str = ""
     lag_s: int = 0
     is_presumed: bool = False
-    sighting: GuestWord | None = None
+    sighting: GuestChange | None = None
     state: str = ""
     planned: str = ""
     before: str = ""
     after: str = ""
     bookkeeping: str = ""
-    handed: GuestWord | None = None
-    last_start: GuestWord | None = None
+    handed: GuestChange | None = None
+    last_start: GuestChange | None = None
     orders: dict[str, Instant] = field(default_factory=dict)
     evidence: list[Evidence] = field(default_factory=list)
     found: list[Interval] = field(default_factory=list)
 
-    def goes_down(self, change: GuestWord, state: str, planned: str) -> None:
+    def goes_down(self, change: GuestChange, state: str, planned: str) -> None:
         """Begin a downtime at a line about the guest."""
         self.down = True
         self.up = False
@@ -94,7 +94,7 @@ class _TrackedGuest(Struct):
         self.after = self.source = self.bookkeeping = ""
         self.handed = self.last_start = None
 
-    def was_down_before(self, change: GuestWord, state: str) -> None:
+    def was_down_before(self, change: GuestChange, state: str) -> None:
         """Begin a downtime whose start is not in the logs."""
         self.goes_down(change, state, "no")
         self.since = None
@@ -102,7 +102,7 @@ class _TrackedGuest(Struct):
     def goes_down_with_node(self, death: NodeDeath) -> None:
         """Begin a downtime at the last sign of life of the guest's node."""
         self.home = death.node
-        self.goes_down(GuestWord(death.at, self.name, "ended", death.node, evidence=death.evidence), "node", "no")
+        self.goes_down(GuestChange(death.at, self.name, "ended", death.node, evidence=death.evidence), "node", "no")
         self.start_basis, self.lag_s = "node_end", death.lag_s
 
     def runs_on(self, death: NodeDeath) -> bool:
@@ -117,7 +117,7 @@ class _TrackedGuest(Struct):
             return seen.node == death.node
         return self.up and self.home == death.node
 
-    def comes_up(self, start: GuestWord) -> None:
+    def comes_up(self, start: GuestChange) -> None:
         """Mark the guest as running, and end its downtime at `start` if it was down.
 
         `up` is not simply the opposite of `down`. Both are false while the state of the guest is unknown, as before its
@@ -134,7 +134,7 @@ class _TrackedGuest(Struct):
         if self.down:
             self._close(None)
 
-    def _close(self, start: GuestWord | None) -> None:
+    def _close(self, start: GuestChange | None) -> None:
         """Record the current downtime, which ends at `start` or stays open if the guest did not start again."""
         fields = {
             "node_before": self.before,
@@ -208,10 +208,10 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 
 
 def _read_in_order(
-    guests: Mapping[str, _TrackedGuest], changes: Sequence[GuestWord], ends: Sequence[NodeDeath]
+    guests: Mapping[str, _TrackedGuest], changes: Sequence[GuestChange], ends: Sequence[NodeDeath]
 ) -> None:
     """Apply the changes of the guests and the ends of their nodes by time."""
-    marks: list[GuestWord | NodeDeath] = sorted((*changes, *ends), key=lambda mark: mark.at.us)
+    marks: list[GuestChange | NodeDeath] = sorted((*changes, *ends), key=lambda mark: mark.at.us)
     for mark in marks:
         if isinstance(mark, NodeDeath):
             for guest in guests.values():
@@ -223,7 +223,7 @@ def _read_in_order(
             guests[mark.guest].sighting = mark if mark.what == "seen" else None
 
 
-def _resolve_start_order(guest: _TrackedGuest, change: GuestWord) -> None:
+def _resolve_start_order(guest: _TrackedGuest, change: GuestChange) -> None:
     """Decide whether a pending HA start order ends the guest's downtime, now that the next line about it is known.
 
     `guest.handed` is the line in which the HA master asked a node to start the guest. The order is discarded if the
@@ -392,7 +392,7 @@ def _apply_configured_node(guest: _TrackedGuest, configuration: Snapshot) -> Non
         guest.is_presumed = True
 
 
-def _presume_down_with_node(guest: _TrackedGuest, started: GuestWord) -> None:
+def _presume_down_with_node(guest: _TrackedGuest, started: GuestChange) -> None:
     """Begin a presumed downtime at the failure of the node, for a guest that starts as that node boots again."""
     ends = (
         death
@@ -446,7 +446,7 @@ def _end_after_fence_state(guest: _TrackedGuest, since: Instant) -> NodeDeath | 
     return None if has_ended and not near[0].sure else near[0]
 
 
-def _apply_change(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply one change to the state of its guest.
 
     A guest that HA recovers was down, even if no earlier line shows that. `moved` and `move_aborted` are logged on the
@@ -483,7 +483,7 @@ def _apply_change(guest: _TrackedGuest, change: GuestWord) -> None:
             guest.orders.pop("move", None)
 
 
-def _apply_start(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_start(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply a start, which during a live migration is that of the second process on the target node."""
     is_migrating = guest.ordered(change.at) == "move" and not guest.down
     if is_migrating and guest.home != change.node:
@@ -495,7 +495,7 @@ def _apply_start(guest: _TrackedGuest, change: GuestWord) -> None:
     guest.orders.clear()
 
 
-def _apply_sighting(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_sighting(guest: _TrackedGuest, change: GuestChange) -> None:
     """End a downtime at a line that shows the guest running again.
 
     A sighting is ignored while the old process may still be running, which is until the watchdog has reset its node.
@@ -508,12 +508,12 @@ def _apply_sighting(guest: _TrackedGuest, change: GuestWord) -> None:
         guest.home = change.node
 
 
-def _is_on_migration_target(guest: _TrackedGuest, change: GuestWord) -> bool:
+def _is_on_migration_target(guest: _TrackedGuest, change: GuestChange) -> bool:
     """Return whether the change concerns the target process of a live migration that has not succeeded."""
     return guest.source not in ("", change.node) and change.at.us - guest.migrating_since_us <= ORDER_HOLDS_US["move"]
 
 
-def _apply_end(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_end(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply an ordered stop or the end of the guest's process.
 
     `stopped` means that a requested stop has finished, and `ended` that the QEMU process exited for any reason. Either
@@ -545,7 +545,7 @@ def _apply_end(guest: _TrackedGuest, change: GuestWord) -> None:
         guest.goes_down(change, "ended", "yes" if order else "")
 
 
-def _apply_kill(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_kill(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply an OOM kill or a crash of QEMU, which is unplanned whatever was ordered before."""
     if _is_on_migration_target(guest, change):
         guest.home = guest.source
@@ -561,7 +561,7 @@ def _apply_kill(guest: _TrackedGuest, change: GuestWord) -> None:
         guest.evidence[:0] = change.evidence
 
 
-def _apply_state(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_state(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply a state change that the CRM logged for the guest's HA service.
 
     A change to a state in `DOWN` begins a downtime, but leaving that state does not end it. A change to `started` only
@@ -589,7 +589,7 @@ def _apply_state(guest: _TrackedGuest, change: GuestWord) -> None:
     guest.home = change.node or guest.home
 
 
-def _apply_down_state(guest: _TrackedGuest, change: GuestWord) -> None:
+def _apply_down_state(guest: _TrackedGuest, change: GuestChange) -> None:
     """Apply a change to one of the HA states in which a guest does not run.
 
     The states are `fence`, `recovery` and `error`. A downtime begins unless one is already open. `guest.bookkeeping` is

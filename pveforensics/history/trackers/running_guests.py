@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestWord
+from pveforensics.history.trackers.guest_changes import GuestChange
 from pveforensics.history.trackers.guest_listings import listed_as_stopped, undated_listings
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Interval
@@ -27,16 +27,16 @@ class _Whereabouts(Struct):
     has no outcome, and `done` after one to an unknown node. `incoming` is the start of its process on the target.
     """
 
-    arrival: GuestWord
+    arrival: GuestChange
     is_running: bool = True
     migration: str = ""
-    incoming: GuestWord | None = None
+    incoming: GuestChange | None = None
 
-    def arrives(self, word: GuestWord) -> None:
+    def arrives(self, word: GuestChange) -> None:
         """Record that the guest is on the node of that line."""
         self.arrival, self.migration, self.incoming = word, "", None
 
-    def take(self, word: GuestWord) -> None:
+    def take(self, word: GuestChange) -> None:
         """Update the guest's node, its migration and whether it is running from its next logged change."""
         is_here = word.node == self.arrival.node
         if word.what == "started":
@@ -57,7 +57,7 @@ class _Whereabouts(Struct):
         elif self._is_end(word):
             self.is_running = False
 
-    def _take_start(self, word: GuestWord) -> None:
+    def _take_start(self, word: GuestChange) -> None:
         """Apply a start. During a migration, a start on another node is only the incoming process."""
         if self.migration == "pending" and self.is_running and word.node != self.arrival.node:
             self.incoming = word
@@ -65,12 +65,12 @@ class _Whereabouts(Struct):
             self.arrives(word)
             self.is_running = True
 
-    def _take_sighting(self, word: GuestWord) -> None:
+    def _take_sighting(self, word: GuestChange) -> None:
         """Confirm that the guest is running on the node to which HA had only assigned it so far."""
         if word.node == self.arrival.node and _basis(self.arrival) == "handed_to_lrm":
             self.arrival = word
 
-    def _take_state(self, word: GuestWord) -> None:
+    def _take_state(self, word: GuestChange) -> None:
         """Apply a change of the guest's HA state."""
         if word.to in _MOVING_STATES:
             self.migration = "pending"
@@ -80,7 +80,7 @@ class _Whereabouts(Struct):
             # HA has assigned the guest to this node. If it was there already, the earlier line remains the evidence.
             self.arrives(self.arrival if word.node == self.arrival.node else word)
 
-    def _is_end(self, word: GuestWord) -> bool:
+    def _is_end(self, word: GuestChange) -> bool:
         """Return whether a logged change shows that the guest failed, stopped, or was asked to stop.
 
         A failure counts on any node, and the rest only on the guest's current node. The end of its process does not
@@ -96,7 +96,7 @@ class _Whereabouts(Struct):
 
 
 def running_at_end(
-    view: TimelineIndex, starts: Iterable[GuestWord], changes: Sequence[GuestWord]
+    view: TimelineIndex, starts: Iterable[GuestChange], changes: Sequence[GuestChange]
 ) -> Iterator[Interval]:
     """Yield an open `guest:<sid>` running interval for each restarted guest that still runs at the end of the logs.
 
@@ -117,7 +117,7 @@ def running_at_end(
 
 
 def listed_at_end(
-    view: TimelineIndex, listings: Iterable[GuestWord], changes: Sequence[GuestWord]
+    view: TimelineIndex, listings: Iterable[GuestChange], changes: Sequence[GuestChange]
 ) -> Iterator[Interval]:
     """Yield `guest:<sid>` listed for each guest that command output shows after all that the logs say of it.
 
@@ -135,13 +135,13 @@ def listed_at_end(
     yield from undated_listings(view)
 
 
-def _changes_after(start: GuestWord, changes: Sequence[GuestWord]) -> Sequence[GuestWord]:
+def _changes_after(start: GuestChange, changes: Sequence[GuestChange]) -> Sequence[GuestChange]:
     """Return the changes that follow a start, including those with the same timestamp."""
     identities = [(word.at, word.what, word.evidence) for word in changes]
     return changes[identities.index((start.at, start.what, start.evidence)) + 1 :]
 
 
-def _basis(arrival: GuestWord) -> str:
+def _basis(arrival: GuestChange) -> str:
     """Return the kind of evidence which shows that the guest is running on its node."""
     if arrival.what == "started":
         return "start_logged"

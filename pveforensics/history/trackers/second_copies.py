@@ -8,7 +8,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running, unproven_fence
-from pveforensics.history.trackers.guest_changes import GuestWord, guest_changes, start_after_recovery
+from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes, start_after_recovery
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
@@ -31,8 +31,8 @@ class _SecondCopy(Struct, frozen=True):
     """A guest that HA took from a node that was not known to be down. `start` is None if no line shows the start."""
 
     split: ForcedSplit
-    taken: GuestWord
-    start: GuestWord | None
+    taken: GuestChange
+    start: GuestChange | None
     remaining: _Instance
     surplus: _Instance
 
@@ -80,7 +80,7 @@ def _second_copies(view: TimelineIndex) -> tuple[_SecondCopy, ...]:
     return tuple(copy for changes in by_guest.values() for copy in _copies_of_guest(view, changes))
 
 
-def _copies_of_guest(view: TimelineIndex, changes: list[GuestWord]) -> Iterator[_SecondCopy]:
+def _copies_of_guest(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[_SecondCopy]:
     """Yield each time that HA recovered a guest from a node that may still have been running it.
 
     That happens in a forced split, in which one side of a divided cluster forced quorum. `changes` are those of one
@@ -106,12 +106,12 @@ def _order_of_ends(instance: _Instance, split: ForcedSplit) -> tuple[float, bool
     return instance.end.us if instance.end else float("inf"), instance.node not in split.members
 
 
-def _split_of_recovery(view: TimelineIndex, word: GuestWord) -> ForcedSplit | None:
+def _split_of_recovery(view: TimelineIndex, word: GuestChange) -> ForcedSplit | None:
     """Return the forced split across which HA recovered a guest, or None for any other change."""
     return unproven_fence(view, word.node, word.was, word.at) if word.what == "recovered" else None
 
 
-def _has_stopped(changes: Sequence[GuestWord], node: str, at: Instant) -> bool:
+def _has_stopped(changes: Sequence[GuestChange], node: str, at: Instant) -> bool:
     """Return whether the last thing that a node logged of a guest before a time is its end or its migration."""
     own = [
         word.what
@@ -121,7 +121,7 @@ def _has_stopped(changes: Sequence[GuestWord], node: str, at: Instant) -> bool:
     return bool(own) and own[-1] != "started"
 
 
-def _instance(view: TimelineIndex, changes: Sequence[GuestWord], node: str, since: Instant) -> _Instance:
+def _instance(view: TimelineIndex, changes: Sequence[GuestChange], node: str, since: Instant) -> _Instance:
     """Return the instance on a node, which ends with its process or with the node."""
     ends = [(word.at, word.evidence) for word in changes if word.node == node and word.what in _ENDS]
     later = [end for end in (*ends, *_ends_of_node(view, node)) if end[0].us >= since.us]
@@ -137,7 +137,7 @@ def _ends_of_node(view: TimelineIndex, node: str) -> list[tuple[Instant, tuple[E
     return [(boot.end, tuple(line for line in boot.evidence if line.at == boot.end)[-1:]) for boot in boots if boot.end]
 
 
-def without_second_copies(view: TimelineIndex, changes: Sequence[GuestWord]) -> list[GuestWord]:
+def without_second_copies(view: TimelineIndex, changes: Sequence[GuestChange]) -> list[GuestChange]:
     """Return the guest changes without those that a split-brain with forced quorum made misleading.
 
     Two kinds are dropped: HA's fencing steps against a node that is not known to have gone down, and the changes of the
@@ -154,7 +154,7 @@ def without_second_copies(view: TimelineIndex, changes: Sequence[GuestWord]) -> 
     ]
 
 
-def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestWord, changes: Sequence[GuestWord]) -> bool:
+def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestChange, changes: Sequence[GuestChange]) -> bool:
     """Return whether a change is a step in the fencing of a node that is not known to have gone down."""
     is_fence_step = word.what == "recovered" or (
         word.what == "state" and (word.to in _FENCE_STATES or word.was == "recovery")
@@ -169,7 +169,7 @@ def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestWord, changes: Se
     )
 
 
-def _fenced_nodes(step: GuestWord, own: Sequence[GuestWord]) -> list[str]:
+def _fenced_nodes(step: GuestChange, own: Sequence[GuestChange]) -> list[str]:
     """Return the node that a guest's HA fencing `step` is about, as a list of one, or an empty list if unknown.
 
     `own` are all changes of that guest. The node is the one from which the same HA manager next recovered the guest or,
@@ -181,14 +181,14 @@ def _fenced_nodes(step: GuestWord, own: Sequence[GuestWord]) -> list[str]:
     return sources[:1] or homes[-1:]
 
 
-def _is_about_surplus(word: GuestWord, copy: _SecondCopy) -> bool:
+def _is_about_surplus(word: GuestChange, copy: _SecondCopy) -> bool:
     """Return whether a change belongs to the surplus instance, by its node and its time."""
     if word.node != copy.surplus.node or word.at.us < copy.taken.at.us:
         return False
     return copy.surplus.end is None or word.at.us <= copy.surplus.end.us + _SAME_END_US
 
 
-def remaining_starts(view: TimelineIndex, changes: Sequence[GuestWord]) -> dict[str, GuestWord]:
+def remaining_starts(view: TimelineIndex, changes: Sequence[GuestChange]) -> dict[str, GuestChange]:
     """Return, for each guest that ran twice, the last start on the node of the instance that remained."""
     remaining = {copy.taken.guest: copy.remaining.node for copy in _second_copies(view)}
     return {word.guest: word for word in changes if word.what == "started" and remaining.get(word.guest) == word.node}

@@ -62,7 +62,7 @@ def open_questions(first: Assumptions, run: ScenarioRun) -> Iterator[OpenQuestio
 
 def _may_count_all_guests(index: ClusterIndex) -> bool:
     """Return whether the version is unknown and may be a recent one. Those convert HA groups to rules."""
-    return index.state.ha.version is None and not index.state.estate.groups
+    return index.state.ha.version is None and not index.state.configuration.groups
 
 
 def _question_of_load(uncertainty: Uncertainty, first: Assumptions, run: ScenarioRun) -> OpenQuestion:
@@ -72,7 +72,7 @@ def _question_of_load(uncertainty: Uncertainty, first: Assumptions, run: Scenari
     leaders = {node for nodes in classes for node in nodes[:2]}
     orders = [run.index.online]
     # Guests that are kept apart also need the second place, so it must go to more than one neighbor.
-    if not run.index.state.estate.apart.keys().isdisjoint(run.stack.services):
+    if not run.index.state.configuration.apart.keys().isdisjoint(run.stack.services):
         orders.append(run.index.online[::-1])
     rankings = [order[at:] + order[:at] for order in orders for at, node in enumerate(order) if node in leaders]
     alternatives = [replace(first, ranking=ranking) for ranking in rankings if ranking != first.ranking]

@@ -43,7 +43,7 @@ def _guests_without_ha(run: ScenarioRun) -> Iterator[GuestOutcome]:
         if sid in run.index.resources or guest.is_running is False:
             continue
         evidence = distinct_lines(guest.evidence)
-        if state.estate.resources is None:
+        if state.configuration.resources is None:
             yield GuestOutcome(sid, guest.node, Fate.UNKNOWN, None, evidence=evidence)
         elif guest.is_running and guest.node in down:
             yield GuestOutcome(sid, guest.node, Fate.DOWN, guest.node, DownCause.NOT_HA, evidence=evidence)

@@ -19,5 +19,5 @@ def has_armed_watchdog(stack: HaStack, node: str) -> bool | None:
     if lrm is not None:
         return lrm.state in _STATES_WITH_WATCHDOG
     # An LRM stays active for ten minutes after its last resource has left, and as long as it has a stopped one.
-    is_ha_unused = state.estate.resources == ()
+    is_ha_unused = state.configuration.resources == ()
     return False if is_ha_unused or state.nodes[node].in_maintenance else None

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.estate import AffinityRule
+from pveforensics.history.configuration import AffinityRule
 from pveforensics.history.placement.checks import PlacementCheck, check_guest, is_portable, node_traits
 from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
@@ -20,17 +20,17 @@ class ClusterIndex:
 
     def __init__(self, state: ClusterState) -> None:
         self.state = state
-        estate = state.estate
+        configuration = state.configuration
         self.guests_by_node = group_by_key(
-            (guest.node, sid) for sid, guest in state.guests.items() if not estate.guests[sid].template
+            (guest.node, sid) for sid, guest in state.guests.items() if not configuration.guests[sid].template
         )
         # HA forgets a resource in the state `ignored`, so it is like a guest without HA.
         self.resources = {
             resource.sid: resource
-            for resource in estate.resources or ()
+            for resource in configuration.resources or ()
             if resource.state != "ignored" and resource.sid in state.guests
         }
-        self._node_rules = {sid: rule for rule in estate.rules or () for sid in rule.resources}
+        self._node_rules = {sid: rule for rule in configuration.rules or () for sid in rule.resources}
         self._checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
         self._passed_checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
         # The runs of all scenarios fill these, because most of them ask the same questions again.
@@ -43,16 +43,18 @@ class ClusterIndex:
 
     def rule_of(self, sid: str) -> AffinityRule | None:
         """Return the node affinity rule or the group of an HA resource."""
-        return self._node_rules.get(sid) or (self.state.estate.groups or {}).get(self.resources[sid].group)
+        return self._node_rules.get(sid) or (self.state.configuration.groups or {}).get(self.resources[sid].group)
 
     def has_unknown_group(self, sid: str) -> bool:
         """Return whether an HA resource is in a group, and the bundle lacks the definitions of the groups."""
-        return bool(self.resources[sid].group) and self.state.estate.groups is None and sid not in self._node_rules
+        return (
+            bool(self.resources[sid].group) and self.state.configuration.groups is None and sid not in self._node_rules
+        )
 
     def related_to(self, sid: str) -> frozenset[str]:
         """Return the guests that a guest must be kept apart from or together with."""
-        estate = self.state.estate
-        return estate.apart.get(sid, frozenset()) | estate.together.get(sid, frozenset())
+        configuration = self.state.configuration
+        return configuration.apart.get(sid, frozenset()) | configuration.together.get(sid, frozenset())
 
     def checks(self, sid: str, node: str) -> tuple[PlacementCheck, ...]:
         """Return the checks of whether a guest can start on another node after its own node has failed."""
@@ -65,21 +67,21 @@ class ClusterIndex:
         key = (sid, self._first_node_alike.get(node, node))
         if key in self._passed_checks:
             return self._passed_checks[key]
-        estate = self.state.estate
-        guest = estate.guests[sid]
-        checks = check_guest(estate, guest, node, self.state.as_of)
-        if all(check.verdict == "ok" for check in checks) and is_portable(estate, guest):
+        configuration = self.state.configuration
+        guest = configuration.guests[sid]
+        checks = check_guest(configuration, guest, node, self.state.as_of)
+        if all(check.verdict == "ok" for check in checks) and is_portable(configuration, guest):
             self._passed_checks[key] = checks
         return checks
 
     @cached_property
     def _first_node_alike(self) -> Mapping[str, str]:
-        groups = group_by_key((node_traits(self.state.estate, node), node) for node in self.state.nodes)
+        groups = group_by_key((node_traits(self.state.configuration, node), node) for node in self.state.nodes)
         return {node: nodes[0] for nodes in groups.values() for node in nodes}
 
     def storages_of(self, sid: str) -> set[str]:
         """Return the storages without which a running guest hangs. A CD image is not needed for that long."""
-        return {disk.storage for disk in self.state.estate.guests[sid].disks if disk.kind in _DISKS_IN_USE}
+        return {disk.storage for disk in self.state.configuration.guests[sid].disks if disk.kind in _DISKS_IN_USE}
 
     @cached_property
     def guests_by_storage(self) -> Mapping[str, Sequence[str]]:

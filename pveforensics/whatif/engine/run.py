@@ -141,9 +141,9 @@ class ScenarioRun:
 def stuck_resources(index: ClusterIndex) -> tuple[str, ...]:
     """Return the started resources that may not stay on their node, but for which the rules leave no other."""
     stack = HaStack(index, Assumptions(counts_guests_without_ha=False))
-    estate = index.state.estate
+    configuration = index.state.configuration
     # Only the guests to keep apart from can block all nodes in a way that the loss of a node resolves.
-    stack.involve(estate.apart)
+    stack.involve(configuration.apart)
     stuck = []
     for service in stack.services.values():
         if service.is_active:

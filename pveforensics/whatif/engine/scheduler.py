@@ -6,7 +6,7 @@ from collections.abc import Collection, Hashable, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.estate.affinity import node_priorities
+from pveforensics.history.configuration.affinity import node_priorities
 from pveforensics.history.placement.selection import (
     ChoiceReason,
     NodeChoice,
@@ -40,7 +40,7 @@ class NodeScheduler:
     """The online nodes and their guest counts. `services` are the resources that the scenario has touched."""
 
     def __init__(self, index: ClusterIndex, assumptions: Assumptions, services: Mapping[str, ManagedService]) -> None:
-        self._estate = index.state.estate
+        self._configuration = index.state.configuration
         self._services = services
         self._ranking = assumptions.ranking
         self._choices_by_online_nodes = index.choices_by_online_nodes
@@ -95,13 +95,13 @@ class NodeScheduler:
 
     def _related(self, sid: str) -> RelatedGuests:
         """Return where the related guests are. One that migrates blocks both nodes, but attracts only to its target."""
-        if sid not in self._estate.apart and sid not in self._estate.together:
+        if sid not in self._configuration.apart and sid not in self._configuration.together:
             return _NO_RELATED_GUESTS
         apart, together = defaultdict(list), defaultdict(list)
-        for other in self._estate.apart.get(sid, ()):
+        for other in self._configuration.apart.get(sid, ()):
             for node in self._occupied_nodes(other):
                 apart[node].append(other)
-        for other in self._estate.together.get(sid, ()):
+        for other in self._configuration.together.get(sid, ()):
             for node in self._occupied_nodes(other)[-1:]:
                 together[node].append(other)
         return RelatedGuests(apart, together)

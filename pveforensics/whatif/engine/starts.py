@@ -24,7 +24,7 @@ class StartChecker:
 
     def __init__(self, index: ClusterIndex) -> None:
         self._index = index
-        self._estate = index.state.estate
+        self._configuration = index.state.configuration
         self.lost_storages: Mapping[str, Mapping[str, StorageLoss]] = {}
 
     def attempt(self, service: ManagedService) -> StartAttempt:
@@ -86,12 +86,12 @@ class StartChecker:
     def _is_local_disk(self, check: PlacementCheck) -> bool:
         if not check.storage or check.row in _FILES_LEFT_BEHIND:
             return False
-        storage = self._estate.storage(check.storage)
+        storage = self._configuration.storage(check.storage)
         return storage is not None and not storage.shared
 
     def _can_be_copied(self, check: PlacementCheck, target: str) -> bool:
         """Return whether the check concerns a local disk for which the target has a storage of the same ID."""
-        storage = self._estate.storage(check.storage)
+        storage = self._configuration.storage(check.storage)
         if storage is None or storage.disabled or not self._is_local_disk(check):
             return False
         return storage.is_usable_on(target)

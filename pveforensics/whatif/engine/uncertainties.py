@@ -49,7 +49,7 @@ def _questions_about(run: ScenarioRun, guest: GuestOutcome) -> Iterator[Uncertai
 def _reasons_for_unknown_fate(run: ScenarioRun, guest: GuestOutcome) -> Iterator[Uncertainty]:
     index = run.index
     resource = index.resources.get(guest.sid)
-    if index.state.estate.resources is None and guest.node is None:
+    if index.state.configuration.resources is None and guest.node is None:
         yield Uncertainty(UncertaintyKind.HA_CONFIGURATION)
     if resource is not None and index.has_unknown_group(guest.sid):
         yield Uncertainty(UncertaintyKind.HA_CONFIGURATION, subject=resource.group)

@@ -47,7 +47,7 @@ def _proven_fixes(state: ClusterState, search: FixSearch) -> Iterator[tuple[FixT
     for candidates in group_by_key((_likeness(state, each), each) for each in search.proven).values():
         changes = [extensions.get(change, change) for candidate in candidates for change in candidate.changes]
         steps = [change.step(state) for change in _with_bindings_merged(changes)]
-        yield write_fix(state.estate, steps), [harm for candidate in candidates for harm in candidate.harms]
+        yield write_fix(state.configuration, steps), [harm for candidate in candidates for harm in candidate.harms]
 
 
 def _likeness(state: ClusterState, candidate: FixCandidate) -> Hashable:
@@ -93,7 +93,7 @@ def _unproven_fixes(
         steps[key] += advice
         harms[key].append(each)
     for key, same in steps.items():
-        yield replace(write_fix(state.estate, same), node="", command=""), harms[key]
+        yield replace(write_fix(state.configuration, same), node="", command=""), harms[key]
 
 
 def _steps_with_drawback(state: ClusterState, rejected: RejectedCandidate) -> list[FixStep]:

@@ -7,7 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.estate import NodeDatasets
+from pveforensics.history.configuration import NodeDatasets
 from pveforensics.history.quorum_votes import with_votes_counted
 from pveforensics.model import Cluster
 
@@ -24,28 +24,28 @@ class StateDraft:
     """The parts of a state that a fix can change, as mutable copies."""
 
     def __init__(self, state: ClusterState) -> None:
-        estate = state.estate
+        configuration = state.configuration
         self.original = state
         self.nodes = dict(state.nodes)
         self.ha = state.ha
         self.qdevice = state.qdevice
         self.cluster = state.cluster
-        self.guests = dict(estate.guests)
-        self.storages = dict(estate.storages or {})
-        self.jobs = {job.id: job for job in estate.jobs or ()}
-        self.syncs = {(sync.vmid, sync.source, sync.target): sync for sync in estate.syncs}
-        self.resources = {resource.sid: resource for resource in estate.resources or ()}
-        self.groups = dict(estate.groups or {})
-        self.rules = {rule.id: rule for rule in estate.rules or ()}
-        self.mappings = set(estate.mappings or ())
-        self.bridges = dict(estate.bridges)
-        self.datasets = {node: dict(listing.datasets) for node, listing in estate.listings.items()}
-        self.snapshots = {node: dict(listing.snapshots) for node, listing in estate.listings.items()}
+        self.guests = dict(configuration.guests)
+        self.storages = dict(configuration.storages or {})
+        self.jobs = {job.id: job for job in configuration.jobs or ()}
+        self.syncs = {(sync.vmid, sync.source, sync.target): sync for sync in configuration.syncs}
+        self.resources = {resource.sid: resource for resource in configuration.resources or ()}
+        self.groups = dict(configuration.groups or {})
+        self.rules = {rule.id: rule for rule in configuration.rules or ()}
+        self.mappings = set(configuration.mappings or ())
+        self.bridges = dict(configuration.bridges)
+        self.datasets = {node: dict(listing.datasets) for node, listing in configuration.listings.items()}
+        self.snapshots = {node: dict(listing.snapshots) for node, listing in configuration.listings.items()}
 
     def freeze(self) -> ClusterState:
         """Return the changed state. A part that the bundle lacks stays unknown unless a change has added to it."""
-        old = self.original.estate
-        estate = replace(
+        old = self.original.configuration
+        configuration = replace(
             old,
             guests=self.guests,
             storages=self.storages or old.storages,
@@ -58,11 +58,11 @@ class StateDraft:
             bridges=self.bridges,
             listings={node: self._listing(node) for node in old.listings},
         )
-        state = replace(self.original, estate=estate, nodes=self.nodes, ha=self.ha, qdevice=self.qdevice)
+        state = replace(self.original, configuration=configuration, nodes=self.nodes, ha=self.ha, qdevice=self.qdevice)
         return _with_votes_recounted(state, self.cluster)
 
     def _listing(self, node: str) -> NodeDatasets:
-        listing = self.original.estate.listings[node]
+        listing = self.original.configuration.listings[node]
         return replace(listing, datasets=self.datasets[node], snapshots=self.snapshots[node])
 
 

@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.estate import AffinityRule, Guest, Storage, split_words
-from pveforensics.history.estate.affinity import affinity_of
+from pveforensics.history.configuration import AffinityRule, Guest, Storage, split_words
+from pveforensics.history.configuration.affinity import affinity_of
 from pveforensics.history.placement.checks import (
     PlacementCheck,
     PlacementRow,
@@ -69,12 +69,12 @@ class GuestCandidates:
     """Proposes changes for the guests of one state. Whether they help is for the replay to decide."""
 
     def __init__(self, state: ClusterState) -> None:
-        estate = state.estate
+        configuration = state.configuration
         self._state = state
-        self._estate = estate
-        self._resources = {resource.sid: resource for resource in estate.resources or ()}
-        self._group_members = group_by_key((each.group, each.sid) for each in estate.resources or ())
-        self._in_ignored_rule = {sid for rule, _ in estate.ignored for sid in rule.resources}
+        self._configuration = configuration
+        self._resources = {resource.sid: resource for resource in configuration.resources or ()}
+        self._group_members = group_by_key((each.group, each.sid) for each in configuration.resources or ())
+        self._in_ignored_rule = {sid for rule, _ in configuration.ignored for sid in rule.resources}
         self._online = [name for name, node in state.nodes.items() if not (node.is_offline or node.in_maintenance)]
         self._checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
         self._suitable: dict[tuple[str, ...], list[str]] = {}
@@ -138,7 +138,7 @@ class GuestCandidates:
         # A new or negative rule that excludes no node would be empty or have no effect.
         if len(nodes) == len(self._state.nodes) and (rule is None or rule.avoided):
             return False
-        homes = {self._estate.guests[member].node for member in members if member in self._estate.guests}
+        homes = {self._configuration.guests[member].node for member in members if member in self._configuration.guests}
         return len(nodes) > 1 and homes <= set(nodes)
 
     def _as_group(self, binding: NodeBinding, sid: str) -> NodeBinding:
@@ -149,13 +149,13 @@ class GuestCandidates:
         return replace(binding, is_group=True, existing_id=existing_id, failback=resource.failback)
 
     def _rule_of(self, sid: str) -> AffinityRule | None:
-        return affinity_of(self._estate, self._resources[sid])
+        return affinity_of(self._configuration, self._resources[sid])
 
     def _uses_groups(self, sid: str) -> bool:
         """Return whether to write a group. Proxmox VE 9 accepts rules only after it has migrated all groups."""
-        if any(sid in rule.resources for rule in self._estate.rules or ()):
+        if any(sid in rule.resources for rule in self._configuration.rules or ()):
             return False
-        if self._estate.groups:
+        if self._configuration.groups:
             return True
         return (self._state.ha.version or _FIRST_VERSION_WITH_RULES) < _FIRST_VERSION_WITH_RULES
 
@@ -164,12 +164,12 @@ class GuestCandidates:
         if self._uses_groups(sid):
             return (sid,)
         rule = self._rule_of(sid)
-        return tuple(sorted(rule.resources if rule is not None else {sid, *self._estate.together.get(sid, ())}))
+        return tuple(sorted(rule.resources if rule is not None else {sid, *self._configuration.together.get(sid, ())}))
 
     def _suitable_nodes(self, members: tuple[str, ...]) -> list[str]:
         """Return the nodes on which all of the guests are known to start."""
         if members not in self._suitable:
-            guests = [self._estate.guests[sid] for sid in members if sid in self._estate.guests]
+            guests = [self._configuration.guests[sid] for sid in members if sid in self._configuration.guests]
             self._suitable[members] = [
                 node for node in self._state.nodes if all(self._is_suitable(guest, node) for guest in guests)
             ]
@@ -182,13 +182,13 @@ class GuestCandidates:
         if node == guest.node:
             return ()
         if (guest.sid, node) not in self._checks:
-            self._checks[guest.sid, node] = check_guest(self._estate, guest, node, self._state.as_of)
+            self._checks[guest.sid, node] = check_guest(self._configuration, guest, node, self._state.as_of)
         return self._checks[guest.sid, node]
 
     def _spare_nodes(self, sid: str) -> list[str]:
         """Return the online nodes that host neither the guest nor one that it must be kept apart from."""
-        guests = self._estate.guests
-        taken = {guests[each].node for each in (sid, *self._estate.apart.get(sid, ())) if each in guests}
+        guests = self._configuration.guests
+        taken = {guests[each].node for each in (sid, *self._configuration.apart.get(sid, ())) if each in guests}
         return [node for node in self._online if node not in taken]
 
     # --- obstacles -----------------------------------------------------------------------------------
@@ -219,7 +219,7 @@ class GuestCandidates:
         content = "rootdir" if guest.sid.startswith("ct:") else "images"
         storages = [
             storage
-            for storage in (self._estate.storages or {}).values()
+            for storage in (self._configuration.storages or {}).values()
             if is_eligible(storage) and _accepts(storage, content, (guest.node, *trouble.targets))
         ]
         if not storages:
@@ -251,13 +251,13 @@ class GuestCandidates:
                 rows.add(check.row)
             moves_to_zfs = storage is not None and not storage.shared and rows & _NEEDS_OTHER_STORAGE
             if moves_to_zfs or rows & _NEEDS_REPLICA:
-                existing = [job.id for job in self._estate.jobs_of(guest.vmid) if job.target == node]
+                existing = [job.id for job in self._configuration.jobs_of(guest.vmid) if job.target == node]
                 replicas.append(ReplicaRefresh(guest.sid, existing[0] if existing else next(free_ids), node))
         # A job can run only after everything else has been done.
         return tuple(dict.fromkeys((*changes, *replicas)))
 
     def _free_job_ids(self, guest: Guest) -> Iterator[str]:
-        used = {job.id for job in self._estate.jobs_of(guest.vmid)}
+        used = {job.id for job in self._configuration.jobs_of(guest.vmid)}
         return (job_id for number in count() if (job_id := f"{guest.vmid}-{number}") not in used)
 
     def _repair(self, guest: Guest, node: str, check: PlacementCheck, storage: Storage | None) -> Changes | None:
@@ -284,11 +284,11 @@ class GuestCandidates:
     def _prepare_replication(self, guest: Guest, node: str, check: PlacementCheck) -> Iterator[ConfigurationChange]:
         """Yield what has to change before a job can replicate a disk to the node."""
         disk = disk_of(guest, check.subject)
-        storage = self._estate.storage(disk.storage)
+        storage = self._configuration.storage(disk.storage)
         if storage is not None and not storage.is_usable_on(node):
             yield StorageExtension(storage.id, frozenset({node}))
         if check.row is PlacementRow.UNMANAGED_DATASET:
-            yield DatasetRename(guest.sid, node, self._estate.dataset(disk))
+            yield DatasetRename(guest.sid, node, self._configuration.dataset(disk))
         if not disk.replicated:
             yield DiskInclusion(guest.sid, disk.key)
 

@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.estate import AffinityRule, Disk, Guest, ReplicationJob, ReplicationState
+from pveforensics.history.configuration import AffinityRule, Disk, Guest, ReplicationJob, ReplicationState
 from pveforensics.model import join_names
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
@@ -59,14 +59,14 @@ class NodeBinding(ConfigurationChange, frozen=True):
         return FixStep(self._key(state, old), values, self.guests)
 
     def _existing(self, state: ClusterState) -> AffinityRule | None:
-        bindings = (state.estate.groups or {}).values() if self.is_group else state.estate.rules or ()
+        bindings = (state.configuration.groups or {}).values() if self.is_group else state.configuration.rules or ()
         return next((each for each in bindings if each.id == self.existing_id), None)
 
     def _key(self, state: ClusterState, old: AffinityRule | None) -> str:
         if old is None and self.is_group:
             return "add_group"
         if old is None:
-            return "add_rule" if state.ha.version or state.estate.rules else "add_rule_or_group"
+            return "add_rule" if state.ha.version or state.configuration.rules else "add_rule_or_group"
         only_adds_nodes = self.strict == old.strict and old.nodes.keys() <= dict(self.nodes).keys()
         action = "extend" if only_adds_nodes else "restrict"
         if self.is_group:
@@ -77,9 +77,9 @@ class NodeBinding(ConfigurationChange, frozen=True):
         """Return the existing ID, or an unused one such as `nodes-vm100`."""
         if self.existing_id:
             return self.existing_id
-        estate = state.estate
-        taken = {*(estate.groups or ()), *(rule.id for rule in estate.rules or ())}
-        taken.update(rule.id for rule, _ in estate.ignored)
+        configuration = state.configuration
+        taken = {*(configuration.groups or ()), *(rule.id for rule in configuration.rules or ())}
+        taken.update(rule.id for rule, _ in configuration.ignored)
         name = "nodes-" + self.guests[0].replace(":", "")
         while name in taken:
             name += "-new"
@@ -92,7 +92,7 @@ class SingleGuestChange(ConfigurationChange, frozen=True):
     sid: str
 
     def _step(self, state: ClusterState, key: str, /, **values: str) -> FixStep:
-        guest = state.estate.guests[self.sid]
+        guest = state.configuration.guests[self.sid]
         tool = "pct" if self.sid.startswith("ct:") else "qm"
         return FixStep(key, {"vmid": guest.vmid, "home": guest.node, "tool": tool, **values}, (self.sid,))
 
@@ -110,7 +110,7 @@ class ReplicaRefresh(SingleGuestChange, frozen=True):
         now = draft.original.as_of or Instant(0, SECOND)
         draft.syncs[guest.vmid, guest.node, self.target] = ReplicationState(guest.vmid, guest.node, self.target, now)
         datasets = draft.datasets.get(self.target)
-        for dataset in filter(None, map(draft.original.estate.dataset, guest.disks)):
+        for dataset in filter(None, map(draft.original.configuration.dataset, guest.disks)):
             draft.snapshots.get(self.target, {}).pop(dataset, None)
             # A first entry would turn "unknown" into "missing" for the disks of all other guests.
             if datasets:
@@ -121,15 +121,15 @@ class ReplicaRefresh(SingleGuestChange, frozen=True):
         return self._step(state, self._key(state), job=self.job_id, target=self.target)
 
     def _key(self, state: ClusterState) -> str:
-        guest = state.estate.guests[self.sid]
-        job = next((job for job in state.estate.jobs_of(guest.vmid) if job.id == self.job_id), None)
+        guest = state.configuration.guests[self.sid]
+        job = next((job for job in state.configuration.jobs_of(guest.vmid) if job.id == self.job_id), None)
         if job is None:
             return "create_job"
         if (self.sid, self.target) not in state.unchanged_replicas:
             return "check_replica"  # After a failover, the target can hold the newest data, which a run overwrites.
         if job.disabled:
             return "enable_job"
-        sync = state.estate.sync(guest.vmid, guest.node, self.target)
+        sync = state.configuration.sync(guest.vmid, guest.node, self.target)
         if sync.last is None or sync.failures:
             return "repair_job"
         if state.as_of is None or state.as_of.seconds_since(sync.last) <= OLD_REPLICA_S:
@@ -184,7 +184,7 @@ class LockRemoval(SingleGuestChange, frozen=True):
     def step(self, state: ClusterState) -> FixStep:
         """Return the step that unlocks the guest, or the check for a task that may still hold the lock."""
         key = "unlock" if self.sid in state.stale_locks else "check_lock"
-        return self._step(state, key, lock=state.estate.guests[self.sid].lock)
+        return self._step(state, key, lock=state.configuration.guests[self.sid].lock)
 
 
 class DiskInclusion(SingleGuestChange, frozen=True):
@@ -200,7 +200,7 @@ class DiskInclusion(SingleGuestChange, frozen=True):
 
     def step(self, state: ClusterState) -> FixStep:
         """Return the step that sets the disk again. An option that the command omitted would be reset."""
-        disk = disk_of(state.estate.guests[self.sid], self.key)
+        disk = disk_of(state.configuration.guests[self.sid], self.key)
         options = [f"{name}={value}" for name, value in disk.options.items() if name not in _OMITTED_DISK_OPTIONS]
         drive = ",".join([f"{disk.storage}:{disk.volume}", *options])
         return self._step(state, "include_disk", key=self.key, drive=drive)
@@ -270,7 +270,7 @@ class StorageExtension(ConfigurationChange, frozen=True):
 
     def step(self, state: ClusterState) -> FixStep:
         """Return the step that sets the complete list of nodes."""
-        allowed = self.nodes.union((state.estate.storages or {})[self.storage].nodes or ())
+        allowed = self.nodes.union((state.configuration.storages or {})[self.storage].nodes or ())
         nodes = join_names(sort_names(self.nodes), _MOST_NAMED_NODES)
         values = {"storage": self.storage, "nodes": nodes, "node_list": ",".join(sort_names(allowed))}
         return FixStep("extend_storage", values)

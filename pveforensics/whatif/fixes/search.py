@@ -76,7 +76,9 @@ class FixSearch:
         placement_harms = (each for each in self.open_harms if each.harm.kind in _HARMS_OF_PLACEMENT)
         harms_by_guest = group_by_key((each.harm.subject, each) for each in placement_harms)
         guests = sorted(
-            filter(self._state.estate.is_under_ha, harms_by_guest.keys() & self._state.estate.guests.keys())
+            filter(
+                self._state.configuration.is_under_ha, harms_by_guest.keys() & self._state.configuration.guests.keys()
+            )
         )
         goals = {sid: _without_link_failures(harms_by_guest[sid]) for sid in guests}
         troubles = {sid: self._trouble(sid, goals[sid]) for sid in guests}
@@ -93,7 +95,7 @@ class FixSearch:
     def _trouble(self, sid: str, harms: Iterable[ScenarioHarm]) -> GuestTrouble:
         targets = [_first_targets(self._outcomes[each.failures].guests[sid]) for each in harms]
         nodes = tuple(sorted({node for each in targets for node in each}))
-        return GuestTrouble(self._state.estate.guests[sid], nodes, lacks_node=not all(targets))
+        return GuestTrouble(self._state.configuration.guests[sid], nodes, lacks_node=not all(targets))
 
     def _fix_cluster(self) -> None:
         """Try each change of the cluster, and then each pair, on all scenarios for which it is proposed."""

@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.estate import Estate
+from pveforensics.history.configuration import Configuration
 from pveforensics.model import join_names
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.yamlfile import load_yaml
@@ -45,13 +45,16 @@ def fix_templates() -> Mapping[str, FixTemplate]:
     return msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
 
 
-def write_fix(estate: Estate, steps: Sequence[FixStep]) -> FixText:
+def write_fix(configuration: Configuration, steps: Sequence[FixStep]) -> FixText:
     """Return one fix for the steps. Steps that differ only in their guests share a sentence."""
     sentences = []
     cautions = []
     for same in group_by_key((sentence_key(step), step) for step in steps).values():
         template = fix_templates()[same[0].key]
-        values = {**same[0].values, "guests": _name_guests(estate, (sid for step in same for sid in step.guests))}
+        values = {
+            **same[0].values,
+            "guests": _name_guests(configuration, (sid for step in same for sid in step.guests)),
+        }
         sentences.append(template.text.format_map(values))
         cautions.append(template.caution.format_map(values))
     node, command = _script(steps)
@@ -75,11 +78,13 @@ def _prose_placeholders(key: str) -> tuple[str, ...]:
     return tuple(name for name in names if name and name != "guests")
 
 
-def _name_guests(estate: Estate, guests: Iterable[str]) -> str:
+def _name_guests(configuration: Configuration, guests: Iterable[str]) -> str:
     sids = sort_names(guests)
     if len(sids) > _MOST_NAMED_GUESTS:
         return count_words(len(sids), "guest")
-    return join_names([guest_label(sid, estate.guests[sid].name if sid in estate.guests else "") for sid in sids], None)
+    return join_names(
+        [guest_label(sid, configuration.guests[sid].name if sid in configuration.guests else "") for sid in sids], None
+    )
 
 
 def _script(steps: Sequence[FixStep]) -> tuple[str, str]:

@@ -70,7 +70,7 @@ def test_ha_settings_and_guests(tmp_path):
     ha = state.ha
     assert (ha.shutdown_policy, ha.scheduler, ha.rebalances_on_start) == ("migrate", "static", True)
     assert (ha.master, ha.disarm_mode, ha.version) == ("pve1", "freeze", (5, 1, 0))
-    limits = [(each.max_restart, each.max_relocate, each.failback) for each in state.estate.resources]
+    limits = [(each.max_restart, each.max_relocate, each.failback) for each in state.configuration.resources]
     assert limits == [(1, 0, False), (3, 1, True)]
     runtimes = {sid: (guest.is_running, guest.memory_bytes) for sid, guest in state.guests.items()}
     assert runtimes == {"vm:100": (True, 4 * GIB), "ct:200": (False, GIB)}
@@ -106,7 +106,7 @@ def test_the_newest_copy_of_manager_status_counts(tmp_path):
     files = {"pve3/etc/pve/ha/manager_status": json.dumps(status)}
     state = SampleCluster(guests=(replace(DB, node="pve1"),), files=files).state(tmp_path)
     assert (state.ha.master, state.nodes["pve1"].is_offline) == ("pve3", True)
-    assert state.guests["vm:100"].node == state.estate.guests["vm:100"].node == "pve3"
+    assert state.guests["vm:100"].node == state.configuration.guests["vm:100"].node == "pve3"
 
 
 def test_logs_after_the_status_move_guests_and_take_nodes_offline(tmp_path):
@@ -114,7 +114,7 @@ def test_logs_after_the_status_move_guests_and_take_nodes_offline(tmp_path):
     guest, service = state.guests["vm:100"], state.ha.services["vm:100"]
     assert (guest.node, guest.is_running, service.node, service.state) == ("pve1", True, "pve1", "started")
     assert (state.nodes["pve2"].is_offline, state.nodes["pve1"].lrm.state) == (True, "active")
-    assert [(job.source, job.target) for job in state.estate.jobs] == [("pve1", "pve2")]
+    assert [(job.source, job.target) for job in state.configuration.jobs] == [("pve1", "pve2")]
     assert state.as_of.us == (NOW + 190) * 1_000_000
 
 

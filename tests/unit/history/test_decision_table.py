@@ -12,7 +12,7 @@ from typing import NamedTuple
 import pytest
 from pve import EPOCH, fired, job, rows, state, tree, vm
 
-from pveforensics.history.estate.diverged_replicas import DivergenceRule
+from pveforensics.history.configuration.diverged_replicas import DivergenceRule
 from pveforensics.history.placement.checks import PlacementRow
 
 

@@ -4,7 +4,7 @@ import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
 import pveforensics
-from pveforensics.history.estate import Estate
+from pveforensics.history.configuration import Configuration
 from pveforensics.whatif.failures import parse_failures, single_failures
 from pveforensics.whatif.fixes import find_fixes, proof
 from pveforensics.whatif.fixes.draft import FixStep
@@ -206,14 +206,14 @@ def test_many_guests_are_proven_together(fixes_for, monkeypatch):
 def test_values_are_quoted_and_commands_for_a_second_node_use_ssh():
     rename = FixStep("rename_dataset", {"target": "pve1", "dataset": "a b/vm;id", "aside": "a b/old"})
     unlock = FixStep("unlock", {"home": "pve2", "tool": "qm", "vmid": "100", "lock": "create"}, ("vm:100",))
-    fix = write_fix(Estate(), [rename, unlock])
+    fix = write_fix(Configuration(), [rename, unlock])
     assert (fix.node, fix.command) == ("pve1", "zfs rename 'a b/vm;id' 'a b/old'\nssh pve2 'qm unlock 100'")
 
 
 def test_a_fix_has_no_command_if_a_value_could_be_read_as_an_option():
     rename = FixStep("rename_dataset", {"target": "pve1", "dataset": "-r", "aside": "old"})
     job = FixStep("create_job", {"target": "pve1", "job": "100-0"}, ("vm:100",))
-    assert write_fix(Estate(), [rename, job]).command == ""
+    assert write_fix(Configuration(), [rename, job]).command == ""
 
 
 def test_redaction_hides_the_pool_in_the_new_name_of_a_dataset(tmp_path):

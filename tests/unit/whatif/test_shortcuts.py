@@ -68,12 +68,12 @@ def state(tmp_path_factory):
 
 
 def test_nodes_are_alike_unless_a_bridge_or_a_storage_differs(state):
-    traits = node_traits(state.estate, "pve1")
-    assert [node for node in NODES if node_traits(state.estate, node) == traits] == ["pve1", "pve2", "pve3"]
+    traits = node_traits(state.configuration, "pve1")
+    assert [node for node in NODES if node_traits(state.configuration, node) == traits] == ["pve1", "pve2", "pve3"]
 
 
 def test_a_guest_with_a_device_or_a_local_disk_is_not_portable(state):
-    bound = {sid for sid, guest in state.estate.guests.items() if not is_portable(state.estate, guest)}
+    bound = {sid for sid, guest in state.configuration.guests.items() if not is_portable(state.configuration, guest)}
     assert bound == {"vm:104", "vm:105", "vm:106"}
 
 
@@ -97,8 +97,8 @@ def test_a_guest_that_passes_on_one_node_is_still_checked_on_a_different_one(sta
 @pytest.mark.parametrize("nodes", [NODES, NODES[::-1]])
 def test_reused_checks_equal_fresh_ones(state, nodes):
     index = ClusterIndex(state)
-    for (sid, guest), node in itertools.product(state.estate.guests.items(), nodes):
-        assert index.checks(sid, node) == check_guest(state.estate, guest, node, state.as_of), (sid, node)
+    for (sid, guest), node in itertools.product(state.configuration.guests.items(), nodes):
+        assert index.checks(sid, node) == check_guest(state.configuration, guest, node, state.as_of), (sid, node)
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import functools
 import numpy as np
 
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SignatureIndex
-from pveforensics.sources.logs.everyday.gathered import EverydayCollector, counted_signatures, storms_of
+from pveforensics.sources.logs.routine.gathered import EverydayCollector, counted_signatures, storms_of
 from pveforensics.sources.logs.scan.habits import TO_BE_READ, HabitualLines
 from pveforensics.sources.logs.scan.log_page import Indexes, LogPage, Mask
 from pveforensics.sources.logs.scan.matcher import ALARMING, LEVELED, LITERAL_BITS, REPEATED, SEPARATORS

@@ -7,8 +7,8 @@ from typing import NamedTuple
 import numpy as np
 
 from pveforensics.rulepack.signatures import match_line
-from pveforensics.sources.logs.everyday import habits
-from pveforensics.sources.logs.everyday.gathered import EverydayCollector
+from pveforensics.sources.logs.routine import habits
+from pveforensics.sources.logs.routine.gathered import EverydayCollector
 from pveforensics.sources.logs.scan.log_page import Indexes, LogPage
 from pveforensics.sources.logs.scan.text_scan import TextScan, find_torn_line
 

@@ -19,7 +19,7 @@ from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
 
 if TYPE_CHECKING:
-    from pveforensics.sources.logs.everyday.gathered import EverydayCollector
+    from pveforensics.sources.logs.routine.gathered import EverydayCollector
 
 LONGEST_TEXT = 4096
 """The number of characters that are kept of a record's own line."""
@@ -109,7 +109,7 @@ class LogRecords:
         self.everyday: EverydayCollector | None = None
         if keeps_everyday:
             require_cpu_for_numpy()
-            from pveforensics.sources.logs.everyday import gathered  # noqa: PLC0415 - numpy only where a long log is read
+            from pveforensics.sources.logs.routine import gathered  # noqa: PLC0415 - numpy only where a long log is read
 
             self.everyday = gathered.EverydayCollector()
         self.drafts: list[RecordDraft] = []

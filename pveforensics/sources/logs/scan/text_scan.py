@@ -22,7 +22,7 @@ from pveforensics.sources.logs.scan.time_hints import ANCHORS, TimeHints
 from pveforensics.sources.readings import NulRun, WrittenStamp
 
 if TYPE_CHECKING:
-    from pveforensics.sources.logs.everyday.gathered import StoredLine
+    from pveforensics.sources.logs.routine.gathered import StoredLine
 
 MOST_CONTINUATIONS = 4
 MOST_NAMES = 1_000

@@ -7,11 +7,11 @@ import base64
 import pytest
 from nodelog import NODE, boot, dump, log, told
 
-from pveforensics.history.estate import Estate, dumped_states
-from pveforensics.history.estate.dumped_states import expired_certificates, failed_units
+from pveforensics.history.configuration import Configuration, dumped_states
+from pveforensics.history.configuration.dumped_states import expired_certificates, failed_units
 from pveforensics.sources.documents import read_document
 
-KNOWN = Estate(nodes=(NODE,))
+KNOWN = Configuration(nodes=(NODE,))
 OPENSSL = """\
 === PVE SSL Certificate ===
 notBefore=Mar  1 10:00:00 2024 GMT

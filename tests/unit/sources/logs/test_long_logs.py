@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.everyday.select_lines import select_everyday_lines
+from pveforensics.sources.logs.routine.select_lines import select_everyday_lines
 from pveforensics.sources.logs.scan import BACK_ENDS, make_matcher, page_scan, scan_log
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 from pveforensics.sources.logs.scan.text_scan import TextScan

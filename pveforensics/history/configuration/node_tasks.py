@@ -1,0 +1,261 @@
+"""Uses a node's task lists and task logs to find stale guest locks and successful backups."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.configuration import Configuration, Guest
+from pveforensics.history.copies_of_etc_pve import written_files
+from pveforensics.history.evidence import distinct_lines, lines_of_rows
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.boot_records import row_time
+from pveforensics.history.trackers.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
+from pveforensics.model import GoodBackup, Interval
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+_LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
+"""These locks are set without a task or by several kinds of tasks, so task lists do not show their holder."""
+
+
+class _LockHolder(NamedTuple):
+    """Whether a process still holds a lock (`yes`, `no` or `unknown`), and the task that set the lock.
+
+    `why` is a reason code for `no` and a sentence for `unknown`.
+    """
+
+    is_held: str
+    why: str = ""
+    task: NodeTask | None = None
+
+
+def why_ended(view: TimelineIndex, task: NodeTask) -> str:
+    """Return why a task without a recorded end cannot be running, or an empty string if it may still be running.
+
+    The reason is `rebooted`, `killed` (by the OOM killer) or `overtaken` (the node has started a much later backup).
+    """
+    if task.start is None:
+        return ""
+    if _has_rebooted_since(view, task, task.start):
+        return "rebooted"
+    if _killed_at(view, task) is not None:
+        return "killed"
+    if task.type == "vzdump" and when_overtaken(view, task.node, task.start.us) < FOREVER_US:
+        return "overtaken"
+    return ""
+
+
+def _has_rebooted_since(view: TimelineIndex, task: NodeTask, start: Instant) -> bool:
+    """Return whether the node booted after a task started, in which case the task cannot be running.
+
+    The logs may show the boot. Otherwise it is derived from the ID (UPID) of a later task, which implies the boot time
+    of its node. That boot time must be after `start` and more than ten minutes after the boot time in the task's own
+    ID.
+    """
+    if view.starts_of_boots(task.node).after(start.us + MINUTE):
+        return True
+    later = (each for each in tasks_of_node(view, task.node) if each.start is not None and each.start > start)
+    latest_boot_s = max((each.boot or 0 for each in later), default=0)
+    start_s = start.us / SECOND
+    # The boot time in a UPID is the start time minus the uptime, so it shifts whenever the clock is adjusted.
+    return latest_boot_s > max(start_s, (task.boot or start_s) + 600)
+
+
+def _killed_at(view: TimelineIndex, task: NodeTask) -> Instant | None:
+    """Return when the OOM killer terminated the task's process, or None if it did not."""
+    kills = view.events_between(task.node, task.start.us, FOREVER_US, "oom_kill") if task.start is not None else ()
+    return next((at for at, event in kills if event.fields.get("pid") == task.pid), None)
+
+
+def find_good_backups(view: TimelineIndex) -> tuple[GoodBackup, ...]:
+    """Return the successful backups, sorted by their start time, which determines the age of their data."""
+    found = [*_backups_in_system_logs(view), *_backups_in_task_lists(view), *_backups_in_dumps(view)]
+    return tuple(sorted(found, key=lambda backup: (backup.at.us, backup.vmid)))
+
+
+def _backups_in_system_logs(view: TimelineIndex) -> Iterator[GoodBackup]:
+    """Yield a backup for each line that reports its completion and duration."""
+    for at, event in view.events_of_all("backup.guest_end"):
+        if at.error_us > MINUTE:
+            continue  # The line is from a task log, which `_backups_in_dumps` reads as a whole.
+        hours, minutes, seconds = map(int, (event.fields.get("duration") or "0:0:0").split(":"))
+        duration_s = hours * 3600 + minutes * 60 + seconds
+        yield GoodBackup(event.fields.get("vmid", ""), at.plus(-duration_s), event.evidence[:1])
+
+
+def _backups_in_task_lists(view: TimelineIndex) -> Iterator[GoodBackup]:
+    """Yield the successful backup tasks of single guests. A task for several guests names them only in its log."""
+    for node in view.nodes:
+        for task in tasks_of_node(view, node):
+            start = task.start or task.end
+            if task.type == "vzdump" and task.tid and start is not None and task.status.startswith(("OK", "WARNINGS")):
+                yield GoodBackup(task.tid, start, task.evidence[:1])
+
+
+def _backups_in_dumps(view: TimelineIndex) -> Iterator[GoodBackup]:
+    """Yield the backups that storage listings and task logs show."""
+    for dump in view.dumps("backup_list", "task_log"):
+        task_start = dump.at if dump.kind == "task_log" else None
+        for row in dump.rows:
+            start = row_time(view, dump.node, row.get("at", "")) or task_start
+            if start is not None:
+                yield GoodBackup(row.get("vmid", ""), start, lines_of_rows(dump, row))
+
+
+def locked_guests(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield the `set` state of `lock:<sid>@<node>` for each locked guest, except properly hibernated ones."""
+    for guest in configuration.guests.values():
+        if not guest.lock:
+            continue
+        if guest.lock != "suspended":
+            yield _lock_interval(view, configuration, guest, _holder(view, guest))
+        # A `suspended` lock is normal for a hibernated guest, as long as its saved memory exists.
+        elif not _may_have_memory_image(configuration, guest):
+            yield _lock_interval(view, configuration, guest, _LockHolder("no", "image_gone"))
+
+
+def incomplete_snapshots(
+    view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<node>` incomplete_snapshot for each unfinished snapshot that no task can be working on."""
+    for guest in configuration.guests.values():
+        if not guest.incomplete_snapshots or (guest.lock and _holder(view, guest).is_held != "no"):
+            continue
+        subject = f"guest:{guest.sid}@{guest.landed or guest.node}"
+        for name, line in guest.incomplete_snapshots.items():
+            fields = {"guest": guest.sid, "snapshot": name, "lock": guest.lock}
+            yield Interval(subject, "incomplete_snapshot", None, None, fields, (line,))
+
+
+def _may_have_memory_image(configuration: Configuration, guest: Guest) -> bool:
+    """Return whether the guest's configuration names saved memory that no dataset list shows to be missing."""
+    return any(configuration.holds(guest.node, disk) is not False for disk in guest.disks if disk.kind == "vmstate")
+
+
+def _lock_interval(view: TimelineIndex, configuration: Configuration, guest: Guest, holder: _LockHolder) -> Interval:
+    """Return the state of a guest's lock. It starts when the lock became stale, if that time is known.
+
+    A lock is stale if no running task holds it. `holder.why` is a reason code for a stale lock and goes into `reason`.
+    If it is unknown whether the lock is held, it is an explanation and goes into `why`.
+    """
+    home, task = guest.landed or guest.node, holder.task
+    written = _configuration_written_at(view, guest, home)
+    ha = "unknown"
+    if configuration.resources is not None:
+        ha = "yes" if configuration.is_under_ha(guest.sid) else "no"
+    fields = {
+        "guest": guest.sid,
+        "vmid": guest.vmid,
+        "lock": guest.lock,
+        "action": guest.lock,
+        "held": holder.is_held,
+        "reason": holder.why if holder.is_held == "no" else "",
+        "why": holder.why if holder.is_held == "unknown" else "",
+        "task": task.type if task is not None else "",
+        "task_node": task.node if task is not None else "",
+        "status": task.status if task is not None else "",
+        "cleared_by": _cleared_by(configuration, guest.lock),
+        "written": written.utc_words() if written is not None else "",
+        "ha": ha,
+        "tool": "pct" if guest.sid.startswith("ct:") else "qm",
+    }
+    lines = distinct_lines(guest.lines.get("lock"), *(task.evidence[:1] if task is not None else ()))
+    since = _stale_since(view, task, holder.why) if task is not None else None
+    return Interval(f"lock:{guest.sid}@{home}", "set", since, None, fields, lines)
+
+
+def _configuration_written_at(view: TimelineIndex, guest: Guest, node: str) -> Instant | None:
+    """Return when config.db last recorded a write to the guest's configuration. The lock was set then or earlier."""
+    directory = "lxc" if guest.sid.startswith("ct:") else "qemu-server"
+    path = f"nodes/{node}/{directory}/{guest.vmid}.conf"
+    return max((at for at, _, row in written_files(view) if row["path"] == path), default=None)
+
+
+def _cleared_by(configuration: Configuration, lock: str) -> str:
+    """Return what removes a lock automatically: `boot` (or an HA recovery), `recovery` or `nothing`."""
+    if lock == "backup":
+        return "boot"  # This is the only lock that a boot removes (pve-manager:PVE/API2/Nodes.pm `startall`).
+    return "recovery" if lock in configuration.recovery_clears else "nothing"
+
+
+def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
+    """Determine from the task lists whether a running task still holds the guest's lock.
+
+    The answer is `yes` if a task that sets this kind of lock may still be running. It is `no` if all such tasks have
+    ended and the bundle would show a running one. Otherwise it is `unknown`, with an explanation.
+    """
+    task_types = SETTERS.get(guest.lock, frozenset())
+    if guest.lock in _LOCKS_WITHOUT_TASK or not task_types:
+        return _LockHolder("unknown", f"the lock `{guest.lock}` is set by commands that do not create a task")
+    home = guest.landed or guest.node
+    # A migration task runs on the source node, which may not be the node that has the guest now.
+    nodes = view.nodes if guest.lock == "migrate" else (home,)
+    all_tasks = [task for node in nodes for task in tasks_of_node(view, node)]
+    setters = [task for task in all_tasks if task.type in task_types and _is_about(view, task, guest)]
+    if holder := _unfinished_holder(view, setters):
+        return holder
+    last = _last_task_of(guest, setters)
+    # The lack of a running task proves a stale lock only if the bundle would show such a task.
+    if not _includes_active_list(all_tasks) and not _is_logged_since(view, home, last):
+        why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"
+        return _LockHolder("unknown", why)
+    return _LockHolder("no", "task_ended" if last is not None else "no_task", last)
+
+
+def _unfinished_holder(view: TimelineIndex, setters: Sequence[NodeTask]) -> _LockHolder | None:
+    """Return the holder among the tasks without a recorded end, preferring one that may still be running."""
+    unfinished = [task for task in setters if not task.status or task.unfinished]
+    if not unfinished:
+        return None
+    for task in unfinished:
+        if not why_ended(view, task):
+            return _LockHolder("yes", task=task)
+    return _LockHolder("no", why_ended(view, unfinished[0]), unfinished[0])
+
+
+def _last_task_of(guest: Guest, tasks: Sequence[NodeTask]) -> NodeTask | None:
+    """Return the most recent task that names the guest."""
+    own = (task for task in tasks if task.tid == guest.vmid)
+    return max(own, key=lambda task: task.start or Instant(0), default=None)
+
+
+def _includes_active_list(tasks: Sequence[NodeTask]) -> bool:
+    """Return whether any task was read from /var/log/pve/tasks/active, which lists all running tasks."""
+    return any(line.path.rpartition("/")[2].startswith("active") for task in tasks for line in task.evidence)
+
+
+def _is_logged_since(view: TimelineIndex, node: str, task: NodeTask | None) -> bool:
+    """Return whether the node's log is complete from the end of a task onward, so that it would show a later task."""
+    end_of_logs = view.last_sign(node)
+    if task is None or task.end is None or end_of_logs is None:
+        return False
+    return task.end.us < end_of_logs.us and view.covered(node, task.end, end_of_logs)
+
+
+def _stale_since(view: TimelineIndex, task: NodeTask, why: str) -> Instant | None:
+    """Return when a task stopped holding its lock: at the next boot, at its end, or when it was killed."""
+    if why == "rebooted" and task.start is not None:
+        return view.starts_of_boots(task.node).after(task.start.us)
+    if why == "task_ended":
+        return task.end
+    return _killed_at(view, task) if why == "killed" else None
+
+
+def _is_about(view: TimelineIndex, task: NodeTask, guest: Guest) -> bool:
+    """Return whether a task may have locked the guest.
+
+    A task that names a guest concerns only that guest. A task without one is a backup of several guests. Such a backup
+    counts unless its log lines show that it has finished with this guest. They are searched from the start of the task
+    until a much later backup shows that the task is over.
+    """
+    if task.tid:
+        return task.tid == guest.vmid
+    first = task.start.us if task.start is not None else 0
+    events = view.events_between(
+        task.node,
+        first,
+        when_overtaken(view, task.node, first),
+        "backup.guest_start",
+        "backup.guest_end",
+        "backup.guest_failed",
+    )
+    steps = [event.kind for _, event in events if event.fields.get("vmid") == guest.vmid]
+    return not steps or steps[-1] == "backup.guest_start"

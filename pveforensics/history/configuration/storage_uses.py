@@ -1,0 +1,221 @@
+"""Determines what a failed storage holds: guest disks, backups and their jobs, ISO images and templates."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.configuration import Configuration, Guest, Storage, is_set, name_guests, split_words
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval, join_names
+from pveforensics.timebase import HOUR, MINUTE
+
+USED = frozenset({"disk", "efi", "tpm", "rootfs", "mount", "vmstate"})
+"""The kinds of disks that a running guest depends on. A CD/DVD image is not one of them."""
+
+_MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
+
+
+def find_uses(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield additional fields for intervals, each with the index of its interval.
+
+    Storage outages and damaged file systems get the affected guests and other content. Replication jobs get the `sid`
+    of their guest.
+    """
+    backup_targets = _backup_targets(view)
+    users = _guests_by_storage(configuration)
+    shutdowns = _planned_shutdowns(intervals)
+    for index, each in enumerate(intervals):
+        if each.subject.startswith("job:") and (replicated := configuration.guest_of(each.fields.get("guest", ""))):
+            yield index, {"sid": replicated.sid}
+        elif each.subject.startswith("storage:"):
+            for fields in _impact_of_outage(view, configuration, each, users, shutdowns, backup_targets):
+                yield index, fields
+        elif each.state == "damaged" and each.fields.get("how") in ("readonly", "stopped"):
+            ids = _storages_on_device(view, configuration, each.node, each.fields["dev"])
+            yield index, _guests_of_node(_users_of(ids, users), each)
+
+
+def _backup_targets(view: TimelineIndex) -> dict[str, str]:
+    """Return the target storage of each enabled backup job."""
+    jobs = [row for dump in view.uncut_dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
+    return {job["_id"]: job.get("storage", "") for job in jobs if is_set({"enabled": "1", **job}, "enabled")}
+
+
+def _guests_by_storage(configuration: Configuration) -> dict[str, dict[str, Guest]]:
+    """Return the guests that depend on each storage, by service ID. Other storages are added when looked up."""
+    users: dict[str, dict[str, Guest]] = defaultdict(dict)
+    for guest in configuration.guests.values():
+        for disk in guest.disks:
+            if disk.kind in USED:
+                users[disk.storage][guest.sid] = guest
+    return users
+
+
+def _users_of(storage_ids: Iterable[str], users: Mapping[str, Mapping[str, Guest]]) -> dict[str, Guest]:
+    """Return the guests that depend on any of the storages, by service ID."""
+    return {sid: guest for name in storage_ids for sid, guest in users[name].items()}
+
+
+def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[Interval]]:
+    """Return the planned downtimes of each guest, by service ID."""
+    planned = (each for each in intervals if each.state == "down" and each.fields.get("planned") == "yes")
+    return group_by_key((each.subject[len("guest:") :], each) for each in planned)
+
+
+def _impact_of_outage(
+    view: TimelineIndex,
+    configuration: Configuration,
+    outage: Interval,
+    users: Mapping[str, Mapping[str, Guest]],
+    shutdowns: Mapping[str, Sequence[Interval]],
+    backup_targets: Mapping[str, str],
+) -> Iterator[dict[str, str]]:
+    """Yield the fields that name the guests and other content on a failed storage, and the guest that serves it.
+
+    `users` maps each storage to the guests with disks on it, `shutdowns` maps each guest to its planned downtimes, and
+    `backup_targets` maps each backup job to its storage. Up to three sets of fields are yielded: the affected guests,
+    other content such as backups (`serves`), and the guest that provides the storage if its node was down.
+    """
+    names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
+    defined = list(filter(None, map(configuration.storage, names)))
+    enabled = [storage for storage in defined if not storage.disabled]
+    # Without storage.cfg, the disks in the guest configurations still name their storage.
+    ids = sorted({storage.id for storage in enabled}) if defined else [name for name in names if name in users]
+    if ids and configuration.guests:
+        guests = _users_of(ids, users)
+        off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
+        yield _guests_on_storages(configuration, guests, outage, off)
+    if serves := _other_uses(enabled, backup_targets):
+        yield {"serves": serves}
+    yield _server_that_was_off(view, configuration, enabled, outage)
+
+
+def find_ceph_users(
+    _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the guests of all nodes whose disks are on a Ceph cluster that blocks I/O, with the index of its interval.
+
+    The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
+    """
+    for index, health in enumerate(intervals):
+        if health.subject.startswith("ceph:health@") and health.fields.get("io") == "blocked":
+            storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
+            ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
+            users = [guest for guest in configuration.guests.values() if _has_disk_on(guest, ids)]
+            yield index, {"guests": " ".join(guest.sid for guest in users), "lying": name_guests(users, 9)}
+
+
+def _is_blocked_by(health: Interval, storage: Storage) -> bool:
+    """Return whether the blocked I/O that Ceph's health reports affects the storage.
+
+    A storage with monitors of its own may belong to another Ceph cluster, and a quota blocks only its pool.
+    """
+    is_external = bool(storage.options.get("monhost"))
+    return not is_external and health.fields["quota_pool"] in ("", storage.options.get("pool", "rbd"))
+
+
+def _has_disk_on(guest: Guest, storages: set[str]) -> bool:
+    return any(disk.kind in USED and disk.storage in storages for disk in guest.disks)
+
+
+def _server_that_was_off(
+    view: TimelineIndex, configuration: Configuration, storages: Sequence[Storage], outage: Interval
+) -> dict[str, str]:
+    """Return the `server` and `host` fields if a guest of this cluster serves the storage and its node was down.
+
+    The guest must have the server's address in its configuration. Its node must have gone down when the outage began
+    and booted before the outage ended.
+    """
+    servers = {storage.options.get("server", "") for storage in storages}
+    dumps = (dump for dump in view.dumps("guest_config") if not servers.isdisjoint(dump.fields["addresses"].split()))
+    sids = {f"{dump.fields['type']}:{dump.fields['vmid']}" for dump in dumps}
+    guest = configuration.guests.get(sids.pop()) if len(sids) == 1 else None
+    # A guest with disks on the storage may mention the server's address, but it cannot be the server.
+    if (
+        guest is None
+        or outage.start is None
+        or {disk.storage for disk in guest.disks} & {storage.id for storage in storages}
+    ):
+        return {}
+    went_down = view.ends_of_boots(guest.node).any_between(outage.start.us - 10 * MINUTE, outage.start.us + 5 * MINUTE)
+    came_back = outage.end is None or view.starts_of_boots(guest.node).any_between(outage.start.us, outage.end.us)
+    return {"server": guest.sid, "host": guest.node} if went_down and came_back else {}
+
+
+def _storages_on_device(view: TimelineIndex, configuration: Configuration, node: str, device: str) -> list[str]:
+    """Return the storages whose directory is on the device, according to the node's mounts."""
+    rows = (row for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows)
+    # An entry of fstab such as `UUID=...` does not show the device, and must not hide a line that does.
+    mounts = {row["mount"].rstrip("/"): row["device"] for row in rows if "=" not in row["device"]}
+    found = []
+    for storage in (configuration.storages or {}).values():
+        path = storage.options.get("path", "").rstrip("/")
+        # Of all mount points above the path, the longest one holds the directory.
+        parent_mounts = [mount for mount in mounts if path and f"{path}/".startswith(f"{mount}/")]
+        if parent_mounts and mounts[max(parent_mounts, key=len)] == f"/dev/{device}" and storage.is_usable_on(node):
+            found.append(storage.id)
+    return found
+
+
+def _guests_of_node(users: Mapping[str, Guest], outage: Interval) -> dict[str, str]:
+    """Return the fields that list those of the guests that are on the node of the outage.
+
+    `guests` holds up to 40 service IDs for the rules, and `lying` names the guests for the reader.
+    """
+    here = [guest for guest in users.values() if (guest.landed or guest.node) == outage.node]
+    return {"guests": " ".join(guest.sid for guest in here[:40]), "lying": name_guests(here, 9)}
+
+
+def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
+    """Return the start of a planned shutdown that was in effect when the outage began, or 0 if there was none."""
+    outage_start_us = outage.start.us if outage.start is not None else 0
+    starts_us = (
+        shutdown.start.us
+        for shutdown in shutdowns
+        if shutdown.start is not None and (shutdown.end is None or outage_start_us < shutdown.end.us)
+    )
+    return max((since for since in starts_us if since <= outage_start_us), default=0)
+
+
+def _guests_on_storages(
+    configuration: Configuration, users: Mapping[str, Guest], outage: Interval, off: Mapping[str, int]
+) -> dict[str, str]:
+    """Return the fields that list the guests affected by a storage outage and say what the storage `holds`.
+
+    `users` are the guests with disks on the storage. `off` maps those that had been shut down before the outage to the
+    time of their shutdown. They are not affected, so they are removed from `guests`.
+
+    `holds` is `guests`, or `resting` if all users were shut down for maintenance. If the storage allows guest disks
+    but has no known user, it is `nothing` with a complete copy of /etc/pve and `perhaps` without one.
+    """
+    fields = _guests_of_node(users, outage)
+    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off)
+    if users:
+        # An administrator shuts down the guests of a storage before doing maintenance on it.
+        is_maintenance = (
+            outage.start is not None
+            and off.keys() >= users.keys()
+            and outage.start.us - max(off.values()) <= _MAINTENANCE_US
+        )
+        fields["holds"] = "resting" if is_maintenance else "guests"
+    elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
+        fields["holds"] = "nothing" if configuration.whole else "perhaps"
+    return fields
+
+
+def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:
+    """Describe what the storages hold other than guest disks.
+
+    An example is `backups (storage nas, used by the backup job nightly) and ISO images (storage images)`.
+    """
+    uses = []
+    for content, label in (("backup", "backups"), ("iso", "ISO images"), ("vztmpl", "container templates")):
+        names = [each.id for each in storages if content in split_words(each.options.get("content", ""))]
+        jobs = [job for job, storage in targets.items() if content == "backup" and storage in names]
+        if names:
+            uses.append(
+                f"{label} (storage {join_names(names, 3)}{f', used by the backup job {join_names(jobs, 3)}' if jobs else ''})"
+            )
+    return join_names(uses, 3)

@@ -1,0 +1,117 @@
+"""Selects the tasks that show where each guest was running when a node went down, and where it was restarted."""
+
+import re
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
+from typing import NamedTuple
+
+from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.line_times import TimeSpan
+from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.timebase import HOUR, Instant, merge_spans
+
+_CHANGES = (STARTING_TASKS, STOPPING_TASKS, MOVING_TASKS, REBOOTING_TASKS)
+_STARTED = 0
+_WHAT = {kind.encode(): what for what, kinds in enumerate(_CHANGES) for kind in kinds}
+
+LIVED = 1_000
+"""Up to this number of guest state changes, all of them are kept."""
+
+AROUND_US = 2 * HOUR
+"""The assumed maximum clock difference between nodes.
+
+Within this time of an outage, the order of events is uncertain.
+"""
+
+UPID = rb"UPID:[^:]*:[^:]*:[^:]*:[^:]*:"
+
+
+def _task_pattern(edge: bytes, kinds: Iterable[str]) -> re.Pattern[bytes]:
+    names = "|".join(sorted(kinds)).encode()
+    return re.compile(b" " + edge + b" task " + UPID + b"(?P<kind>" + names + rb"):(?P<guest>[1-9]\d{2,8}):")
+
+
+_STATE_CHANGE = _task_pattern(b"end", STARTING_TASKS | STOPPING_TASKS | MOVING_TASKS)
+"""The end of a task after which a guest is running, is down, or is on another node."""
+
+_REBOOT = _task_pattern(b"starting", REBOOTING_TASKS)
+"""The start of a reboot, after which it is unknown whether the guest is running until its start is logged."""
+
+
+class GuestLineMeaning(NamedTuple):
+    """A state change of a guest.
+
+    `what` is an index into `_CHANGES`. `position` is that of its line among the routine lines of the log with the
+    number `log`.
+    """
+
+    at: int
+    log: int
+    position: int
+    what: int
+
+
+class GuestChanges:
+    """Collects the state changes of each guest from all logs."""
+
+    def __init__(self) -> None:
+        self._of_guests: dict[bytes, list[GuestLineMeaning]] = defaultdict(list)
+
+    def add(self, log: int, lines: EverydayLog) -> None:
+        """Add the changes in one log."""
+        for index, found in chain(lines.find_all(_STATE_CHANGE), lines.find_all(_REBOOT)):
+            self._of_guests[found["guest"]].append(
+                GuestLineMeaning(lines.at.item(index), log, index, _WHAT[found["kind"]])
+            )
+
+    def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[GuestLineMeaning]:
+        """Yield the guest starts, stops and migrations that are needed to explain the node outages in `cuts`.
+
+        They show each guest's state at each outage and what happened to it afterward. `lived` is a number of changes:
+        if there are no more than that in total, all are yielded without selection.
+        """
+        if sum(map(len, self._of_guests.values())) <= lived:
+            yield from chain.from_iterable(self._of_guests.values())
+            return
+        # Each end of a downtime gets its own period, because a node may have been down for weeks.
+        stretches = merge_spans((Instant(at - AROUND_US), Instant(at + AROUND_US)) for cut in cuts for at in cut)
+        edges = [edge.us for stretch in stretches for edge in stretch]
+        for changes in self._of_guests.values():
+            yield from _changes_of_guest(sorted(changes), edges)
+
+
+def _changes_of_guest(rows: Sequence[GuestLineMeaning], edges: Sequence[int]) -> Iterator[GuestLineMeaning]:
+    """Yield the starts, stops and migrations of one guest that matter for the periods around node outages.
+
+    `rows` are its changes, and `edges` alternate between the start and the end of a period. Both are sorted by time.
+    The result has the guest's state before each period and at the end, all changes within a period, and those after it
+    up to the next start. A stop is therefore never reported without the start that ends it. A change may be yielded
+    twice.
+    """
+    last_known_state: list[GuestLineMeaning] = []
+    previous_interval, awaits_start = 0, False
+    for row in rows:
+        # The edges divide time into intervals. The odd ones are the periods, and the even ones lie outside them.
+        interval = bisect_right(edges, row.at)
+        if interval != previous_interval:
+            yield from last_known_state
+            previous_interval, awaits_start = interval, True
+        is_start = row.what == _STARTED
+        if interval % 2 or awaits_start:
+            yield row
+            awaits_start = not is_start
+        # The state consists of the last start and the changes since then.
+        last_known_state = (
+            [row] if is_start else [*(each for each in last_known_state if _is_still_needed(each, row)), row]
+        )
+    yield from last_known_state
+
+
+def _is_still_needed(earlier: GuestLineMeaning, later: GuestLineMeaning) -> bool:
+    """Return whether an earlier change of a guest must be kept once a later one is known.
+
+    A start is always kept. Any other change is superseded by a later one of the same type in the same log.
+    """
+    return earlier.what == _STARTED or (earlier.log, earlier.what) != (later.log, later.what)

@@ -1,0 +1,199 @@
+"""Turns the relevant routine lines into records, after the entire bundle has been read and the events are known."""
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+import numpy as np
+from msgspec.structs import replace
+
+from pveforensics.rulepack.signatures import SignatureIndex
+from pveforensics.sources.logs.formats.line_reader import LineReader
+from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.gathered import Numbers
+from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
+from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_news
+from pveforensics.sources.logs.routine.last_backups import GoodBackups
+from pveforensics.sources.logs.routine.line_times import FileTimes, StampReader, TimeSpan
+from pveforensics.sources.logs.routine.near_events import NewsOfLog, find_storms
+from pveforensics.sources.logs.scan.records import record_of_match
+from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
+from pveforensics.timebase import SECOND
+
+FEW = 1_000
+"""Up to this number of routine lines in a file, all are kept, because selecting would gain nothing."""
+
+BOOTS = frozenset({"boot_started", "boot_separator"})
+
+ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
+"""Events whose analysis needs every action on their guest, on any node and at any time."""
+
+_INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event"})
+_UNIT = re.compile(rb"(?:: (?:Started|Stopping|Stopped) | class=)([^@.]+)")
+"""The unit or its description without an instance name, or the class of a ZFS event with its pool."""
+
+_GUEST = re.compile(
+    rb"Backup of VM (?P<backup>[1-9]\d{2,8}) \(|" + UPID + rb"(?:[^: ]*:(?P<task>[1-9]\d{2,8}):|(?P<all>vzdump)::)"
+)
+"""The VMID of a line. A backup job for several guests has no VMID and may concern any guest."""
+
+
+def select_everyday_lines(
+    scans: Sequence[ScannedLog],
+    index: SignatureIndex,
+    clocks: Mapping[str, StampReader],
+    node_of_path: Mapping[str, str],
+    locked: Collection[str] = (),
+) -> tuple[ScannedLog, ...]:
+    """Return the scans with records added for the routine lines that matter. `clocks` date the lines of each file.
+
+    A line matters if it is close to an event, concerns an affected guest or one whose VMID is in `locked`, shows the
+    last action on a guest before a node went down, or belongs to a storm. A file with few routine lines keeps them all.
+    """
+    guests = {number.encode() for number in (*_guests_with_locks(scans), *locked)}
+    moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
+    boots = list(_downtimes_before_boots(scans, moments))
+    ends = (*boots, *_ends_of_logs(scans, moments, node_of_path))
+    logs = {
+        number: EverydayLog(scan.everyday, moments[scan.path])
+        for number, scan in enumerate(scans)
+        if scan.everyday is not None
+    }
+    news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots) for scan in scans]
+    places, thinned_logs = _select_across_logs(logs, index, ends, news)
+    completed = list(scans)
+    for number, log in logs.items():
+        chosen = places[number] | _select_within_log(log, index, news[number], guests)
+        counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
+        records = sorted((*scans[number].records, *_records(log, counted, index)), key=lambda record: record.line)
+        completed[number] = replace(
+            scans[number], records=tuple(records), everyday=None, has_thinned_backups=number in thinned_logs
+        )
+        log.unload()
+    return tuple(completed)
+
+
+def _downtimes_before_boots(scans: Sequence[ScannedLog], moments: Mapping[str, FileTimes]) -> Iterator[TimeSpan]:
+    """Yield, for each boot in the logs, the period in which the node went down before it."""
+    for scan in scans:
+        for record in scan.records:
+            if record.kind in BOOTS and record.stamp:
+                yield moments[scan.path].cut(record.line, record.stamp)
+
+
+def _select_across_logs(
+    logs: Mapping[int, EverydayLog], index: SignatureIndex, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]
+) -> tuple[dict[int, set[int]], set[int]]:
+    """Select the routine lines whose relevance depends on the events of all logs together.
+
+    These are bursts of repeated messages (storms), guest starts and stops around the times at which a node may have
+    gone down (`ends`), and each guest's last good backup before any of these or an event in `news`. Return the selected
+    positions by log number, and the numbers of the logs in which backups were dropped because of the limit.
+    """
+    event_times = {at for end in ends for at in end}
+    event_times.update(*(each.moments for each in news))
+    places: dict[int, set[int]] = {}
+    changes = GuestChanges()
+    backups = GoodBackups()
+    for number, log in logs.items():
+        changes.add(number, log)
+        backups.add(number, log, index)
+        places[number] = set(find_storms(log, index))
+        event_times.update(log.at[[*places[number]]].tolist())
+        log.unload()
+    for change in changes.at(ends, LIVED):
+        places[change.log].add(change.position)
+    for number, position in backups.last_before(event_times):
+        places[number].add(position)
+    return places, backups.thinned_logs
+
+
+def _select_within_log(log: EverydayLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes]) -> set[int]:
+    """Return the positions of the routine lines of one log that are worth keeping. A short log keeps them all.
+
+    Otherwise, a line is kept if it is close to an event in `news`, concerns one of the `guests`, or is a rare service
+    or ZFS event. Lines that are not routine, and were stored here only because they repeat so often, are always kept.
+    """
+    if len(log) <= FEW:
+        return set(range(len(log)))
+    chosen = news.near_lines(log, index)
+    chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index))
+    # Storms and recurring messages that are not routine were set aside only because they have so many lines.
+    chosen.update(log.places_of(index, lambda signature: signature.everyday is None).tolist())
+    return chosen
+
+
+def _guests_with_locks(scans: Sequence[ScannedLog]) -> Iterator[str]:
+    """Yield the VMIDs of the guests whose complete history is needed."""
+    for scan in scans:
+        for record in scan.records:
+            number = record.fields.get("vmid") or "" if record.kind in ABOUT else ""
+            if number.isdigit():
+                yield number
+
+
+def _ends_of_logs(
+    scans: Sequence[ScannedLog], moments: Mapping[str, FileTimes], node_of_path: Mapping[str, str]
+) -> Iterator[TimeSpan]:
+    """Yield the time at which the logs of each node end, because the node may have gone down then."""
+    ends: dict[str, int] = {}
+    for scan in scans:
+        if (end := moments[scan.path].end) is not None:
+            node = node_of_path.get(scan.path, scan.path)
+            ends[node] = max(end, ends.get(node, end))
+    return (TimeSpan(end, end) for end in ends.values())
+
+
+def _lines_about_guests(log: EverydayLog, guests: set[bytes]) -> Iterator[int]:
+    """Yield the positions of the tasks and backups of these guests, and of backup jobs that may include them."""
+    if guests:
+        for position, found in log.find_all(_GUEST):
+            if found["all"] or (found["backup"] or found["task"]) in guests:
+                yield position
+
+
+def _rare_lines(log: EverydayLog, index: SignatureIndex) -> Iterator[int]:
+    """Yield the positions of infrequent service starts and stops, and of ZFS events such as scrubs.
+
+    They may show that a failed service recovered or that a node was shut down.
+    """
+    # Agent queries, sessions and health checks recur under changing IDs, so the IDs are removed before counting.
+    places = log.places_of(index, lambda signature: signature.kind in _INFREQUENT_KINDS)
+    found = [(position, unit[1].translate(None, b"0123456789abcdef")) for position, unit in log.search(_UNIT, places)]
+    often = Counter(unit for _, unit in found)
+    return (position for position, unit in found if often[unit] <= HABIT)
+
+
+def _records(log: EverydayLog, places: Numbers, index: SignatureIndex) -> Iterator[MatchedLine]:
+    """Yield a record for each of these lines that its signature matches, parsed like any other line."""
+    reader, stored = LineReader(), log.columns
+    columns = (stored.line, stored.last - stored.moment, stored.signature, stored.boot, stored.times)
+    rows = zip(log.lines(places), *(column[places].tolist() for column in columns), strict=True)
+    for written, number, duration_us, signature_number, boot, count in rows:
+        text = written.decode("utf-8", "replace")
+        signature = index.signatures[signature_number]
+        read = reader.read(text)
+        if read is None:
+            continue
+        _, line = read
+        match = signature.search(line.message)
+        if match is None or not signature.may_be_tried(line.program, line.pid):
+            continue
+        more = {"count": count, "last": _stamp_of_last_line(line.stamp, duration_us), "boot": boot}
+        yield record_of_match(signature, match, line, number, text, line.message_offset, **more)
+
+
+def _stamp_of_last_line(stamp: WrittenStamp | None, delta_us: int) -> WrittenStamp | None:
+    """Return the timestamp of the last line of a folded row, which is within the same hour as the first.
+
+    The result is None for a single line or without a timestamp. Its text is empty, because the original was not stored
+    and that of the first line would be wrong.
+    """
+    if stamp is None or delta_us <= 0:
+        return None
+    if stamp.epoch_us is not None:
+        return replace(stamp, text="", epoch_us=stamp.epoch_us + delta_us)
+    if stamp.uptime_us is not None:
+        return replace(stamp, text="", uptime_us=stamp.uptime_us + delta_us)
+    seconds, micro = divmod(stamp.micro + delta_us, SECOND)
+    return replace(stamp, text="", second_of_day=stamp.second_of_day + seconds, micro=micro)

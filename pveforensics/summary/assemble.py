@@ -1,0 +1,191 @@
+"""Puts the account together: chooses what leads the report, and fills the first screen, the impact and the story."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.actions import order_actions
+from pveforensics.findings.pacemaker import drop_proxmox_steps
+from pveforensics.model import Case, Criticality, Finding, KeyFact, Status, StoryRow, Summary
+from pveforensics.summary import key_facts
+from pveforensics.summary.accepted_findings import (
+    accepted_failures,
+    describe_accepted,
+    describe_ongoing_accepted,
+    without_accepted,
+)
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import settle_causes
+from pveforensics.summary.failures import failure_time, is_risk
+from pveforensics.summary.fences import add_mechanisms
+from pveforensics.summary.headline import plain_text, write_headline
+from pveforensics.summary.impact import find_impact
+from pveforensics.summary.incident_summary import most_severe, summarize_impact, summarize_incident
+from pveforensics.summary.incident_view import (
+    IncidentView,
+    choose_leading_incident,
+    count_repeats,
+    is_planned_work,
+    prefer_later_outage,
+    prefer_ongoing,
+    view_alone,
+    view_incidents,
+)
+from pveforensics.summary.recent_changes import describe_recent_changes
+from pveforensics.summary.root_cause import explain, find_root
+from pveforensics.summary.status import overall_status, status_of_incident
+from pveforensics.summary.status_line import write_status_line
+from pveforensics.summary.story import write_story
+from pveforensics.summary.times import TimePhrases, find_wall_clock
+from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
+from pveforensics.timebase import Instant
+from pveforensics.wording import name_guests
+
+
+class IncidentAccount:
+    """Everything that is worked out about one incident."""
+
+    def __init__(self, index: CaseIndex, view: IncidentView) -> None:
+        self.view = view
+        self.explanation = explain(index, view)
+        self.root = find_root(view)
+        self.impact = find_impact(index, view)
+        self.status = status_of_incident(index, view, self.impact)
+        self.story = write_story(index, view, self.root)
+
+
+ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAccount]], Opening]
+
+
+def add_summary(case: Case) -> Case:
+    """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
+    return write_summary(add_mechanisms(settle_causes(drop_proxmox_steps(case))), _choose_opening)
+
+
+def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
+    """Return a case whose causes are settled with its account, led by the opening that `choose_opening` returns."""
+    index = CaseIndex(without_accepted(case))
+    times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
+    accounts = {view: IncidentAccount(index, view) for view in view_incidents(index)}
+    opening = choose_opening(index, times, accounts)
+    if accepted_failures(case):
+        opening = admit_accepted_failures(opening)
+    if opening.view is not None and opening.view not in accounts:
+        accounts[opening.view] = IncidentAccount(index, opening.view)
+        accounts[opening.view].status = opening.status
+    lead = accounts[opening.view] if opening.view else None
+    status = overall_status(index, opening.status, [each.status for each in accounts.values()])
+    leading = list(opening.view.findings if opening.view else opening.findings)
+    statement, detail = write_status_line(index, status, leading)
+    detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
+    summary = _summarize(index, times, opening, status, lead, list(accounts.values()))
+    return replace(
+        case,
+        summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
+        at_end=replace(index.case.at_end, statement=statement, detail=detail),
+        impact=tuple(row for each in accounts.values() for row in each.impact),
+        story=_merge_stories(index, opening, list(accounts.values())),
+        steps=order_actions(case.steps, case.findings, {each.id for each in leading}, case.at_end),
+    )
+
+
+def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: Mapping[IncidentView, IncidentAccount]) -> Opening:
+    """Return the headline of the leading incident, or one without a failure if there was at most planned work."""
+    views = [view for view in accounts if not is_planned_work(view, index.case.at_end.ongoing)]
+    view = choose_leading_incident(views)
+    if view is None:
+        return open_without_failure(index, times, has_side_effects=bool(accounts))
+    if accounts[view].status is Status.RECOVERED:
+        view = prefer_ongoing(index, view, views)
+    else:
+        view = prefer_later_outage(index, view, views)
+    lead = accounts[view]
+    headline = write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
+    return Opening(headline, lead.status, view)
+
+
+def _merge_stories(index: CaseIndex, opening: Opening, accounts: Sequence[IncidentAccount]) -> tuple[StoryRow, ...]:
+    """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
+    rows = [*opening.story, *(row for each in accounts for row in each.story)]
+    in_incidents = {finding.id for each in accounts for finding in each.view.findings}
+    if loose := [each for each in opening.findings if each.id not in in_incidents]:
+        rows += [replace(row, incident="") for row in write_story(index, view_alone(loose), loose[0])]
+    return tuple(sorted(rows, key=lambda row: row.at.us if row.at else 0))
+
+
+def _summarize(
+    index: CaseIndex,
+    times: TimePhrases,
+    opening: Opening,
+    status: Status,
+    lead: IncidentAccount | None,
+    accounts: Sequence[IncidentAccount],
+) -> Summary:
+    """Return the first screen. It names a root cause and an impact only if the leading incident is a failure."""
+    findings = _findings_behind_headline(opening, lead)
+    worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
+    summary = Summary(
+        headline=plain_text(opening.headline),
+        headline_parts=opening.headline,
+        severity=worst.criticality if worst else Criticality.INFO,
+        severity_reason=name_guests(worst.severity_reason) if worst else "",
+        status=status,
+        findings=tuple(each.id for each in findings),
+        at=_time_of_report(index, opening),
+        clock=times.clock,
+        node_count=index.size.nodes,
+        is_node_count_exact=index.size.is_exact,
+        facts=tuple(_key_facts(index, lead, [each.view for each in accounts])),
+        incidents=tuple(summarize_incident(index, each.view, each.root, each.status, each.impact) for each in accounts),
+    )
+    if lead is None:
+        return summary
+    has_failed = lead.status is not Status.NO_FAILURE
+    return replace(
+        summary,
+        incident=lead.view.incident.id,
+        root_cause=lead.root.id if has_failed else None,
+        impact=summarize_impact(index, lead.impact) if has_failed else "",
+    )
+
+
+def _findings_behind_headline(opening: Opening, lead: IncidentAccount | None) -> list[Finding]:
+    """Return the findings that the headline rests on, each once: the main failure, its root, then the rest."""
+    if lead is None:
+        return list(opening.findings)
+    findings = (*lead.view.group, lead.root, *lead.view.problems)
+    return list({each.id: each for each in findings}.values())
+
+
+def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
+    """Return the time of what the headline describes. Its cause may lie days earlier, and the logs end days later."""
+    findings = opening.view.group if opening.view else opening.findings
+    moments = [failure_time(each) or each.end for each in findings] + [row.at for row in opening.story]
+    start_of_incident = opening.view.start if opening.view else None
+    return min(filter(None, moments), default=start_of_incident or index.end or _time_of_collection(index))
+
+
+def _time_of_collection(index: CaseIndex) -> Instant | None:
+    """Return the latest time at which command output lists a node or guest, or else that any output states."""
+    listed = (each.start for each in index.case.history.intervals if each.state == "listed" and each.start)
+    return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
+
+
+def _key_facts(index: CaseIndex, lead: IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
+    """Yield the key facts in their order on the page. Only a failure has a root cause and a risk of recurrence."""
+    if lead is None or is_risk(lead.view.head):
+        if lead is None and (risk := key_facts.describe_configuration_risk(index)):
+            yield risk
+        yield describe_recent_changes(index, index.end, has_incident=False)
+    else:
+        view = lead.view
+        yield key_facts.describe_root_cause(index, view, lead.root, lead.explanation)
+        yield key_facts.describe_recurrence(key_facts.find_risks(index, view), lead.status, count_repeats(views, view))
+        yield describe_recent_changes(index, _start_of_first(views, view), has_incident=True)
+    yield key_facts.describe_confidence(index, lead.view if lead else None)
+    yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.root if lead else None)
+
+
+def _start_of_first(views: Sequence[IncidentView], lead: IncidentView) -> Instant | None:
+    """Return when this kind of incident first happened. A change after that cannot be its cause."""
+    return min(filter(None, (view.start for view in views if view.kind == lead.kind)), default=lead.end)

@@ -1,0 +1,156 @@
+"""Lookups in a case that all parts of the account share."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
+from operator import itemgetter
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval, working_things
+from pveforensics.summary.cluster_size import find_cluster_size
+from pveforensics.summary.failures import DETECTED_LATE, NODE_ENDING_CLASSES
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+CURRENT_US = 15 * MINUTE
+"""A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
+
+_POLL_US = 15 * SECOND
+"""The status daemon has checked every storage within this time."""
+
+_SAME_TIME_US = 3 * SECOND // 2
+
+_TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
+
+FINAL_EVENTS = ("kernel_panic", "softdog_reboot", "sysrq_reboot")
+"""The events that end a boot. A watchdog expiry does not, because its unlogged reset follows up to 10 s later."""
+
+
+class CaseIndex:
+    """A case with its findings by id, its intervals and events by kind, and the span of its logs."""
+
+    def __init__(self, case: Case) -> None:
+        self.case = case
+        self.findings = {finding.id: finding for finding in case.findings}
+        self.nodes = {node.name: node for node in case.nodes}
+        self.size = find_cluster_size(case)
+        self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
+        self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+        self.end = max(self.log_ends.values(), default=None)
+        self._intervals = group_by_key(((each.subject, each.state), each) for each in case.history.intervals)
+        self._events = group_by_key(((event.node, event.kind), event) for event in case.events)
+        self.working = working_things(case.history.intervals)
+        self._logs = {source.path for source in case.sources if source.format}
+
+    def intervals(self, subject: str, state: str) -> Sequence[Interval]:
+        """Return the intervals in which a subject, such as `node:pve1`, was in a state."""
+        return self._intervals.get((subject, state), ())
+
+    def events(self, node: str, *kinds: str) -> list[Event]:
+        """Return a node's events of the given kinds."""
+        return [event for kind in kinds for event in self._events.get((node, kind), ())]
+
+    def events_with_line(self, line: Evidence) -> Sequence[Event]:
+        """Return the events that were read from a line."""
+        return self._events_by_line.get((line.path, line.line), ())
+
+    @cached_property
+    def _events_by_line(self) -> Mapping[tuple[str, int], Sequence[Event]]:
+        return group_by_key(((line.path, line.line), event) for event in self.case.events for line in event.evidence)
+
+    def returns_of(self, node: str) -> list[Instant]:
+        """Return when a node booted or rejoined. A loss that ended because its observer stopped is no return."""
+        losses = self.intervals(f"node:{node}", "unreachable")
+        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", "joined") == "joined"]
+        return list(filter(None, (*(boot.start for boot in self.nodes[node].boots), *rejoins)))
+
+    def joins_of(self, node: str) -> list[tuple[Instant, Evidence]]:
+        """Return the times and lines of the memberships in which other nodes saw a node join."""
+        number = ""
+        if info := self.nodes.get(node):
+            # A node that is known only by its corosync ID has that ID in its name.
+            number = node.removeprefix("node") if info.name_basis == "id" else str(info.nodeid)
+        rings = (ring for peer in self.nodes if peer != node for ring in self.events(peer, "totem_membership_changed"))
+        joins = (ring for ring in rings if number in ring.fields.get("joined", "").split())
+        return sorted(((ring.at, ring.evidence[0]) for ring in joins if ring.at and ring.evidence), key=itemgetter(0))
+
+    def is_dated_by_fence_order(self, node: str, at: Instant) -> bool:
+        """Return whether a time is that of HA's order to fence a node. The node was lost a minute or more before."""
+        changes = (change for peer in self.nodes for change in self.events(peer, "crm_node_state_changed"))
+        orders = (each for each in changes if (each.fields.get("node"), each.fields.get("to")) == (node, "fence"))
+        return any(order.at and abs(order.at.us - at.us) <= _SAME_TIME_US for order in orders)
+
+    def has_current_log(self, node: str) -> bool:
+        """Return whether the node's log reaches the end of the logs."""
+        return self.end is not None and node in self.log_ends and self.end.us - self.log_ends[node].us < CURRENT_US
+
+    def is_from_logs(self, finding: Finding) -> bool:
+        """Return whether a finding cites a log, and not only command output or configuration."""
+        return any(line.path in self._logs for line in finding.evidence)
+
+    def nodes_with_task_logs(self) -> set[str]:
+        """Return the nodes that have task logs or task lists. These are read as documents, so they have no format."""
+        return {source.node for source in self.case.sources if source.kind in _TASK_RECORDS}
+
+    def time_of(self, line: Evidence) -> Instant | None:
+        """Return the time of a line on the common clock. The line itself has its node's time."""
+        node = self.nodes.get(line.node)
+        if line.at is None or node is None:
+            return line.at
+        offsets = [each.seconds for each in node.clock_offsets if each.start is None or each.start.us <= line.at.us]
+        return line.at.plus(-(offsets[-1] if offsets else node.clock_offset_s))
+
+    def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
+        """Return those lines that were written at a moment, in their given order."""
+        dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
+        return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+
+    def is_at_log_start(self, finding: Finding) -> bool:
+        """Return whether a failure that is logged repeatedly already shows at the very start of its node's log."""
+        if finding.start is None or finding.course is not Course.OUTAGE or finding.class_ not in DETECTED_LATE:
+            return False
+        spans = (self.nodes[name].coverage for name in finding.nodes if name in self.nodes)
+        return any(each and finding.start.us - min(start for start, _ in each).us < _POLL_US for each in spans)
+
+    def time_of_output(self, finding: Finding) -> Instant | None:
+        """Return when the command output that shows a finding was taken, or None if that is unknown.
+
+        This applies only to a state that has no end and cites no log, such as a degraded pool in `zpool status`. If the
+        finding has a start, that counts only if a cited line has the same time. Otherwise, the latest proof line
+        decides.
+        """
+        if self.is_from_logs(finding) or finding.course is Course.EVENT or finding.end is not None:
+            return None
+        if finding.start is not None:
+            return finding.start if self.lines_at(finding.start, finding.evidence) else None
+        return max(filter(None, map(self.time_of, finding.proof)), default=None)
+
+    def time_of_node_end(self, finding: Finding) -> Instant | None:
+        """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""
+        incidents = (each for each in self.case.incidents if finding.id in each.findings)
+        members = (self.findings[key] for each in incidents for key in each.findings if key in self.findings)
+        ends = (each for each in members if each.class_ in NODE_ENDING_CLASSES and each.nodes == finding.nodes)
+        return min(filter(None, (each.start for each in ends)), default=None)
+
+    def last_line(self, name: str) -> tuple[Evidence, ...]:
+        """Return the node's last log line, or its last known message where a JSON report lacks that line."""
+        if line := self.nodes[name].last_line:
+            return (line,)
+        own = (event for event in self.case.events if event.node == name and event.at and event.evidence)
+        last = max(own, key=lambda event: event.at.us if event.at else 0, default=None)
+        return last.evidence[:1] if last else ()
+
+    def is_end_unseen(self, finding: Finding) -> bool:
+        """Return whether a finding spans the gap between two boots, and no line shows when the node went down."""
+        start, end = finding.start, finding.end
+        if finding.class_ not in ("fencing", "unclean_boot", "evidence_gap") or start is None or end is None:
+            return False
+        boots = (boot for name in finding.nodes if name in self.nodes for boot in self.nodes[name].boots)
+        boot = next((each for each in boots if each.manner != "clean" and each.next_start == end), None)
+        if boot is None:
+            return False
+        final_times = [event.at.us for event in self.events(boot.node, *FINAL_EVENTS) if event.at]
+        # A panic or reboot message in the gap, or up to 10 s before it, shows when the node went down.
+        return not any(start.us - 10 * SECOND <= at < end.us for at in final_times)
+
+    def count_nodes(self) -> int:
+        """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""
+        return self.size.nodes if self.size.is_exact else 0

@@ -1,0 +1,209 @@
+"""The impact row of a guest that was down: what the logs show of its restart, and which of its times are bounds."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.model import Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.failures import NODE_ENDING_CLASSES
+from pveforensics.summary.incident_view import IncidentView
+from pveforensics.timebase import SECOND, Instant
+from pveforensics.wording import list_nodes
+
+_END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
+_DETECTION_S = 15.0
+"""Peers form a new membership within this time after a node has gone down."""
+
+_SAME_START_S = 900.0
+"""An LRM starts a guest within this time after the CRM's order."""
+
+
+def downtime_interval(index: CaseIndex, hit: GuestImpact) -> Interval | None:
+    """Return the interval from which the downtime of a guest was taken."""
+    downs = index.intervals(f"guest:{hit.guest}", "down")
+    return next((each for each in downs if (each.start, each.end) == (hit.down_from, hit.down_to)), None)
+
+
+def has_kept_running(index: CaseIndex, hit: GuestImpact) -> bool:
+    """Return whether the guest was still running on its old node when HA started it on the new one."""
+    return any(
+        each.fields.get("other") == hit.node_before and abs(each.start.seconds_since(hit.down_to)) <= _SAME_START_S
+        for each in index.intervals(f"guest:{hit.guest}@{hit.node_after}", "doubled")
+        if each.start is not None and hit.down_to is not None
+    )
+
+
+def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
+    """Return the row for all downtimes of one guest in one incident."""
+    row = row_of_hits(index, view.findings, hits)
+    return replace(row, incident=view.incident.id, evidence=row.evidence or view.head.evidence[:1])
+
+
+def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[GuestImpact]) -> ImpactRow:
+    """Return the row for downtimes of one guest, without an incident. `findings` may show how its node went down."""
+    downs = [downtime_interval(index, hit) or Interval("", "down", hit.down_from, hit.down_to) for hit in hits]
+    row = ImpactRow(
+        guest=hits[-1].guest,
+        incident="",
+        name=hits[-1].name,
+        effect="down",
+        data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
+        evidence=tuple(line for down in downs for line in down.evidence),
+    )
+    row = _with_end(index, row, downs[-1])
+    has_gaps = len(downs) > 1 and row.end is not None
+    first = downs[0] if has_gaps else downs[-1]
+    row = _with_bound(_with_start(index, findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    if row.restart == "unknown":
+        return replace(row, text=_describe_unseen_restart(downs[-1]))
+    return replace(row, text=_describe_effect(row, hits, first, findings))
+
+
+def presumably_down_guests(index: CaseIndex) -> set[str]:
+    """Return the guests whose last downtime has no end and is only presumed, so that no sentence states it as fact."""
+    guests = set()
+    for incident in index.case.incidents:
+        findings = [index.findings[key] for key in incident.findings if key in index.findings]
+        for hit in incident.guests:
+            down = downtime_interval(index, hit) if hit.down_to is None and not hit.planned else None
+            if down is not None and _is_presumed(findings, down):
+                guests.add(hit.guest)
+    return guests
+
+
+def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
+    """Return whether neither a line shows the guest end or fail to start, nor a finding a fence, crash or unclean boot."""
+    has_node_ended = any(each.class_ in NODE_ENDING_CLASSES - {"node_lost"} for each in findings)
+    is_end_logged = down.fields.get("state") in ("killed", "crashed", "ended", "stopped")
+    start = f"running:{down.subject.removeprefix('guest:')}"
+    has_failed_to_start = any(start in finding.needs_working for finding in findings)
+    if has_failed_to_start and down.fields.get("state") == "error":
+        return False
+    return bool(down.fields.get("lag_s")) and not has_node_ended and not is_end_logged
+
+
+def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+    """Add the end of the downtime. HA's order to start a guest is its end only if something shows the guest running.
+
+    Without an end, the row is marked as ongoing if the guest is known to be down. Otherwise, its restart is `unknown`
+    if the logs of other nodes are missing, and `not_logged` if they are not.
+    """
+    state = next((each.state for each in index.case.at_end.guests if each.guest == row.guest), None)
+    is_latest = down in index.intervals(down.subject, "down")[-1:]
+    basis = down.fields.get("end_basis", "")
+    has_run_again = state is GuestState.RUNNING or not is_latest
+    if down.end is not None and (basis != "handed_to_lrm" or has_run_again):
+        return replace(row, end=down.end, end_bound=_END_BOUNDS.get(basis, "exact"))
+    # The guest did restart, but at an unknown time.
+    if has_run_again:
+        return row
+    if state is GuestState.DOWN and down.end is None:
+        return replace(row, ongoing=True)
+    if down.fields.get("unseen_on"):
+        return replace(row, restart="unknown")
+    return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
+
+
+def _with_start(
+    index: CaseIndex, findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool
+) -> ImpactRow:
+    """Return the impact row with the start of the downtime, and with how exact that start is (`start_bound`).
+
+    The start is exact if a line shows the guest itself stopping. Otherwise, `start_basis` is `node_end` (the time at
+    which its node went down) or `ha_state` (the time at which HA noticed the loss), and the start is approximate or a
+    bound. `lag_s` is how much longer the guest may have kept running. `has_gaps` means that the row joins several
+    downtimes.
+    """
+    if down.start is None:
+        return row
+    basis, lag_s = down.fields.get("start_basis", ""), int(down.fields.get("lag_s") or 0)
+    if basis not in ("ha_state", "node_end"):
+        return replace(row, start=down.start)
+    is_loss_unseen = basis == "ha_state" and index.is_dated_by_fence_order(
+        down.fields.get("node_before", ""), down.start
+    )
+    if lag_s and row.end is None and not is_loss_unseen:
+        return replace(row, start=down.start, start_bound="about")
+    if basis == "ha_state" or (lag_s and row.end_bound == "earliest"):
+        # An isolated node keeps running its guests until its watchdog fires.
+        return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
+    if row.ongoing:
+        return replace(row, start=down.start, start_bound="about")
+    if not has_gaps and _went_down_with_fenced_node(findings, down):
+        # The watchdog may have fired up to a minute after the last line of the log.
+        start_bound = "detected" if _is_dated_by_peers(index, down) else "about"
+        return replace(row, start=down.start, start_bound=start_bound, bound="at_most")
+    return _with_earliest_start(index, row, down)
+
+
+def _with_earliest_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+    """Return the row with a start that is the last time at which the node of the guest is known to have run.
+
+    That is the earliest possible start. If the time is instead when the other nodes noticed the loss, it is marked as
+    `detected`, and the duration as an upper bound.
+    """
+    if _is_dated_by_peers(index, down):
+        return replace(row, start=down.start, start_bound="detected", bound="at_most")
+    return replace(row, start=down.start, start_bound="earliest")
+
+
+def _is_dated_by_peers(index: CaseIndex, down: Interval) -> bool:
+    """Return whether the peers missed the guest's node at the start of the downtime, seconds after it went down."""
+    losses = index.intervals(f"node:{down.fields.get('node_before', '')}", "unreachable")
+    return any(
+        each.start and down.start and abs(each.start.seconds_since(down.start)) <= _DETECTION_S for each in losses
+    )
+
+
+def _went_down_with_fenced_node(findings: Sequence[Finding], down: Interval) -> bool:
+    """Return whether a running guest went down with a fenced node. Any other end may have come much later."""
+    is_fenced = any(finding.class_ == "fencing" for finding in findings)
+    return is_fenced and down.fields.get("presumed") != "yes"
+
+
+def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:
+    """Add whether the measured downtime is a lower or an upper bound of the true one.
+
+    The start is dropped, so that no duration is shown, if the error could go either way or the lower bound is zero.
+    """
+    may_be_longer = row.start_bound == "latest" or row.end_bound == "earliest"
+    may_be_shorter = has_gaps or row.start_bound == "earliest" or row.end_bound == "latest"
+    is_empty = may_be_longer and row.start is not None and row.end is not None and row.start.us >= row.end.us
+    if is_empty or (may_be_longer and may_be_shorter):
+        return replace(row, start=None, start_bound="exact")
+    if may_be_longer:
+        return replace(row, bound="at_least")
+    return replace(row, bound="at_most") if may_be_shorter else row
+
+
+def _describe_effect(row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, findings: Sequence[Finding]) -> str:
+    """Return the text for the effect column of the impact table, such as `Down, restarted on pve2`.
+
+    `hits` are all downtimes of the guest in the incident, and `first` is the one that gives the row its start.
+    """
+    if len(hits) > 1:
+        effect = f"Down {len(hits)} times"
+    elif hits[0].planned and first.fields.get("state") in ("stopped", "ended"):
+        effect = "Stopped on request"
+    elif _is_presumed(findings, first):
+        effect = "Presumably down"  # The node was only unreachable, and no fence is confirmed.
+    else:
+        effect = "Down"
+    caveat = " (its state before the outage is unknown)" if first.fields.get("presumed") == "yes" else ""
+    return effect + _describe_restart(row, hits[-1].node_after) + caveat
+
+
+def _describe_unseen_restart(down: Interval) -> str:
+    """Return the effect cell for a guest that HA may have started on a node whose logs are missing."""
+    node, unseen = down.fields["node_before"], list_nodes(down.fields["unseen_on"].split())
+    return f"Stopped on {node}. Whether HA started it elsewhere is unknown without logs from {unseen}"
+
+
+def _describe_restart(row: ImpactRow, node: str) -> str:
+    """Return the words on the restart that follow the effect, such as `, restarted on pve2`; they may be empty."""
+    if row.end is not None:
+        return f", restarted on {node}" if node else ", restarted"
+    if row.recovered_to:
+        return f". HA recovered it to {row.recovered_to}, but its start is not in the logs"
+    return ", no restart logged" if row.restart == "not_logged" else ""

@@ -1,0 +1,384 @@
+"""The headline: what failed, when and why, followed by a sentence on what it affected. It has at most 30 words."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.model import Course, Criticality, Ending, Finding, ImpactRow, Phrase
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
+from pveforensics.summary.failures import (
+    CONFIRMED,
+    DETECTED_LATE,
+    LIKELY,
+    NODE_ENDING_CLASSES,
+    failure_time,
+    is_failure,
+)
+from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.summary.milestones import find_fence_by_peers
+from pveforensics.summary.root_cause import Explanation
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import MINUTE, SECOND, Instant, duration_words, lower_bound_words
+from pveforensics.wording import list_nodes, name_guests
+
+MOST_WORDS = 30
+_FEWEST_QUOTED_WORDS = 3
+_FEWEST_WORDS_AFTER_REASON = 8
+"""A quote that is cut to fewer words adds nothing to a reason that the headline has already given."""
+_SAME_SPAN_US = 15 * SECOND
+"""Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
+
+_SENTENCE_END = re.compile(r"(?<!\bvs)(?<!\be\.g)(?<!\bi\.e)\. (?=[A-Z])")
+_BEFORE_REASON = re.compile(r"\b(?:because(?! of\b):?|[Cc]ause(?:d by)?:)[\s…]+")
+
+
+def plain_text(sentence: Iterable[Phrase]) -> str:
+    """Return the text of a sentence without its emphasis."""
+    return "".join(phrase.text for phrase in sentence)
+
+
+def count_headline_words(sentence: Iterable[Phrase]) -> int:
+    """Return the number of words that a sentence takes of the headline."""
+    return len(plain_text(sentence).split())
+
+
+def quote_within(text: str, most_words: int) -> str:
+    """Return the text in quotation marks, shortened to a number of words."""
+    parts = text.replace("“", '"').replace("”", '"').rstrip(". ").split()
+    return f"“{' '.join(parts[:most_words])}{'…' if len(parts) > most_words else ''}”"
+
+
+def quote_error(text: str, most_words: int) -> str:
+    """Return an error in quotation marks. One that is too long is quoted from the last reason that it gives."""
+    *wrappers, reason = _BEFORE_REASON.split(text)
+    is_too_long = len(text.split()) > most_words
+    if is_too_long and wrappers and len(reason.split()) >= _FEWEST_QUOTED_WORDS:
+        return quote_within(f"…{reason}", most_words)
+    return quote_within(text, most_words)
+
+
+def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return what happened and when, in the tense that the evidence supports and without a final period."""
+    is_open = group[0].course is not Course.EVENT and not any(each.end or each.recovered_by for each in group)
+    if is_open and (statement := _state_open_failure(index, group, times)):
+        return statement
+    return (Phrase(describe(group, index.count_nodes()), strong=True), *_when(index, group, times))
+
+
+def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return a statement in the present or present perfect, or nothing if only the past tense is safe."""
+    start = min(filter(None, (each.start for each in group)), default=None)
+    if not any(map(index.is_from_logs, group)):
+        clause = write_clause(group, "present", index.count_nodes())
+        return (Phrase(clause, strong=True), *_as_of(index, group, times)) if clause else ()
+    is_ongoing = all(each.id in index.case.at_end.ongoing for each in group)
+    clause = write_clause(group, "perfect", index.count_nodes())
+    if start is None or not is_ongoing or not clause:
+        return ()
+    if index.end is not None and abs(index.end.seconds_since(start)) < 1:
+        return ()  # The logs end with the failure, so they show nothing about the time after it.
+    return (Phrase(clause, strong=True), *times.since(start, is_latest=group[0].class_ in DETECTED_LATE))
+
+
+def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return when command output showed a state, if the output has a time."""
+    seen = index.time_of_output(group[0]) if is_failure(group[0]) else None
+    return times.as_of(seen) if seen else ()
+
+
+def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return the phrase that dates a group of failures, such as ` at 02:16 for 3 min`; empty if they are undated.
+
+    A node that went down at an unknown time is dated as `before` the end of its finding.
+    """
+    starts = sorted(filter(None, map(failure_time, group)))
+    ends = sorted(filter(None, (each.end for each in group)))
+    if not starts:
+        is_node_end = group[0].class_ in NODE_ENDING_CLASSES
+        return times.before(ends[0]) if ends and is_node_end else ()
+    if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
+        return _when_node_ended(index, group, starts, times)
+    if group[0].class_ == "task_failure" and group[0].course is Course.EVENT and not ends:
+        return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
+    return _when_it_lasted(index, group, starts, ends, times)
+
+
+def _when_it_lasted(
+    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], ends: Sequence[Instant], times: TimePhrases
+) -> Sentence:
+    """Return the start and the duration of one outage, or the span of several occurrences."""
+    is_start_unseen = index.is_at_log_start(group[0])
+    start = times.at("at or before" if is_start_unseen else "at", starts[0])
+    if _is_one_outage(group):
+        seconds = ends[-1].seconds_since(starts[0])
+        # A storage failure is first logged when a request times out, so it began earlier.
+        is_lower_bound = group[0].class_ == "storage_failure"
+        length = f"at least {lower_bound_words(seconds)}" if is_lower_bound else duration_words(seconds)
+        return (*start, Phrase(f" for {length}", strong=True))
+    if is_start_unseen:
+        return start
+    if all(_has_rejoined_at_once(index, each) for each in group) and starts[0].us == starts[-1].us:
+        return (*start, Phrase(" and rejoined within a second", strong=True))
+    is_repeated = any(each.intermittent for each in group)
+    return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
+
+
+def _has_rejoined_at_once(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a lost node was logged as joining again too soon for the outage to have a duration."""
+    start, end = finding.start, finding.end
+    if finding.class_ != "node_lost" or finding.ending is not Ending.RECOVERY or start is None or end is None:
+        return False
+    joins = (at.us for node in finding.nodes for at, _ in index.joins_of(node))
+    return end.us - start.us < SECOND and end.us in joins
+
+
+def _when_node_ended(
+    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], times: TimePhrases
+) -> Sentence:
+    """Return the phrase that says when the nodes of a group went down, such as ` at about 02:16`.
+
+    If no line shows a node going down and no peer noticed it, that happened at some time between its last line and its
+    next boot. The phrase is then a span (` between 02:16 and 02:40`), as it is for nodes that went down at least a
+    minute apart. `starts` are the sorted start times of the findings.
+    """
+    if stages := _when_peers_fenced(index, group, starts[0], times):
+        return stages
+    unseen = [each for each in group if index.is_end_unseen(each)]
+    # A watchdog resets its node within seconds, and peers notice a missing node within seconds.
+    vague = [each for each in unseen if each.class_ != "fencing" and not was_seen_by_peers(index, each)]
+    last = max([*starts, *filter(None, (each.end for each in vague))])
+    if last.us - starts[0].us >= MINUTE:
+        return times.between(starts[0], last)
+    return times.at("at about" if unseen or group[0].class_ == "fencing" else "at", starts[0])
+
+
+def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant, times: TimePhrases) -> Sentence:
+    """Return a phrase such as ` between 02:16 and 02:18` for fences that only the HA manager reports.
+
+    The span runs from the loss of the node (`lost`) to the last confirmation of a fence. The result is empty unless
+    every finding of the group is such a fence and has an end.
+    """
+    confirmations = [each.end for each in group if each.end and find_fence_by_peers(index, each)]
+    if len(confirmations) < len(group):
+        return ()
+    # The start is only HA's order to fence, which came after the loss, so it is no lower bound.
+    if any(index.is_dated_by_fence_order(node, lost) for node in nodes_of(group)):
+        return times.at("by", max(confirmations))
+    return times.between(lost, max(confirmations))
+
+
+def was_seen_by_peers(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether peers lost the node right after its last sign of life, which dates its end."""
+    losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
+    gaps = (loss.start.us - finding.start.us for loss in losses if loss.start and finding.start)
+    return any(abs(gap) < MINUTE for gap in gaps)
+
+
+def _is_one_outage(group: Sequence[Finding]) -> bool:
+    """Return whether the findings share one continuous span whose end is a logged recovery."""
+    if any(each.course is Course.EVENT or each.ending is not Ending.RECOVERY or each.intermittent for each in group):
+        return False
+    if any(finding.recovered_by for finding in group):
+        return False
+    starts = [each.start.us for each in group if each.start]
+    ends = [each.end.us for each in group if each.end]
+    if not len(starts) == len(ends) == len(group) or max(ends) - min(starts) < SECOND:
+        return False
+    return max(starts) - min(starts) <= _SAME_SPAN_US and max(ends) - min(ends) <= _SAME_SPAN_US
+
+
+def write_headline(
+    index: CaseIndex,
+    view: IncidentView,
+    times: TimePhrases,
+    explanation: Explanation | None = None,
+    impact: Sequence[ImpactRow] = (),
+    repeats: int = 1,
+) -> Sentence:
+    """Return the fullest headline that has at most `MOST_WORDS` words.
+
+    The preferred form is the failure with its reason, followed by one sentence on the impact or another detail. If both
+    do not fit, the second sentence is dropped. The reason is dropped instead if that makes room to say that guests are
+    still down or lost data. The last resort is the failure alone.
+    """
+    failure = state_failure(index, view.group, times)
+    if qualifier := _qualifier(view.head):
+        failure = (Phrase(qualifier), *failure)
+    short = (*failure, Phrase("."))
+    full = short if explanation is None else _with_reason(failure, explanation, qualifier)
+    on_guests = list(_impact_options(index, view, impact))
+    on_others = list(_other_ongoing_failure(index, view, explanation))
+    has_grave_impact = any(map(_is_grave, impact))
+    # Data that can still be saved matters more than a downtime that is over.
+    is_data_at_risk = _is_data_at_risk(index)
+    impacts = on_others + on_guests if is_data_at_risk and not has_grave_impact else on_guests + on_others
+    extras = list(_other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
+    extras += _failed_operation(index, view, explanation)
+    extras += _later_planned_work(index, view)
+    options = [(*full, second) for second in impacts]
+    if has_grave_impact or is_data_at_risk:
+        options += [(*short, second) for second in impacts]
+    extra_options = [(*full, second) for second in extras]
+    # The log's own words and a known bug explain more than a guest that the first sentence already names.
+    options = options + extra_options if not view.head.headline.known else extra_options + options
+    return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+
+
+def _is_grave(row: ImpactRow) -> bool:
+    """Return whether a guest is still down or was restarted with old data."""
+    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
+
+
+def _is_data_at_risk(index: CaseIndex) -> bool:
+    return any(index.findings[key].impact.effect == "data_lost" for key in index.case.at_end.ongoing)
+
+
+def _with_reason(failure: Sentence, explanation: Explanation, qualifier: str) -> Sentence:
+    """Return the failure with its reason, in the brief form if the full one is too long for a headline."""
+    conjunction = _conjunction(explanation, qualifier)
+    full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
+    if count_headline_words(full) <= MOST_WORDS or not explanation.brief:
+        return full
+    return (*failure, Phrase(f"{conjunction} {explanation.brief}."))
+
+
+def _conjunction(explanation: Explanation, qualifier: str) -> str:
+    """Return the words before the reason. A qualifier at the start covers the sentence, so they do not repeat it."""
+    is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
+    return " because" if is_covered else explanation.conjunction
+
+
+def _qualifier(head: Finding) -> str:
+    """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
+    if head.confidence < LIKELY:
+        return "Not confirmed: "
+    return "Likely: " if head.class_ == "fencing" and head.confidence < CONFIRMED else ""
+
+
+def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+    """Yield the sentence on guests, with their names and with their number, and then the one on absent nodes."""
+    rows = _rows_that_add_news(view, rows)
+    for most_names in (3, 1):
+        for sentence in describe_impact(index, rows, most_names)[:1]:
+            yield Phrase(f" {sentence}", strong=True)
+    absent = [node.name for node in index.case.at_end.nodes if node.absent and node.name in nodes_of(view.group)]
+    if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:
+        verb = "has" if len(absent) == 1 else "have"
+        yield Phrase(f" {list_nodes(absent)} {verb} not rejoined the cluster.", strong=True)
+
+
+def _other_ongoing_failure(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
+    """Yield the worst failure that persists, where the first sentence is about one that does not."""
+    ongoing = index.case.at_end.ongoing
+    if any(each.id in ongoing for each in view.group):
+        return
+    reason = explanation.finding if explanation else None
+    others = [index.findings[key] for key in ongoing if reason is None or key != reason.id]
+    worst = max(others, key=weigh_finding, default=None)
+    if worst is not None and worst.criticality.rank >= Criticality.MEDIUM.rank:
+        group = [each for each in others if is_same_failure(worst, each)]
+        if clause := write_clause(group, "present", index.count_nodes()):
+            yield Phrase(f" {as_sentence(clause)}", strong=True)
+
+
+def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+    """Return the impact rows that the second sentence of the headline can mention without repeating the first.
+
+    A guest that the first sentence already names is left out, unless its row adds a downtime that has ended.
+    """
+    about = view.head.headline.about
+    named = {guest for finding in view.group for guest in finding.guests}
+    # A sentence about nodes, or about a thing that several guests share, is taken to name no guest.
+    if about == "nodes" or (about == "thing" and len(named) > 1):
+        return rows
+    return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
+
+
+def _quote_log(detail: str, spare: int) -> Phrase:
+    """Return a sentence that quotes the log. A shorter introduction, or only the first sentence, avoids a cut.
+
+    `spare` is the number of words that the sentence may have. The introduction `The log states:` takes three of them,
+    and `Message:` takes one.
+    """
+    # A long error is quoted from the reason that it gives, which a cut at the end would lose.
+    if _BEFORE_REASON.search(detail) and len(detail.split()) > spare - 3:
+        return Phrase(f" Message: {quote_error(detail, spare - 1)}.")
+    first_sentence = _SENTENCE_END.split(detail)[0]
+    texts = (detail, first_sentence) if len(first_sentence.split()) > 2 * _FEWEST_QUOTED_WORDS else (detail,)
+    for text in texts:
+        for lead in ("The log states:", "Message:"):
+            if len(f"{lead} {text}".split()) <= spare:
+                return Phrase(f" {lead} {quote_within(text, spare)}.")
+    return Phrase(f" The log states: {quote_within(detail, spare - 3)}.")
+
+
+def _useful_quote(detail: str, spare: int, *, has_reason: bool) -> Iterator[Phrase]:
+    """Yield a headline sentence of at most `spare` words that quotes the log message `detail`.
+
+    Nothing is yielded if too few words of the message fit. If the headline already gives a reason (`has_reason`), a
+    quote that has to be cut must be longer to be worth adding.
+    """
+    # The introduction `The log states:` takes three words.
+    most_quoted = spare - 3
+    if most_quoted < _FEWEST_QUOTED_WORDS:
+        return
+    quote = _quote_log(detail, spare)
+    is_stub = quote.text.endswith("…”.") and most_quoted < _FEWEST_WORDS_AFTER_REASON
+    if not (has_reason and is_stub):
+        yield quote
+
+
+def _failed_operation(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
+    """Yield a second sentence for the headline that names the task that failed, such as a backup.
+
+    This happens only if exactly one failed task is related to the incident and is confirmed, and if the first sentence
+    neither is about a task nor gives a reason.
+    """
+    # Without times, a task for the same guest does not become part of the incident.
+    undated = [each for each in index.findings.values() if each.start is None and view.head.start is None]
+    related = [each for each in undated if each.guests and each.guests == view.head.guests]
+    tasks = list({each.id: each for each in (*view.problems, *related) if each.class_ == "task_failure"}.values())
+    is_explained = view.head.class_ == "task_failure" or explanation is not None or bool(view.head.headline.because)
+    if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
+        yield Phrase(f" {as_sentence(describe(tasks, index.count_nodes()))}")
+
+
+def _later_planned_work(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+    """Yield the last planned shutdown after a minor failure, because the reader may be asking about that shutdown."""
+    if view.end is None or view.head.criticality.rank > Criticality.LOW.rank or view.head.course is not Course.EVENT:
+        return
+    planned = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
+    later = [finding for finding in planned if finding.start and finding.start.us > view.end.us]
+    if later:
+        yield Phrase(f" Later, {describe(later[-1:], index.count_nodes())}.")
+
+
+def _why_service_failed(cause: Finding, spare: int) -> Iterator[Phrase]:
+    """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
+    if cause.headline.because:
+        yield Phrase(f" The service failed because {name_guests(cause.headline.because)}.")
+    elif cause.headline.detail and spare - 3 >= _FEWEST_QUOTED_WORDS:
+        yield _quote_log(cause.headline.detail, spare)
+
+
+def _other_second_sentences(
+    view: IncidentView, explanation: Explanation | None, repeats: int, spare: int
+) -> Iterator[Phrase]:
+    """Yield the candidates for the headline's second sentence that are not about the impact, the best first.
+
+    They are a known bug, a quote from the log, the reason why a service failed, the number of repeats, and the
+    consequence. `spare` is the number of words that the first sentence leaves.
+    """
+    headline = view.head.headline
+    cause = explanation.finding if explanation else None
+    if known := headline.known or (cause.headline.known if cause else ""):
+        yield Phrase(f" {as_sentence(known)}")
+    if headline.detail and len(view.group) == 1:
+        yield from _useful_quote(headline.detail, spare, has_reason=bool(headline.because))
+    if cause is not None and cause.class_ == "service_failure" and not headline.detail:
+        yield from _why_service_failed(cause, spare)
+    if repeats > 1:
+        yield Phrase(f" This happened {repeats} times in these logs.")
+    if headline.consequence:
+        yield Phrase(f" {as_sentence(headline.consequence)}")

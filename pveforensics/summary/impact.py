@@ -1,0 +1,301 @@
+"""The impact table: one row for each guest and incident, and the sentences that sum it up."""
+
+from collections.abc import Container, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestState, ImpactRow, Interval
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.downtime import has_kept_running, presumably_down_guests, row_of_downtime
+from pveforensics.summary.failures import failure_time, has_only_task_start, is_failure
+from pveforensics.summary.guests_at_end import paused_guests
+from pveforensics.summary.incident_view import IncidentView
+from pveforensics.timebase import Instant, duration_words, lower_bound_words, upper_bound_words
+from pveforensics.wording import list_guests, list_nodes, name_guests, sort_names
+
+_EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
+"""The effects on a guest, the worst first."""
+
+_DEFAULT_TEXTS = {
+    "down": "Down",
+    "data_lost": "Data lost",
+    "hung": "Not responding",
+    "unreachable": "Unreachable",
+    "unknown": "Unknown",
+}
+_BOUNDS = {"exact": "", "at_least": "at least ", "at_most": "up to "}
+
+
+def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
+    """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
+    downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
+    naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
+    backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
+    rows = []
+    for guest in _guests_in_scope(index, [*downs, *naming]):
+        if twice := _second_instances(index, guest, naming.get(guest, ())):
+            row = _row_of_second_instance(index, view, guest, twice)
+        elif guest in downs:
+            row = row_of_downtime(index, view, downs[guest])
+        else:
+            row = _row_of_named_guest(index, view, guest, naming[guest])
+        rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
+    return [with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
+
+
+def _guests_in_scope(index: CaseIndex, guests: Sequence[str]) -> list[str]:
+    """Return the guests sorted by name, or only the one that the report is about."""
+    story = index.case.guest_story
+    return [guest for guest in sort_names(guests) if story is None or guest == story.guest]
+
+
+def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[tuple[Finding, Interval]]:
+    """Return each interval in which a guest ran on two nodes at once, paired with the finding that reports it.
+
+    Only a second instance that was started in a forced cluster split counts. Its interval must begin with the finding.
+    """
+    return [
+        (finding, each)
+        for finding in findings
+        for node in finding.nodes
+        for each in index.intervals(f"guest:{guest}@{node}", "doubled")
+        if each.fields["by"] == "forced" and each.start == finding.start
+    ]
+
+
+def _row_of_second_instance(
+    index: CaseIndex, view: IncidentView, guest: str, twice: Sequence[tuple[Finding, Interval]]
+) -> ImpactRow:
+    """Return the impact row of a guest that ran on two nodes at once.
+
+    `twice` holds each interval in which it did, with its finding. The row takes its start and an approximate end from
+    the interval only if there is just one and it has ended. Otherwise, it keeps the times of the first finding.
+    """
+    finding, span = twice[0]
+    row = replace(_row_of_findings(index, view, guest, [finding]), restart="doubled")
+    if len(twice) > 1 or span.end is None:
+        return row
+    return replace(row, start=span.start, end=span.end, end_bound="about")
+
+
+def _row_of_named_guest(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the impact row of a guest that findings name, but that has no unplanned downtime of its own.
+
+    The effect comes from the findings. If they state none, it comes from the log of a failed task, or else from a
+    planned stop during the incident after which the guest was not started again.
+    """
+    row = _row_of_findings(index, view, guest, findings)
+    if row.effect == "unknown":
+        row = _with_downtime_in_task(index, row, findings)
+    stops = [hit for hit in view.incident.guests if hit.guest == guest and hit.planned and hit.down_to is None]
+    return row_of_downtime(index, view, stops[-1:]) if stops and row.effect == "unknown" else row
+
+
+def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row marked as `down` if the log of a failed backup or migration shows that the guest stopped.
+
+    The findings must cite exactly one such task. A backup log states how long the guest was stopped, but not when. For
+    a migration, the end of the task is the latest possible start of the downtime.
+    """
+    vmid = row.guest.partition(":")[2]
+    nodes = {node for each in findings for node in each.nodes}
+    cited = {(line.path, line.line) for each in findings for line in each.evidence}
+    subjects = [f"task:{kind}:{vmid}@{node}" for kind in ("vzdump", "qmigrate") for node in nodes]
+    failed = (task for subject in subjects for task in index.intervals(subject, "failed"))
+    tasks = [task for task in failed if any((line.path, line.line) in cited for line in task.evidence)]
+    if len(tasks) != 1:
+        return row
+    down = replace(row, effect="down", start=None, start_bound="exact")
+    if seconds := tasks[0].fields.get("stopped_for_s"):
+        return replace(down, text="Stopped for a backup that failed", duration_s=float(seconds))
+    if tasks[0].fields.get("guest_stopped"):
+        return replace(down, text="Stopped running during the migration", start=tasks[0].end, start_bound="latest")
+    return row
+
+
+def _name_of(index: CaseIndex, guest: str) -> str:
+    return index.case.history.guest_names.get(guest, "")
+
+
+def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
+    """Return up to when an ongoing effect is shown. Only the log that reports a hang can show that it persists."""
+    return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
+
+
+def with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
+    """Return the row with its duration. For an ongoing effect, that is a lower bound up to `end_of_logs`."""
+    if row.start is None:
+        return row
+    if row.end is not None:
+        return replace(row, duration_s=row.end.seconds_since(row.start))
+    if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
+        return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
+    return row
+
+
+def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row for the worst effect that these findings have on a guest.
+
+    The row has times only if they apply to this guest: those of its own timeouts, or those of a logged finding.
+    """
+    finding = min(findings, key=lambda each: (_EFFECTS.index(each.impact.effect), not each.impact.text))
+    effect = finding.impact.effect
+    row = ImpactRow(
+        guest=guest,
+        incident=view.incident.id,
+        effect=effect,
+        text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
+        ongoing=effect != "unknown" and _is_still_affected(index, guest, finding),
+        evidence=finding.proof or finding.evidence[:3],
+    )
+    if any(guest in paused_guests(index, each) for each in findings):
+        return replace(row, effect="hung", text="Paused after an I/O error", ongoing=True)
+    if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
+        return _with_own_timeouts(row, own)
+    # A finding about several guests gives the span for each of them only if their common node or storage failed.
+    is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
+    if is_shared or not index.is_from_logs(finding):
+        return row
+    if has_only_task_start(finding):
+        return replace(row, start=finding.start, start_bound="earliest")
+    return _with_span_of(finding, replace(row, start=failure_time(finding)))
+
+
+def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
+    """Give the row the span from the first to the last timeout of its guest."""
+    last = timeouts.end
+    if last is None and timeouts.start is not None and LAPSED_AT in timeouts.fields:
+        last = replace(timeouts.start, us=int(timeouts.fields[LAPSED_AT]))
+    if timeouts.fields.get("sporadic") == "yes":
+        row = replace(row, text=f"{row.text}, with pauses between the timeouts")
+    row = replace(row, start_bound="latest", end_bound="earliest", bound="at_least")
+    return replace(row, start=timeouts.start, end=None if row.ongoing else last, evidence=timeouts.evidence[:3])
+
+
+def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the end of its finding, if the effect is known and lasted for that whole span."""
+    is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
+    if row.effect == "unknown" or not is_continuous or finding.end is None:
+        return row
+    if finding.ending is Ending.RECOVERY:
+        return replace(row, end=finding.end)
+    return replace(row, end=finding.end, end_bound="earliest", bound="at_least")
+
+
+def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
+    """Return the one span in which a guest itself did not respond during a finding, if there is exactly one."""
+    spans = [each for node in finding.nodes for each in index.intervals(f"guest:{guest}@{node}", "unresponsive")]
+    during = [
+        each
+        for each in spans
+        if each.start
+        and finding.start
+        and finding.start <= each.start
+        and not (finding.end and finding.end < each.start)
+    ]
+    return during[0] if len(during) == 1 and during[0].start != during[0].end else None
+
+
+def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
+    """Return whether a finding's known effect on a guest persists. `down` and `hung` must match its final state."""
+    at_end = index.case.at_end
+    if finding.id not in at_end.ongoing or finding.impact.effect == "unknown":
+        return False
+    if finding.impact.effect not in ("down", "hung"):
+        return True
+    return any(each.guest == guest and each.state in (GuestState.DOWN, GuestState.HUNG) for each in at_end.guests)
+
+
+def duration_of(row: ImpactRow) -> str:
+    """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
+    if row.duration_s is None:
+        return ""
+    format_duration = {"at_most": upper_bound_words, "at_least": lower_bound_words}.get(row.bound, duration_words)
+    return _bound_words(row.bound, [row]) + format_duration(row.duration_s)
+
+
+def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
+    """Return the words that precede a duration, such as `at least `, `up to about ` or none for an exact one.
+
+    `bound` is `exact`, `at_least` or `at_most`. `about` is added to a bound if the start of a row is approximate, and
+    to an exact duration if a guest ran on two nodes at once.
+    """
+    qualifier = _BOUNDS.get(bound, "")
+    # The start of an upper bound is the node's own last line, which is strict, unless only its peers give the time.
+    approximate_starts = ("detected",) if bound == "at_most" else ("detected", "about")
+    if not qualifier and any(row.restart == "doubled" for row in rows):
+        return "about "  # The second instance may have outlived the last line of its node.
+    is_approximate = any(row.start_bound in approximate_starts for row in rows)
+    return f"{qualifier}about " if qualifier and is_approximate else qualifier
+
+
+def describe_impact(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
+    """Return a sentence for each known effect, the most serious first."""
+    return list(_impact_sentences(rows, presumably_down_guests(index), most_names))
+
+
+def _impact_sentences(rows: Sequence[ImpactRow], presumed: Container[str], most_names: int) -> Iterator[str]:
+    groups = group_by_key((_outcome(row, is_presumed=row.guest in presumed), row) for row in rows)
+    for outcome, (singular, plural) in _SENTENCES.items():
+        if members := groups.get(outcome):
+            guests = list_guests((row.guest for row in members), most_names)
+            pattern = singular if len(members) == 1 else plural
+            nodes = list_nodes(row.recovered_to for row in members)
+            yield pattern.format(guests=guests, nodes=nodes, duration=_joint_duration(members), age=_joint_age(members))
+
+
+_SENTENCES = {
+    "doubled": ("{guests} ran on two nodes at once.", "{guests} ran on two nodes at once."),
+    "old_data": (
+        "{guests} was restarted with data that was {age} old.",
+        "{guests} were restarted with data that was {age} old.",
+    ),
+    "still_down": ("{guests} is still down.", "{guests} are still down."),
+    "presumably_down": ("{guests} is presumably still down.", "{guests} are presumably still down."),
+    "data_lost": ("{guests} lost data.", "{guests} lost data."),
+    "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
+    "unseen": ("It is unknown whether HA restarted {guests}.", "It is unknown whether HA restarted {guests}."),
+    "recovered": (
+        "HA recovered {guests} to {nodes}; its start is not in the logs.",
+        "HA recovered {guests} to {nodes}; their starts are not in the logs.",
+    ),
+    "was_down": ("{guests} was down{duration}.", "{guests} were down{duration}."),
+    "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
+    "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
+}
+
+
+def _outcome(row: ImpactRow, *, is_presumed: bool) -> str:
+    """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
+    if row.effect != "down":
+        return "doubled" if row.restart == "doubled" else row.effect
+    if row.end is not None:
+        return "old_data" if row.data_age_s else "was_down"
+    if row.ongoing:
+        return "presumably_down" if is_presumed else "still_down"
+    if row.recovered_to:
+        return "recovered"
+    return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")
+
+
+def _joint_duration(rows: Sequence[ImpactRow]) -> str:
+    """Return one duration for all rows, such as ` for 81 s`, using only durations that the table shows too.
+
+    Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
+    empty if a duration is unknown, or if lower and upper bounds are mixed.
+    """
+    if any(row.duration_s is None for row in rows):
+        return ""
+    if len({duration_of(row) for row in rows}) == 1:
+        return f" for {duration_of(rows[0])}"
+    seconds = [row.duration_s or 0 for row in rows]
+    bounds = {row.bound for row in rows}
+    if "at_least" not in bounds:
+        return f" for {_bound_words('at_most', rows)}{upper_bound_words(max(seconds))}"
+    return "" if "at_most" in bounds else f" for at least {lower_bound_words(min(seconds))}"
+
+
+def _joint_age(rows: Sequence[ImpactRow]) -> str:
+    """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
+    return f"up to {upper_bound_words(max(row.data_age_s or 0 for row in rows))}"

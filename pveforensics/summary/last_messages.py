@@ -1,0 +1,57 @@
+"""What follows the last message of a failure for which no recovery is logged."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.model import Course, Ending, Event, Finding
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+_LEAST_SILENCE_US = 5 * MINUTE
+
+
+def is_logged_again(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a message of a finding recurs after its end, even too rarely to be a finding itself."""
+    cited = _cited_events(index, finding)
+    later = _later_events(index, cited, finding.end) if finding.end else ()
+    return any(each.fields == known.fields for each in later for known in cited)
+
+
+def seconds_of_silence(index: CaseIndex, findings: Sequence[Finding]) -> float | None:
+    """Return for how long the logs of all nodes continue without a message of the kinds that the findings cite.
+
+    The result is None if a finding did not end with its last message, if such a message recurs, or if the silence is
+    shorter than five minutes.
+    """
+    last = max((each.end for each in findings if each.end), default=None)
+    if last is None or not all(map(_ends_with_message, findings)):
+        return None
+    cited = [event for each in findings for event in _cited_events(index, each)]
+    if not cited or any(_later_events(index, cited, last)):
+        return None
+    silence_us = min(_covered_us(index, node, last) for node in {event.node for event in cited})
+    return silence_us / SECOND if silence_us >= _LEAST_SILENCE_US else None
+
+
+def _ends_with_message(finding: Finding) -> bool:
+    """Return whether a finding is an outage that ends only because its messages stop."""
+    is_outage = finding.course is Course.OUTAGE and finding.end is not None
+    return is_outage and finding.ending in (Ending.SILENCE, Ending.LAST_MESSAGE)
+
+
+def _cited_events(index: CaseIndex, finding: Finding) -> list[Event]:
+    return [event for line in (*finding.proof, *finding.evidence) for event in index.events_with_line(line)]
+
+
+def _later_events(index: CaseIndex, cited: Sequence[Event], since: Instant) -> Iterator[Event]:
+    """Yield the events of the same nodes and kinds as the cited ones that occur more than a second after `since`."""
+    for node, kind in {(event.node, event.kind) for event in cited}:
+        for event in index.events(node, kind):
+            at = event.last or event.at
+            if at is not None and at.us > since.us + SECOND:
+                yield event
+
+
+def _covered_us(index: CaseIndex, node: str, since: Instant) -> int:
+    """Return how long the node's log goes on without a gap, which would hide further messages."""
+    spans = index.nodes[node].coverage if node in index.nodes else ()
+    return max((end.us - since.us for start, end in spans if start.us <= since.us), default=0)

@@ -1,0 +1,126 @@
+"""Brings the JSON report of an earlier release up to date, by deriving its account from what it holds."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.document import replace_summary
+from pveforensics.case.restore import restore_case
+from pveforensics.findings.course import ending_of_state
+from pveforensics.findings.older_rules import derive_missing_keys
+from pveforensics.model import AdvisedStep, Case, Course, Ending, Finding, Headline, Interval, Remedy
+from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.timebase import SECOND
+
+_FIRST_RELEASE_HEADLINES = {
+    "self-fence": Headline(says="was reset by its watchdog (fenced)", many="were reset by their watchdogs (fenced)"),
+    "lost-quorum": Headline(says="lost quorum"),
+}
+"""The first release had no headlines. These two findings were in nearly every report; others use their titles."""
+
+_NODE_STATES = {"lost-quorum": "no_quorum", "start-without-quorum": "no_quorum", "corosync-crashed": "cluster_stopped"}
+"""The `node_state` that the headlines of these rules have today."""
+
+_EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
+_IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
+
+
+def complete_document(document: schema.Document) -> schema.Document:
+    """Return the report with `summary`, `at_end`, `impact` and `story`. One that has them is returned as it is."""
+    if document.summary.headline:
+        return document
+    case = restore_case(document)
+    with_course = {finding.id for finding in document.findings if finding.course}
+    findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
+    intervals = _mark_stopped_observers(case.history.intervals)
+    history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
+    case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
+    return replace_summary(document, add_summary(add_state_at_end(case)))
+
+
+def _upgrade_finding(finding: Finding, case: Case) -> Finding:
+    """Return a finding of an earlier release with the headline, proof, course and ending that it lacks."""
+    headline = finding.headline
+    if not headline.says:
+        headline = _FIRST_RELEASE_HEADLINES.get(finding.rule, headline)
+    headline = replace(headline, node_state=_NODE_STATES.get(finding.rule, ""))
+    if headline.subject:
+        headline = replace(headline, about="thing")
+    # Earlier releases stored only the name of a known bug, whereas it is now a full sentence.
+    if headline.known:
+        headline = replace(headline, known=f"This is {headline.known}.")
+    upgraded = derive_missing_keys(replace(finding, headline=headline, proof=finding.evidence[:3]))
+    ending = _find_ending(finding, case.history.intervals)
+    # Only a tracked state has a duration. Any other finding with an end is a series of events.
+    is_event = ending is Ending.LAST_MESSAGE and upgraded.course is Course.OUTAGE
+    return replace(upgraded, ending=ending, course=Course.EVENT if is_event else upgraded.course)
+
+
+def _find_ending(finding: Finding, intervals: Sequence[Interval]) -> Ending:
+    """Return the ending of the state that a finding was made from, which is the one with its end and its lines."""
+    if finding.end is None:
+        return Ending.OPEN
+    for interval in intervals:
+        if interval.end == finding.end and not set(interval.evidence).isdisjoint(finding.evidence):
+            return ending_of_state(interval.fields.get("closed_by", ""), has_length=interval.start != interval.end)
+    return Ending.LAST_MESSAGE
+
+
+def _mark_stopped_observers(intervals: Sequence[Interval]) -> list[Interval]:
+    """Return the intervals, with `closed_by: stopped` on each loss of a node that ended as a corosync stopped.
+
+    Such a loss ended only because its observer was gone. Earlier releases wrote it like a rejoin.
+    """
+    runs = (each for each in intervals if each.state == "running" and each.subject.startswith("service:corosync@"))
+    stops = [run.end.us for run in runs if run.end is not None]
+
+    def mark(loss: Interval) -> Interval:
+        if loss.state != "unreachable" or loss.end is None or "closed_by" in loss.fields:
+            return loss
+        has_stopped = any(abs(stop - loss.end.us) <= SECOND for stop in stops)
+        return replace(loss, fields={**loss.fields, "closed_by": "stopped"}) if has_stopped else loss
+
+    return [mark(each) for each in intervals]
+
+
+def _running_guests(intervals: Sequence[Interval]) -> list[Interval]:
+    """Return a `running` state for each guest whose last downtime ended with a start, as earlier releases had none."""
+    if any(each.state == "running" and each.subject.startswith("guest:") for each in intervals):
+        return []
+    downs = {each.subject: each for each in intervals if each.state == "down" and each.subject.startswith("guest:")}
+    return [
+        Interval(subject, "running", down.end, None, {"node": down.fields.get("node_after", "")}, down.evidence[-1:])
+        for subject, down in downs.items()
+        if down.end is not None and down.fields.get("closed_by") == "started"
+    ]
+
+
+def _steps_of_first_release(findings: Sequence[Finding]) -> tuple[AdvisedStep, ...]:
+    """Return each remedy once, with the first check and the first change of each finding ahead of the others."""
+    ranked = []
+    for position, finding in enumerate(findings):
+        seen: Counter[str] = Counter()
+        for remedy in finding.remedies:
+            rank = (seen[remedy.step], finding.class_ == "misconfiguration", -finding.criticality.rank, position)
+            ranked.append((rank, finding.id, _as_instruction(remedy, finding)))
+            seen[remedy.step] += 1
+    steps: dict[str, AdvisedStep] = {}
+    for _, finding_id, remedy in sorted(ranked, key=lambda each: each[0]):
+        step = steps.get(remedy.text, AdvisedStep(remedy, "again", ()))
+        steps[remedy.text] = replace(step, findings=(*step.findings, finding_id))
+    return tuple(steps.values())
+
+
+def _as_instruction(remedy: Remedy, finding: Finding) -> Remedy:
+    """Repair a remedy of the first release: it only named what to check, and some commands had example addresses."""
+    text = remedy.text
+    if remedy.step == "look" and not text.startswith(_IMPERATIVES):
+        is_acronym = text[1:2].isupper()
+        text = f"Check {text if is_acronym else text[:1].lower() + text[1:]}"
+    command = "" if _EXAMPLE_ADDRESS.search(remedy.command) else remedy.command
+    only_node = finding.nodes[0] if len(finding.nodes) == 1 and command else ""
+    return replace(remedy, text=text, command=command, node=remedy.node or only_node)

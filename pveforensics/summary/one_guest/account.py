@@ -1,0 +1,284 @@
+"""Restricts the first screen, the impact, the timeline and the steps of a case to the story of one guest."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.advice import give_advice
+from pveforensics.findings.pacemaker import drop_proxmox_steps
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import (
+    AdvisedStep,
+    Case,
+    Downtime,
+    Finding,
+    GuestAtEnd,
+    GuestState,
+    GuestStory,
+    ImpactRow,
+    Incident,
+    KeyFact,
+    Status,
+    StoryRow,
+)
+from pveforensics.summary.accepted_findings import describe_accepted
+from pveforensics.summary.assemble import IncidentAccount, write_summary
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import as_sentence, title_of
+from pveforensics.summary.downtime import row_of_hits
+from pveforensics.summary.failures import is_failure
+from pveforensics.summary.guests_at_end import find_state_of_guest
+from pveforensics.summary.impact import describe_impact, with_duration
+from pveforensics.summary.incident_view import IncidentView, choose_leading_incident
+from pveforensics.summary.key_facts import UNDETERMINED_REASON
+from pveforensics.summary.one_guest.chain import GuestOutage, find_outages, find_story_findings
+from pveforensics.summary.one_guest.headline import GuestHeadline
+from pveforensics.summary.one_guest.lookup import find_guest
+from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
+from pveforensics.summary.times import TimePhrases
+from pveforensics.summary.without_failure import Opening
+from pveforensics.wording import count_words, guest_label
+
+_Accounts = Mapping[IncidentView, IncidentAccount]
+
+
+def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
+    """Return the finished case `advised` with the account of one guest in place of that of the whole cluster.
+
+    `unadvised` is the same case before its remedies were adapted, from which the steps are chosen again. Raises
+    UsageError unless `given` names exactly one guest.
+    """
+    guest = find_guest(advised, given)
+    # The state at the end of the logs is otherwise known only for the guests of an incident.
+    state = find_state_of_guest(CaseIndex(advised), guest)
+    index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
+    outages = find_outages(index, guest)
+    story = GuestStory(guest, _name_of(index, guest), findings=find_story_findings(index, guest, outages))
+    writer = _StoryWriter(index, state, outages)
+    narrow = writer.narrow_case(replace(advised, guest_story=story).counted_findings)
+    narrow = replace(narrow, guest_story=story, steps=_steps_of_story(unadvised, narrow.findings, guest))
+    written = write_summary(drop_proxmox_steps(narrow), writer.open)
+    impact = writer.merge_impact(written.impact)
+    facts = (_with_cause_outside_story(each, index, story) for each in written.summary.facts)
+    summary = replace(
+        written.summary,
+        status=Status.ONGOING if state.state is GuestState.DOWN else written.summary.status,
+        impact=writer.summarize_impact(impact),
+        facts=(*facts, *describe_accepted(advised), _describe_scope(advised, story)),
+    )
+    return replace(
+        advised,
+        options=replace(advised.options, guest=guest),  # Unlike a name, the ID needs no redaction.
+        guest_story=replace(story, down=writer.list_downtimes(impact)),
+        summary=summary,
+        at_end=replace(advised.at_end, statement=written.at_end.statement, detail=written.at_end.detail),
+        impact=impact,
+        story=written.story,
+        steps=written.steps,
+    )
+
+
+def _name_of(index: CaseIndex, guest: str) -> str:
+    return index.case.history.guest_names.get(guest, "")
+
+
+def _steps_of_story(case: Case, findings: Sequence[Finding], guest: str) -> tuple[AdvisedStep, ...]:
+    """Return the steps that the story's findings ask for.
+
+    All findings are consulted, because one outside the story may forbid a command. Other guests that are down are
+    left out, so that no step starts them.
+    """
+    guests = tuple(each for each in case.at_end.guests if each.guest == guest or each.state is not GuestState.DOWN)
+    _, steps = give_advice(case.findings, case.history, replace(case.at_end, guests=guests))
+    ids = {each.id for each in findings}
+    narrowed = (replace(step, findings=tuple(key for key in step.findings if key in ids)) for step in steps)
+    return tuple(step for step in narrowed if step.findings)
+
+
+def _with_cause_outside_story(fact: KeyFact, index: CaseIndex, story: GuestStory) -> KeyFact:
+    """Return a key fact that does not call a reason undetermined if the case links one that the story leaves out.
+
+    The story has no causes for a failure that left the guest running, such as a failed migration.
+    """
+    if fact.topic != "root_cause" or not fact.detail.endswith(UNDETERMINED_REASON):
+        return fact
+    links = (link for incident in index.case.incidents for link in incident.links)
+    causes = [link.cause for link in links if link.effect in fact.findings and link.cause not in story.findings]
+    if not causes:
+        return fact
+    pointer = f"It is linked to a finding outside this summary: {as_sentence(title_of(index.findings[causes[0]]))}"
+    return replace(fact, detail=fact.detail.removesuffix(UNDETERMINED_REASON) + pointer)
+
+
+def _describe_scope(case: Case, story: GuestStory) -> KeyFact:
+    """Return the key fact that keeps a reader from taking the story for the state of the cluster."""
+    failures = (each for each in case.findings if is_failure(each) and not each.accepted)
+    others = [each for each in failures if each.id not in story.findings]
+    answer = f"This summary covers only {guest_label(story.guest)}."
+    if not others:
+        return KeyFact("scope", answer)
+    ongoing = sum(each.id in case.at_end.ongoing for each in others)
+    count = count_words(len(others), "other failure") + (f" ({ongoing} ongoing)" if ongoing else "")
+    return KeyFact("scope", answer, f"The full report lists {count} under “Other findings”.")
+
+
+def _narrow_incident(incident: Incident, ids: Collection[str], guest: str) -> Incident:
+    """Return an incident with only these findings and this guest. It keeps its root, from which its id is made."""
+    return replace(
+        incident,
+        findings=tuple(key for key in incident.findings if key in ids),
+        links=tuple(link for link in incident.links if link.cause in ids and link.effect in ids),
+        guests=tuple(hit for hit in incident.guests if hit.guest == guest),
+    )
+
+
+class _StoryWriter:
+    """Works out what the account says about one guest. `index` is that of the whole case."""
+
+    def __init__(self, index: CaseIndex, state: GuestAtEnd, outages: Sequence[GuestOutage]) -> None:
+        self._index = index
+        self._state = state
+        self._guest = state.guest
+        self._outages = outages
+        self._rows = [self._row_of(each) for each in self._outages]
+        node = self._find_node()
+        self._node = "" if node == UNKNOWN_NODE else node
+
+    def _row_of(self, outage: GuestOutage) -> ImpactRow:
+        """Return the impact row of one downtime."""
+        index, incident = self._index, outage.incident
+        row = row_of_hits(index, outage.causes, [outage.hit])
+        row = replace(row, name=_name_of(index, self._guest))
+        if incident is not None:
+            backups = (each.at for each in incident.backups if each.guest == self._guest and each.age_s is not None)
+            row = replace(row, incident=incident.id, last_backup=next(backups, None))
+        return with_duration(row, index.end)
+
+    def _find_node(self) -> str:
+        """Return the node on which the guest was last seen or is configured, or an empty string."""
+        index = self._index
+        if node := self._state.node or index.case.history.guest_nodes.get(self._guest):
+            return node
+        seen = [*index.intervals(f"guest:{self._guest}", "listed"), *index.intervals(f"guest:{self._guest}", "running")]
+        nodes = [each.hit.node_after or each.hit.node_before for each in self._outages]
+        nodes += (each.fields.get("node", "") for each in seen)
+        last_seen = next(filter(None, reversed(nodes)), "")
+        return last_seen or self._source_of_failed_migration() or self._only_node_that_names_guest()
+
+    def _source_of_failed_migration(self) -> str:
+        """Return the node that the guest failed to leave. The target names the guest too, but never took it over."""
+        failed = (each.fields for each in self._index.case.history.intervals if each.state == "failed")
+        sources = {each.get("from_node", "") for each in failed if each.get("guest") == self._guest} - {""}
+        return sources.pop() if len(sources) == 1 else ""
+
+    def _only_node_that_names_guest(self) -> str:
+        """Return the one node whose messages name the guest. The HA manager names the guests of every node."""
+        events = (each for each in self._index.case.events if each.program != "pve-ha-crm")
+        nodes = {each.node for each in events if number_of(self._guest) in numbers_in_event(each)}
+        return nodes.pop() if len(nodes) == 1 and nodes <= self._index.nodes.keys() else ""
+
+    def narrow_case(self, findings: tuple[Finding, ...]) -> Case:
+        """Return the case as if the bundle showed only this guest, its findings and their nodes."""
+        case = self._index.case
+        ids = {each.id for each in findings}
+        nodes = {self._node}.union(*(each.nodes for each in findings if is_failure(each)))
+        at_end = replace(
+            case.at_end,
+            ongoing=tuple(key for key in case.at_end.ongoing if key in ids),
+            nodes=tuple(each for each in case.at_end.nodes if each.name in nodes),
+        )
+        incidents = (_narrow_incident(each, ids, self._guest) for each in case.incidents)
+        changes = tuple(each for each in case.history.changes if each.guest in ("", self._guest))
+        return replace(
+            case,
+            findings=findings,
+            incidents=tuple(each for each in incidents if each.findings),
+            at_end=at_end,
+            history=replace(case.history, changes=changes),
+        )
+
+    def open(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
+        """Return the opening: an unplanned downtime, or else another effect, a planned stop, or no downtime."""
+        headline = GuestHeadline(self._index, times, self._state, self._node)
+        affected = [view for view, each in accounts.items() if any(map(_has_known_effect, each.impact))]
+        has_unplanned = any(not each.hit.planned for each in self._outages)
+        if not has_unplanned and (view := choose_leading_incident(affected)):
+            return Opening(headline.about_effect(accounts[view].impact[0], view), accounts[view].status, view)
+        if self._outages:
+            return self._open_with_downtime(index, headline, accounts)
+        if view := choose_leading_incident(list(accounts)):
+            return Opening(headline.without_downtime(view.group), accounts[view].status, view)
+        status = Status.UNKNOWN if headline.doubt() else Status.NO_FAILURE
+        return Opening(headline.without_downtime(()), status, findings=index.case.findings)
+
+    def _open_with_downtime(self, index: CaseIndex, headline: GuestHeadline, accounts: _Accounts) -> Opening:
+        """Lead with the last unplanned downtime, or else the last one that may be unplanned, or else the last stop."""
+        ranks = {False: 0, None: 1, True: 2}
+        pairs = list(zip(self._outages, self._rows, strict=True))
+        main, row = min(reversed(pairs), key=lambda pair: ranks[pair[0].hit.planned])
+        sentence = headline.about_downtime(main, row, self._outages)
+        if not main.hit.planned and (view := _view_of_outage(main, accounts)):
+            return Opening(sentence, accounts[view].status, view)
+        in_incidents = {finding.id for view in accounts for finding in view.findings}
+        loose = [each for each in index.case.findings if each.id not in in_incidents]
+        rows = tuple(each for outage in self._outages for each in self._timeline_rows(outage))
+        return Opening(sentence, _status_without_incident(main, row), findings=loose, story=rows)
+
+    def _timeline_rows(self, outage: GuestOutage) -> Iterator[StoryRow]:
+        """Yield the rows for the edges of a downtime, as far as a line shows the guest itself stopping or starting."""
+        hit, fields = outage.hit, outage.interval.fields
+        edges = []
+        if fields.get("start_basis") == "logged":
+            edges.append((hit.down_from, "was stopped on request" if hit.planned else "went down", hit.node_before))
+        if fields.get("end_basis") == "start_logged":
+            edges.append((hit.down_to, "was started", hit.node_after))
+        for at, verb, node in edges:
+            if at is not None and (lines := self._index.lines_at(at, outage.interval.evidence)):
+                text = f"{guest_label(self._guest)} {verb}{f' on {node}' if node else ''}."
+                yield StoryRow(at, "", "", text, (node,) if node else (), (self._guest,), evidence=lines[:1])
+
+    def merge_impact(self, of_incidents: Sequence[ImpactRow]) -> tuple[ImpactRow, ...]:
+        """Return a row for each downtime, and the rows for other effects. Those without a time come last."""
+        covered = {row.incident for row in self._rows}
+        others = [row for row in of_incidents if row.incident not in covered or row.effect not in ("down", "unknown")]
+        rows = [*self._rows, *others]
+        return tuple(sorted(rows, key=lambda row: (row.start is None, row.start.us if row.start else 0)))
+
+    def list_downtimes(self, rows: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
+        """Return the downtimes in order of time, including those that only a finding shows, such as a failed start."""
+        downs = [Downtime(each.hit.down_from, each.hit.down_to, each.hit.planned) for each in self._outages]
+        others = (row for row in rows if row.effect == "down" and row not in self._rows)
+        downs += (Downtime(row.start, row.end, planned=False) for row in others)
+        return tuple(sorted(downs, key=lambda each: moment.us if (moment := each.start or each.end) else 0))
+
+    def summarize_impact(self, rows: Sequence[ImpactRow]) -> str:
+        """Return the impact in a sentence for each kind of effect. Several downtimes are counted."""
+        others = (row for row in rows if row not in self._rows)
+        sentences = [sentence for row in others for sentence in describe_impact(self._index, [row])]
+        if len(self._rows) > 1:
+            sentences.insert(0, f"{guest_label(self._guest)} was down {len(self._rows)} times.")
+        else:
+            sentences[:0] = describe_impact(self._index, self._rows)
+        if rows and not sentences:
+            return f"The effect on {guest_label(self._guest)} is unknown."
+        return " ".join(dict.fromkeys(sentences))
+
+
+def _has_known_effect(row: ImpactRow) -> bool:
+    """Return whether a row says what happened to the guest. A second instance does, whatever it did to the disks."""
+    return row.effect != "unknown" or row.restart == "doubled"
+
+
+def _view_of_outage(outage: GuestOutage, accounts: _Accounts) -> IncidentView | None:
+    """Return the incident that has the cause of a downtime, or else the one during which it began."""
+    causes = {each.id for each in outage.causes[:1]}
+    with_cause = (view for view in accounts if any(each.id in causes for each in view.findings))
+    incident = outage.incident.id if outage.incident else None
+    return next(with_cause, None) or next((view for view in accounts if view.incident.id == incident), None)
+
+
+def _status_without_incident(outage: GuestOutage, row: ImpactRow) -> Status:
+    """Return the status of a downtime that no failure explains."""
+    if outage.hit.planned:
+        return Status.NO_FAILURE
+    return Status.UNKNOWN if row.end is None else Status.RECOVERED

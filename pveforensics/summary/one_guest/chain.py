@@ -1,0 +1,143 @@
+"""The downtimes of one guest, and the findings that make up its story."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.findings.incidents.impact import RECOVERY_S, impact_of_downtime
+from pveforensics.findings.incidents.links import reach
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Finding, GuestImpact, Incident, Interval
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.downtime import has_kept_running
+from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+
+_OWN_ENDS = ("killed", "crashed", "ended", "stopped")
+"""The states of a downtime that began with a line about the guest's process, so that its node was still running."""
+
+_SHUTDOWNS = frozenset({"planned_shutdown"})
+_DELAY_RECOVERY = ("ha_failure", "quorum_loss")
+_OUT_OF_MEMORY = "resource_exhaustion"
+_SAME_END_S = 60.0
+
+
+class GuestOutage(Struct, frozen=True):
+    """One downtime with its incident, if it has one, and the findings that took the guest down, the best first."""
+
+    hit: GuestImpact
+    interval: Interval
+    incident: Incident | None
+    causes: tuple[Finding, ...]
+
+
+def find_outages(index: CaseIndex, guest: str) -> list[GuestOutage]:
+    """Return every downtime of a guest in order of time, including those that are planned or in no incident."""
+    in_incidents = {
+        (hit.down_from, hit.down_to): (hit, incident)
+        for incident in index.case.incidents
+        for hit in incident.guests
+        if hit.guest == guest
+    }
+    outages = []
+    for down in index.intervals(f"guest:{guest}", "down"):
+        hit, incident = in_incidents.get((down.start, down.end)) or (impact_of_downtime(down, waited=False), None)
+        if not has_kept_running(index, hit):
+            causes = (*_node_ends(index, hit, down, incident), *_guest_ends(index, hit, down))
+            outages.append(GuestOutage(hit, down, incident, causes))
+    return outages
+
+
+def _node_ends(index: CaseIndex, hit: GuestImpact, down: Interval, incident: Incident | None) -> list[Finding]:
+    """Return the findings about the end of the node that took a guest with it.
+
+    A fence or crash says more than the loss that the peers report, and comes first.
+    """
+    classes = _classes_of_node_ends(index, hit, down.fields.get("state", ""))
+    members = incident.findings if incident else ()
+    ends = [each for each in index.case.findings if each.class_ in classes and _is_on_node(each, hit, members)]
+    ends = [each for each in ends if _coincides(each, hit)]
+    if not ends:
+        return []
+    nearest_s = min(_distance_s(each, hit) for each in ends)
+    # A node that went down twice within minutes has a finding for each time.
+    ends = [each for each in ends if _distance_s(each, hit) <= nearest_s + 2 * _SAME_END_S]
+    return sorted(ends, key=lambda each: (each.class_ == "node_lost", _distance_s(each, hit) > _SAME_END_S))
+
+
+def _classes_of_node_ends(index: CaseIndex, hit: GuestImpact, state: str) -> frozenset[str]:
+    """Return the classes of findings about a node that can explain a downtime that began in this state."""
+    if state in _OWN_ENDS:
+        may_be_shutdown = state in ("ended", "stopped") and has_ended_boot(index, hit.node_before)
+        return _SHUTDOWNS if may_be_shutdown else frozenset()
+    return _SHUTDOWNS if hit.planned else _SHUTDOWNS | NODE_ENDING_CLASSES
+
+
+def _is_on_node(finding: Finding, hit: GuestImpact, members: Sequence[str]) -> bool:
+    """Return whether a finding is about the guest's node. If that is unknown, the findings of its incident count."""
+    return hit.node_before in finding.nodes if hit.node_before else finding.id in members
+
+
+def _coincides(finding: Finding, hit: GuestImpact) -> bool:
+    """Return whether a downtime began during a finding or within the time that a fence or shutdown takes."""
+    begin, moment = finding.start or finding.end, hit.down_from or hit.down_to
+    if begin is None or moment is None or (hit.down_to and hit.down_to.us < begin.us):
+        return False
+    has_begun = begin.seconds_since(moment) <= RECOVERY_S
+    # A guest that went down after its node was back did not go down with it. HA may only notice the loss late.
+    slack_s = RECOVERY_S if hit.down_from is None else _SAME_END_S
+    return has_begun and (finding.end is None or moment.seconds_since(finding.end) <= slack_s)
+
+
+def _distance_s(finding: Finding, hit: GuestImpact) -> float:
+    begin, moment = finding.start or finding.end, hit.down_from or hit.down_to
+    return abs(begin.seconds_since(moment)) if begin and moment else 0.0
+
+
+def _guest_ends(index: CaseIndex, hit: GuestImpact, down: Interval) -> list[Finding]:
+    """Return the failures that name a guest and took it down: those that cite its end, then those of that time."""
+    if hit.planned:
+        return []
+    naming = [each for each in index.case.findings if hit.guest in each.guests and is_failure(each)]
+    is_killed = down.fields.get("state") == "killed"
+    fatal = [each for each in naming if each.impact.effect == "down" or (is_killed and each.class_ == _OUT_OF_MEMORY)]
+    citing = [each for each in fatal if not set(down.evidence[:1]).isdisjoint(each.evidence)]
+    simultaneous = [each for each in fatal if each.start and _distance_s(each, hit) <= _SAME_END_S]
+    return sorted(citing or simultaneous, key=lambda each: _distance_s(each, hit))
+
+
+def has_ended_boot(index: CaseIndex, node: str) -> bool:
+    """Return whether a node's own log shows it going down. A planned stop of corosync alone stops no guest."""
+    return node in index.nodes and any(boot.manner != "open" for boot in index.nodes[node].boots)
+
+
+def find_story_findings(index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> tuple[str, ...]:
+    """Return the ids of the findings that name a guest, and of all that led to a downtime or another effect on it."""
+    naming = [each for each in index.case.findings if guest in each.guests]
+    effects = [each for each in naming if is_failure(each) and each.impact.effect != "unknown"]
+    for outage in outages:
+        effects += (*outage.causes, *_delays_of_recovery(index, outage))
+    links = (link for incident in index.case.incidents for link in incident.links)
+    causes_of = group_by_key((link.effect, link.cause) for link in links)
+    ids = {each.id for each in naming}.union(*(reach(each.id, causes_of) for each in effects))
+    return tuple(each.id for each in index.case.findings if each.id in ids)
+
+
+def _delays_of_recovery(index: CaseIndex, outage: GuestOutage) -> Iterator[Finding]:
+    """Yield the failures of an incident that can have kept a guest down: those that name it, or of HA and quorum."""
+    hit = outage.hit
+    if outage.incident is None or hit.planned:
+        return
+    for finding in (index.findings[key] for key in outage.incident.findings if key in index.findings):
+        if not is_failure(finding) or not _overlaps(finding, hit):
+            continue
+        is_on_its_nodes = not {hit.node_before, hit.node_after}.isdisjoint(finding.nodes)
+        blocks_starts = finding.class_ in _DELAY_RECOVERY and not finding.guests and is_on_its_nodes
+        if blocks_starts or hit.guest in finding.guests:
+            yield finding
+
+
+def _overlaps(finding: Finding, hit: GuestImpact) -> bool:
+    """Return whether a finding may have lasted during a downtime. An unknown time excludes nothing."""
+    began_later = finding.start and hit.down_to and finding.start.us > hit.down_to.us
+    ended_earlier = finding.end and hit.down_from and finding.end.us < hit.down_from.us
+    return not began_later and not ended_earlier

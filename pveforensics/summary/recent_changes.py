@@ -1,0 +1,56 @@
+"""What was changed in the week before an incident: packages, kernels, configuration and administrative tasks."""
+
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import Change, KeyFact
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import as_sentence
+from pveforensics.timebase import DAY, HOUR, Instant
+from pveforensics.wording import count_words, list_nodes
+
+_LOOK_BACK_US = 7 * DAY
+
+_NOT_CHANGES = ("login", "routine")
+_TOPIC_RANKS = {"cluster": 0, "kernel": 1, "bulk": 4}
+_KIND_RANKS = {"kernel": 1, "config": 2, "package": 2, "task": 3}
+_LOGS_OF_CHANGES = {"package": ("apt", "dpkg"), "task": ("task",)}
+
+
+def describe_recent_changes(index: CaseIndex, before: Instant | None, *, has_incident: bool) -> KeyFact:
+    """Return the most relevant change up to a moment, and the number of the others."""
+    period = "the week before the incident" if has_incident else "the last week of the logs"
+    changes = [each for each in index.case.history.changes if not {each.kind, each.topic} & set(_NOT_CHANGES)]
+    if before is None:
+        detail = "The start of the incident is unknown." if has_incident else "The bundle has no dated system log."
+        return KeyFact("changes", "Unknown.", detail)
+    recent = [(each.at, each) for each in changes if each.at and 0 <= before.us - each.at.us <= _LOOK_BACK_US]
+    if not recent:
+        return _no_change(index, period)
+    return _most_relevant(index, recent, period)
+
+
+def _most_relevant(index: CaseIndex, recent: list[tuple[Instant, Change]], period: str) -> KeyFact:
+    """Return the key fact for the change with the best rank (the latest among equals), and count the others."""
+    at, change = min(recent, key=lambda pair: (_rank(pair[1]), -pair[0].us))
+    # The same change on several nodes is one change.
+    same = [each for moment, each in recent if each.what == change.what and abs(moment.us - at.us) <= HOUR]
+    nodes = list_nodes((each.node for each in same if each.node not in ("", UNKNOWN_NODE)), index.count_nodes())
+    first = min(each.at or at for each in same)
+    where = f" on {nodes}" if nodes else ""
+    detail = f"This was logged{where}{', first' if len(same) > 1 else ''} at {first.utc_words()}."
+    if others := len(recent) - len(same):
+        detail += f" The logs show at least {count_words(others, 'more change')} in {period}."
+    return KeyFact("changes", as_sentence(change.what), detail, evidence=change.evidence[:1])
+
+
+def _rank(change: Change) -> int:
+    """Return how relevant a change is: 0 for what the whole cluster depends on, 4 for a count of other packages."""
+    return _TOPIC_RANKS.get(change.topic, _KIND_RANKS.get(change.kind, 2))
+
+
+def _no_change(index: CaseIndex, period: str) -> KeyFact:
+    """Return `None found` if the bundle has both package and task logs, and `Unknown` if it lacks either."""
+    joined_kinds = " ".join({source.kind for source in index.case.sources})
+    missing = [name for name, parts in _LOGS_OF_CHANGES.items() if not any(part in joined_kinds for part in parts)]
+    if missing:
+        return KeyFact("changes", "Unknown.", f"No {' or '.join(missing)} logs were recognized in the bundle.")
+    return KeyFact("changes", "None found.", f"No change in {period} was detected in the package and task logs.")

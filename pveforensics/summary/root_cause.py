@@ -1,0 +1,222 @@
+"""Why the main failure of an incident happened, and how certain that is. Headline and first screen share this."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.findings.incidents.links import names_as_cause, reach
+from pveforensics.model import Cause, Criticality, Finding
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
+from pveforensics.summary.clauses import nodes_of
+from pveforensics.summary.failures import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, failure_time, is_problem
+from pveforensics.summary.fences import mechanism_clause, missing_votes_clause
+from pveforensics.summary.incident_view import IncidentView, is_same_failure
+from pveforensics.timebase import MINUTE
+
+_BMC_CLOCK_US = 10 * MINUTE
+"""A BMC has its own clock, so its record of a failure may be this far from the node's."""
+
+
+class Explanation(Struct, frozen=True):
+    """The reason for a failure as a clause, and the finding that describes it, if there is one.
+
+    `confidence` is None if the reason is only known to have come before the failure.
+    """
+
+    clause: str
+    confidence: float | None
+    finding: Finding | None = None
+    brief: str = ""
+    """A shorter clause for a headline that has no room for the full one."""
+    is_complete: bool = False
+    """Whether the clause names every fault, so that no single finding is the root cause."""
+
+    @property
+    def conjunction(self) -> str:
+        """Return the words that join the reason to the failure."""
+        if self.confidence is None:
+            return " after"
+        if self.confidence >= CONFIRMED:
+            return " because"
+        return ", likely because" if self.confidence >= LIKELY else ", possibly because"
+
+
+def cause_name(cause: str) -> str:
+    """Return the display name of a cause."""
+    return str(CAUSES.get(cause, {}).get("name", cause.replace("_", " ")))
+
+
+def find_root(view: IncidentView) -> Finding:
+    """Return the first link in the chain that led to the main failure; the failure itself if nothing led to it."""
+    ancestors = _ancestors(view)
+    if crash := _crash_during_planned_work(view, ancestors):
+        return crash
+    if view.incident.root in {each.id for each in ancestors}:
+        return next(each for each in ancestors if each.id == view.incident.root)
+    return ancestors[0] if ancestors else view.head
+
+
+def _crash_during_planned_work(view: IncidentView, ancestors: Sequence[Finding]) -> Finding | None:
+    """Return the crash of another node that coincided with planned work. The crash is the fault, not the work."""
+    if not any(each.id == view.incident.root and each.class_ == "planned_shutdown" for each in ancestors):
+        return None
+    effects = {link.effect for link in view.incident.links}
+    crashes = (each for each in ancestors if each.class_ in NODE_ENDING_CLASSES and each.id not in effects)
+    return next((each for each in crashes if set(each.nodes).isdisjoint(view.head.nodes)), None)
+
+
+def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
+    """Return the best reason for the main failure: the one that it states, a linked finding, or its weighed cause."""
+    head = view.head
+    if head.headline.because:
+        return Explanation(head.headline.because, 1.0)
+    if votes := missing_votes_clause(index, view.group):
+        return Explanation(votes, head.confidence, is_complete=True)
+    causes = claimed_causes(head)
+    weighed = causes[0] if causes and causes[0].confidence >= LIKELY else None
+    linked = _linked_reason(view, weighed) or _hardware_record(index, head, weighed)
+    if linked is not None:
+        confidence = _confidence_of_link(head, linked, weighed)
+        return Explanation(
+            _reason_clause(view, linked), confidence, linked, _brief_clause(index, view, linked, weighed)
+        )
+    if weighed is None:
+        return None
+    clause = mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause")
+    return Explanation(clause, weighed.confidence) if clause else None
+
+
+def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed: Cause | None) -> str:
+    """Return a short, general reason for a fence, for a headline that has no room for the detailed one.
+
+    `linked` is the finding that gives the detailed reason, and `weighed` the likely cause of the fence. The result is
+    empty unless the main failure is a fence and `linked` is a finding about that cause.
+    """
+    if view.head.class_ != "fencing" or weighed is None or not _describes(linked, weighed):
+        return ""
+    return mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause", "")
+
+
+def _ancestors(view: IncidentView) -> list[Finding]:
+    """Return the findings that led to the main failure, causes before their effects."""
+    causes_of: dict[str, set[str]] = defaultdict(set)
+    for link in view.incident.links:
+        causes_of[link.effect].add(link.cause)
+    ids = set().union(*(reach(finding.id, causes_of) for finding in view.group))
+    linked = (each for each in view.findings if each.id in ids)
+    return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
+
+
+def _is_outweighed(cause: Finding, head: Finding) -> bool:
+    """Return whether a network finding (`cause`) is only a symptom of the main failure (`head`).
+
+    A stalled or crashed node also drops off the network. That is assumed if the report names another cause for the main
+    failure, and rates the network as less than possible.
+    """
+    weights = [each.confidence for each in head.causes if _describes(cause, each)]
+    is_other_claimed = any(not _describes(cause, each) for each in claimed_causes(head))
+    return cause.class_ == "network_failure" and is_other_claimed and max(weights, default=0) < POSSIBLE
+
+
+def _restates(cause: Finding, head: Finding) -> bool:
+    """Return whether a linked finding is the same failure again, as seen by another node or another log."""
+    is_same_storage = cause.class_ == head.class_ and bool(set(cause.storages) & set(head.storages))
+    is_same_crash = cause.class_ == head.class_ == "kernel_crash" and cause.nodes == head.nodes
+    return cause.rule == head.rule or is_same_storage or is_same_crash or _is_only_lost_contact(cause, head)
+
+
+def _is_only_lost_contact(cause: Finding, head: Finding) -> bool:
+    """Return whether a finding shows no more than that the node stopped responding, which explains nothing."""
+    if cause.class_ == "node_lost" and head.class_ in NODE_ENDING_CLASSES:
+        return set(cause.nodes) <= set(head.nodes)
+    if cause.class_ != "network_failure" or head.class_ not in NODE_ENDING_CLASSES:
+        return False
+    if head.causes and head.causes[0].cause != "network" and _describes(cause, head.causes[0]):
+        return False  # The finding shows a specific fault, such as a wrong corosync key.
+    is_weighed_as_other = bool(cause.causes) and cause.causes[0].cause != "network"
+    return cause.criticality is Criticality.INFO or is_weighed_as_other
+
+
+def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:
+    """Return the finding that best explains the main failure, among those that led to it, or None.
+
+    The best one was still going on shortly before the failure. Among equals, the root cause wins.
+
+    `weighed` is the likely cause of the main failure, such as `network`. If causes.toml has a wording for it, None is
+    returned unless some candidate is about that cause. Such a candidate also replaces a best one that is not a problem,
+    such as planned work.
+    """
+    root = find_root(view)
+    candidates = [each for each in _ancestors(view) if each.headline.reason]
+    candidates.sort(key=lambda each: (_was_over(each, view.head), each.id != root.id))
+    if weighed is None or not CAUSES.get(weighed.cause, {}).get("clause"):
+        return candidates[0] if candidates else None
+    supporting = [each for each in candidates if _describes(each, weighed)]
+    if not supporting:
+        return None
+    return candidates[0] if is_problem(candidates[0]) else supporting[0]
+
+
+def _was_over(cause: Finding, effect: Finding) -> bool:
+    """Return whether a cause had ended well before its effect, so that a finding between the two says more."""
+    return cause.end is not None and effect.start is not None and cause.end.us < effect.start.us - 2 * MINUTE
+
+
+def _describes(finding: Finding, cause: Cause) -> bool:
+    """Return whether a finding is of a class that shows this cause, such as a network failure for `network`."""
+    return cause.cause in names_as_cause(finding) or finding.class_ in CAUSES.get(cause.cause, {}).get("classes", ())
+
+
+def is_cause_settled(head: Finding, root: Finding) -> bool:
+    """Return whether the root finding shows the leading cause of the main failure and states its own reason."""
+    return bool(root.headline.because and head.causes) and _describes(root, head.causes[0])
+
+
+def _hardware_record(index: CaseIndex, head: Finding, weighed: Cause | None) -> Finding | None:
+    """Return the finding that names the failed part, if hardware is the weighed cause."""
+    edges = [edge.us for edge in (head.start, head.end) if edge is not None]
+    if weighed is None or weighed.cause != "hardware" or not edges:
+        return None
+    for finding in filter(_names_failed_part, index.case.findings):
+        is_near = finding.start and min(edges) - _BMC_CLOCK_US <= finding.start.us <= max(edges) + _BMC_CLOCK_US
+        if is_near and set(finding.nodes) & set(head.nodes):
+            return finding
+    return None
+
+
+def _names_failed_part(finding: Finding) -> bool:
+    """Return whether a finding is a serious hardware error that can be cited as a reason."""
+    is_serious = finding.criticality.rank >= Criticality.HIGH.rank
+    return finding.class_ == "hardware_error" and is_serious and bool(finding.headline.reason)
+
+
+def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) -> float | None:
+    """Return how certain it is that `cause` led to the main failure, or None if it is only known to precede it.
+
+    A link by time and node alone only proves the order. A finding that is undated or doubtful is merely a possible
+    cause, unless the failure's own weighing supports it.
+    """
+    if weighed is not None and _describes(cause, weighed):
+        return min(weighed.confidence, certainty_as_cause(cause))
+    failed = failure_time(head)
+    if cause.start is None or failed is None or certainty_as_cause(cause) < LIKELY:
+        return ONLY_POSSIBLE
+    return None if cause.start.us <= failed.us else limit_of_link(head, cause)
+
+
+def limit_of_link(head: Finding, cause: Finding) -> float:
+    """Return how certain a finding can be as the cause of the main failure, if only a link connects the two."""
+    weights = [each.confidence for each in claimed_causes(head) if _describes(cause, each)]
+    return min(LIKELY, head.confidence, certainty_as_cause(cause), max(weights, default=LIKELY))
+
+
+def _reason_clause(view: IncidentView, cause: Finding) -> str:
+    """Return the cause's reason, with the names of its nodes unless they are those of the failure."""
+    equals: Sequence[Finding] = [each for each in view.findings if is_same_failure(cause, each)] or [cause]
+    is_same_nodes = set(nodes_of(equals)) >= set(nodes_of(view.group))
+    is_subject = view.head.headline.about == "nodes" or len(nodes_of(equals)) > 1
+    if is_same_nodes and is_subject:
+        return cause.headline.reason
+    return cause.headline.reason_elsewhere or cause.headline.reason

@@ -1,0 +1,221 @@
+"""The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
+
+from collections.abc import Container, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.model import AtEnd, Course, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, Status
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import as_sentence, title_of, write_clause
+from pveforensics.summary.downtime import presumably_down_guests
+from pveforensics.summary.failures import NODE_ENDING_CLASSES
+from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
+from pveforensics.summary.last_messages import seconds_of_silence
+from pveforensics.timebase import duration_words
+from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
+
+_MOST_FAILURES = 2
+_MOST_NAMED_NODES = 2
+_MOST_NAMES = 3
+
+_BAD_NODES = {
+    "down": ("{} is down.", "{} are down."),
+    "absent": ("{} has not rejoined the cluster.", "{} have not rejoined the cluster."),
+    "no_quorum": ("{} has no quorum.", "{} have no quorum."),
+    "cluster_stopped": ("Corosync is stopped on {}.", "Corosync is stopped on {}."),
+}
+_GOOD_NODES = {
+    "online": ("{} is online.", "{} are online."),
+    "shut_down": ("{} was shut down.", "{} were shut down."),
+}
+_UNKNOWN_NODES = {"unknown": ("It is unknown whether {} is online.", "It is unknown whether {} are online.")}
+_BAD_GUESTS = {
+    "down": ("{} is down.", "{} are down."),
+    "presumably_down": ("{} is presumably down.", "{} are presumably down."),
+    "hung": ("{} is not responding.", "{} are not responding."),
+}
+_STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
+_UNKNOWN_GUESTS = {"unknown": ("It is unknown whether {} is running.", "It is unknown whether {} are running.")}
+
+_CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
+"""While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
+
+_Patterns = dict[str, tuple[str, str]]
+
+
+def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
+    """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
+    at_end = _without_placeholders(index)
+    size = index.count_nodes()
+    failures = _group_ongoing_failures(index, leading)
+    bad = [*_ongoing_failures(failures, size), *_node_sentences(at_end, _BAD_NODES, size)]
+    at_end = _without_described_guests(at_end, failures[:_MOST_FAILURES])
+    bad += _guest_sentences(at_end, _BAD_GUESTS, presumably_down_guests(index))
+    at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
+    good = [
+        *_node_sentences(at_end, _GOOD_NODES, size),
+        *_running_guests(at_end),
+        *_guest_sentences(at_end, _STOPPED_GUESTS),
+    ]
+    unknown = [
+        *_node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, size),
+        *_guest_sentences(at_end, _UNKNOWN_GUESTS),
+    ]
+    if at_end.at is None and not good and not bad:
+        unknown = ["The bundle has no system log that dates the state of the nodes."]
+    if status is Status.UNKNOWN and leading:
+        bad.append(_describe_unknown_outcome(index, leading, has_known_effect=bool(bad)))
+    statement, *rest = [part for part in (bad, good, unknown) if part] or [["The state of the nodes is unknown."]]
+    return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+
+
+def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> str:
+    """Return a sentence on what exactly is unknown about the recovery from the leading findings.
+
+    `has_known_effect` means that the status line already names something that is still wrong.
+    """
+    if all(each.class_ == "task_failure" for each in leading):
+        # Where the logs show a retry that failed too, only what followed that one is unknown.
+        is_repeated = any(each.intermittent for each in leading)
+        attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
+        return f"It is unknown whether {attempt} succeeded."
+    if all(finding.class_ == "evidence_gap" for finding in leading):
+        return "It is unknown whether the restart was planned."
+    if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
+        return "A full recovery could not be confirmed."
+    if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
+        return "It is unknown whether the cause has been fixed."
+    if silence_s := seconds_of_silence(index, leading):
+        silence = duration_words(silence_s)
+        return f"A recovery could not be confirmed. No further such message was logged in the {silence} that followed."
+    return "It is unknown whether the problem persists."
+
+
+def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> list[list[Finding]]:
+    """Return the ongoing failures with equal ones together, those of the leading incident first."""
+    at_end = index.case.at_end
+    leading_ids = {finding.id for finding in leading}
+    findings = [index.findings[key] for key in at_end.ongoing]
+    findings = [each for each in findings if not _is_shown_by_states(each, at_end)]
+    findings.sort(key=lambda each: (each.id not in leading_ids, -weigh_finding(each)))
+    groups: list[list[Finding]] = []
+    for finding in findings:
+        group = next((each for each in groups if is_same_failure(each[0], finding)), None)
+        if group is None:
+            groups.append([finding])
+        else:
+            group.append(finding)
+    return groups
+
+
+def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) -> Iterator[str]:
+    """Yield a sentence for each of the first two groups, and then the number of the remaining findings.
+
+    A group is skipped if it is the other end of a lost connection that was already described.
+    """
+    for position, group in enumerate(groups[:_MOST_FAILURES]):
+        if any(is_mirror(group[0], earlier[0]) for earlier in groups[:position]):
+            continue
+        clause = write_clause(group, "present", cluster_size)
+        yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
+    if others := sum(map(len, groups[_MOST_FAILURES:])):
+        yield f"{count_words(others, 'more finding')} {'is' if others == 1 else 'are'} ongoing."
+
+
+def _without_placeholders(index: CaseIndex) -> AtEnd:
+    """Leave out names that only stand for a directory of the bundle and are not members of the cluster."""
+    at_end = index.case.at_end
+    nodes = (node for node in at_end.nodes if _is_member(index, node))
+    return replace(at_end, nodes=tuple(nodes))
+
+
+def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
+    """Return whether the status line should count a name as a cluster node.
+
+    A placeholder for a directory of the bundle does not count. Neither does a bare corosync ID whose state is unknown,
+    because it may be a named node that is already listed.
+    """
+    basis = index.nodes[node.name].name_basis
+    return basis != "placeholder" and (basis, _label(node)) != ("id", "unknown")
+
+
+def _without_hosts(at_end: AtEnd) -> AtEnd:
+    """Leave out the nodes on which a guest is said to run, because doubt about them would contradict that."""
+    hosts = {guest.node for guest in at_end.guests if guest.state is GuestState.RUNNING}
+    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in hosts))
+
+
+def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
+    """Leave out the nodes that one of these failures cuts off, because calling them online would mislead."""
+    cut_off = {node for group in groups for each in group if each.class_ in _CUT_OFF for node in each.nodes}
+    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in cut_off))
+
+
+def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
+    """Leave out the guests that a sentence about an ongoing failure describes, unless their state adds to it."""
+    findings = [each for group in groups for each in group if each.headline.about == "guests"]
+    subjects = {guest for each in findings for guest in each.guests}
+    impaired = {guest for each in findings if each.impact.effect in ("down", "hung") for guest in each.guests}
+
+    def adds_news(guest: GuestAtEnd) -> bool:
+        if guest.state in (GuestState.DOWN, GuestState.HUNG):
+            return guest.guest not in impaired
+        return guest.guest not in subjects
+
+    return replace(at_end, guests=tuple(filter(adds_news, at_end.guests)))
+
+
+def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
+    """Return whether the sentences about nodes and guests already say that this failure persists."""
+    # An event is ongoing only because it left a node or guest down, and their states say so.
+    if finding.course is Course.EVENT:
+        return True
+    labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
+    if finding.headline.node_state:
+        return finding.headline.node_state in labels
+    is_about_nodes = finding.class_ in NODE_ENDING_CLASSES or finding.class_ == "network_failure"
+    return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
+
+
+def _label(node: NodeAtEnd) -> str:
+    """Return the key of a node's sentence: its state, or `absent` if it is only known to have left the cluster."""
+    return "absent" if node.absent and node.state is NodeState.UNKNOWN else node.state.value
+
+
+def _node_sentences(at_end: AtEnd, patterns: _Patterns, cluster_size: int) -> Iterator[str]:
+    """Yield a sentence for each state in `patterns` that some node is in, naming those nodes."""
+    by_state = group_by_key((_label(node), node.name) for node in at_end.nodes)
+    for state, (singular, plural) in patterns.items():
+        if names := by_state.get(state):
+            listed = "the node" if names == [UNKNOWN_NODE] else list_nodes(names, cluster_size)
+            sentence = (singular if len(names) == 1 else plural).format(listed)
+            yield as_sentence(start_with_nodes(sentence))
+
+
+def _guest_sentences(at_end: AtEnd, patterns: _Patterns, presumed: Container[str] = ()) -> Iterator[str]:
+    """Yield a sentence for each state in `patterns` that some guest is in. The `presumed` ones are not proven down."""
+
+    def label(guest: GuestAtEnd) -> str:
+        return "presumably_down" if guest.state is GuestState.DOWN and guest.guest in presumed else guest.state.value
+
+    by_state = group_by_key((label(guest), guest.guest) for guest in at_end.guests)
+    for state, (singular, plural) in patterns.items():
+        if names := by_state.get(state):
+            yield (singular if len(names) == 1 else plural).format(_name_guests(names))
+
+
+def _running_guests(at_end: AtEnd) -> Iterator[str]:
+    """Yield a sentence per node on its running guests, or a single one without nodes if there are more than two."""
+    by_node = group_by_key((each.node, each.guest) for each in at_end.guests if each.state is GuestState.RUNNING)
+    if len(by_node) > _MOST_NAMED_NODES:
+        yield f"{_name_guests([guest for guests in by_node.values() for guest in guests])} are running."
+        return
+    for node, guests in by_node.items():
+        yield f"{_name_guests(guests)} {'is' if len(guests) == 1 else 'are'} running on {node}."
+
+
+def _name_guests(guests: Sequence[str]) -> str:
+    """Return the names or their number. A bare number would read as the total of the cluster or the node."""
+    return list_guests(guests, _MOST_NAMES) if len(guests) <= _MOST_NAMES else f"{len(guests):,} affected guests"

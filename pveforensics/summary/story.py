@@ -1,0 +1,330 @@
+"""The timeline of an incident, from its first cause to the recovery."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import describe, nodes_of, write_clause
+from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, has_only_task_start, is_risk
+from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure
+from pveforensics.summary.last_messages import is_logged_again
+from pveforensics.summary.milestones import Milestone, find_fence_by_peers, find_milestones
+from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.wording import list_guests, list_nodes, start_with_nodes
+
+KEY_ROWS = 10
+_TOGETHER_US = 3 * SECOND
+_LINES_PER_ROW = 3
+_APPROXIMATE = "The time is approximate."
+
+_ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED = range(4)
+
+
+class _Entry(Struct, frozen=True):
+    """A row with its priority for becoming a key row. `is_last` puts it after other rows of the same time."""
+
+    at: Instant
+    text: str
+    finding: Finding
+    evidence: tuple[Evidence, ...]
+    priority: int
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    why: str = ""
+    is_last: bool = False
+
+
+def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[StoryRow]:
+    """Return the rows of one incident in order of time. A row without a line behind it is left out."""
+    entries = list(_finding_entries(index, view, root))
+    entries += _milestone_entries(index, view, entries)
+    entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
+    entries.sort(key=lambda each: (each.at.us, each.is_last))
+    by_priority = sorted(range(len(entries)), key=lambda position: entries[position].priority)
+    key_positions = set(by_priority[:KEY_ROWS])
+    return [
+        StoryRow(
+            at=each.at,
+            incident=view.incident.id,
+            finding=each.finding.id,
+            text=f"{each.text}.",
+            nodes=each.nodes,
+            guests=each.guests,
+            basis="inferred" if each.why else "logged",
+            why=each.why,
+            evidence=each.evidence[:_LINES_PER_ROW],
+            key=position in key_positions,
+        )
+        for position, each in enumerate(entries)
+    ]
+
+
+def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Iterator[_Entry]:
+    """Yield the entries for the starts and ends of an incident's findings.
+
+    The root cause and the main failure have the highest priority, and a repeat of a rule on the same nodes the lowest.
+    """
+    findings = [each for each in view.findings if _has_own_time(index, each)]
+    findings = _without_mirrors(findings, (root.id, view.head.id))
+    rules_seen: set[tuple[str, tuple[str, ...]]] = set()
+    starts = [(at, each) for each in findings if (at := failure_time(each) or index.time_of_output(each))]
+    for at, group in _group_simultaneous(starts):
+        kind = (group[0].rule, group[0].nodes)
+        priority = _REPEATED if kind in rules_seen else _IMPORTANT
+        if any(each.id in (root.id, view.head.id) for each in group):
+            priority = _ESSENTIAL
+        rules_seen.add(kind)
+        yield _start_entry(index, at, group, priority)
+    yield from _end_entries(index, view, findings)
+
+
+def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> list[Finding]:
+    """Return the findings with only one of each pair that reports the same lost connection from opposite sides.
+
+    The side whose id is in `leading` is preferred, because the first screen of the report names it.
+    """
+    distinct: list[Finding] = []
+    for finding in sorted(findings, key=lambda each: each.id not in leading):
+        if finding.class_ != "network_failure" or not any(is_mirror(finding, each) for each in distinct):
+            distinct.append(finding)
+    ids = {each.id for each in distinct}
+    return [each for each in findings if each.id in ids]
+
+
+def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Finding]) -> Iterator[_Entry]:
+    """Yield the entries for the ends of the findings. Only the end of the main failure is essential."""
+    logged = [finding for finding in findings if finding.start and finding.end != finding.recovered_by]
+    for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end]):
+        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
+        if entry := _end_entry(index, at, group, priority):
+            yield entry
+    for at, group in _group_simultaneous((each.recovered_by, each) for each in findings if each.recovered_by):
+        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
+        yield _output_entry(index, at, group, priority)
+
+
+def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    """Return the entry for command output that shows a failure to be over."""
+    recovery = write_clause(group, "recovered", index.count_nodes())
+    text = f"{recovery} by this time" if recovery else f"Resolved by this time: {describe(group, index.count_nodes())}"
+    lines = tuple(line for finding in group for line in finding.recovery_proof)
+    why = "This is when the state was recorded. The problem may have ended earlier."
+    return _Entry(at, text, group[0], lines, priority, tuple(nodes_of(group)), why=why)
+
+
+def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a finding happened at a time, as opposed to a setting or a gap in the evidence."""
+    # Rank 0 is the severity `info`.
+    is_setting = is_risk(finding) and (finding.criticality.rank == 0 or not index.is_from_logs(finding))
+    return finding.class_ != "evidence_gap" and not is_setting
+
+
+def _group_simultaneous(dated: Iterable[tuple[Instant, Finding]]) -> list[tuple[Instant, list[Finding]]]:
+    """Group equal findings that are only seconds apart, under the time of the first."""
+    groups: list[tuple[Instant, list[Finding]]] = []
+    for at, finding in sorted(dated, key=lambda pair: pair[0].us):
+        # Only the last 20 groups are searched, which keeps the time linear in the number of findings.
+        recent = (group for first, group in reversed(groups[-20:]) if at.us - first.us <= _TOGETHER_US)
+        group = next((each for each in recent if is_same_failure(each[0], finding)), None)
+        if group is None:
+            groups.append((at, [finding]))
+        else:
+            group.append(finding)
+    return groups
+
+
+def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
+    return [line for finding in group for line in (*finding.proof, *finding.evidence)]
+
+
+def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    """Return the entry for the start of a group of equal findings.
+
+    A reset, or a crash that left no line, is dated by the node's last line or by its peers, and `why` says so. An entry
+    whose time is inferred cites all lines of the group, and any other only the lines written at that time.
+    """
+    first = group[0]
+    if find_fence_by_peers(index, first):
+        return _loss_entry(index, at, group, priority)
+    lines = index.lines_at(at, _lines_of(group))
+    is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
+    is_reset = is_node_end and first.class_ == "fencing"
+    if at != index.time_of_output(first) and (is_reset or (is_node_end and index.is_end_unseen(first))):
+        lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
+        text, why = describe(group, index.count_nodes()), _why_node_end_is_inferred(first, lines)
+    else:
+        text, why = _describe_start(index, at, group, has_line=bool(lines))
+    text += _reset_time_words(group, lines) if is_reset else _spread_words(filter(None, map(failure_time, group)))
+    evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why or not lines else lines
+    return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+
+
+def _last_line_first(index: CaseIndex, group: Sequence[Finding], lines: Sequence[Evidence]) -> tuple[Evidence, ...]:
+    """Put the latest of the nodes' own lines first, because a node was still running when it wrote that line."""
+    nodes = nodes_of(group)
+    own = [(at.us, line.line, line) for line in lines if line.node in nodes and (at := index.time_of(line))]
+    latest = [line for _, _, line in sorted(own, key=lambda each: each[:2])[-1:]]
+    return tuple(dict.fromkeys((*latest, *lines)))
+
+
+def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding], *, has_line: bool) -> tuple[str, str]:
+    """Return the timeline text for the start of a group of findings, and a note on how exact its time is.
+
+    The note is empty if the time needs no caveat or the text already has one. `has_line` means that a cited line was
+    written at the time `at`.
+    """
+    first = group[0]
+    text = describe(group, index.count_nodes())
+    if at == index.time_of_output(first):
+        state = write_clause(group, "present", index.count_nodes())
+        return state or text, "This is when the state was recorded. It may have begun earlier."
+    if first.staggered:
+        return f"{text}, the first of them at about this time", ""
+    if has_only_task_start(first):
+        return f"{text} in a task that began at this time", ""
+    # Task lists and task logs state when a task failed, but the cited line often has no timestamp of its own.
+    if first.class_ == "task_failure" and at == first.end and not at.is_approximate:
+        return text, ""
+    if index.is_at_log_start(first):
+        return f"{text} by this time", "The log begins at about this time, so this may have begun earlier."
+    return text, "" if has_line and not at.is_approximate else _APPROXIMATE
+
+
+def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
+    """Return the first stage of a fence that only the HA manager reports. The later stages are milestones."""
+    nodes = tuple(nodes_of(group))
+    names = list_nodes(nodes, index.count_nodes()) or "The node"
+    if any(index.is_dated_by_fence_order(node, at) for node in nodes):
+        text, why = start_with_nodes(f"{names} had been lost by this time"), "The loss itself is not in the logs."
+        return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why)
+    text = start_with_nodes(f"{names} {'were' if len(nodes) > 1 else 'was'} reported as lost")
+    text += _spread_words(filter(None, map(failure_time, group)))
+    lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
+    why = "" if lines else _APPROXIMATE
+    return _Entry(at, text, group[0], lines or tuple(_lines_of(group)), priority, nodes, why=why)
+
+
+def _reset_time_words(group: Sequence[Finding], lines: Sequence[Evidence]) -> str:
+    """Return how a reset relates to the time of its row. A log can end a minute before the watchdog fires."""
+    is_dated_by_peers = bool(lines) and not any(line.node in nodes_of(group) for line in lines)
+    return " at about this time" if is_dated_by_peers else " at this time or later"
+
+
+def _spread_words(moments: Iterable[Instant]) -> str:
+    """Return ` (within 3 s)` for a row that joins events from different seconds."""
+    seconds = [moment.us // SECOND for moment in moments]
+    spread = max(seconds, default=0) - min(seconds, default=0)
+    return f" (within {spread + 1} s)" if spread else ""
+
+
+def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evidence, ...]:
+    """Return the lines in which other nodes report the loss of the finding's nodes at a time."""
+    losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
+    return index.lines_at(at, (line for loss in losses for line in loss.evidence))
+
+
+def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> str:
+    """Return what the time of a node's end rests on, given the lines that were written at that time."""
+    if not lines:
+        return _APPROXIMATE
+    if not any(line.node in finding.nodes for line in lines):
+        return "The time is approximate. It is taken from another node's message."
+    if finding.class_ == "fencing":
+        return "A reset leaves no log line."
+    return "The time is approximate. The node went down at this time or later."
+
+
+def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:
+    """Return the entry for a recovery, or for the last message of a failure that lasted at least a minute.
+
+    There is none for a single event, for a failure that was interrupted, or if the same message is logged again later.
+    """
+    first = group[0]
+    if first.start is None or (first.course is Course.EVENT and not first.intermittent):
+        return None
+    text = ""
+    if first.ending is Ending.RECOVERY:
+        text = _describe_recovery(index, group)
+    elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
+        if any(is_logged_again(index, each) for each in group):
+            return None
+        at = max((each.end for each in group if each.end), default=at)
+        text = f"Last related message: {describe(group, index.count_nodes())}"
+    lines = _lines_of_end(index, at, group)
+    return _Entry(at, text, first, lines, priority, tuple(nodes_of(group))) if text else None
+
+
+def _lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Evidence, ...]:
+    """Return the log lines to cite for the end of a group of findings at the time `at`.
+
+    These are normally the group's own lines from that time. For a lost node that recovered, the lines of its rejoin are
+    preferred, because the lines of its loss may be from the same second. For another recovery without such a line, the
+    messages about restored corosync links are used.
+    """
+    first = group[0]
+    lines = index.lines_at(at, reversed(_lines_of(group)))
+    if first.ending is not Ending.RECOVERY:
+        return lines
+    if first.class_ == "node_lost":
+        joins = (line for node in nodes_of(group) for _, line in index.joins_of(node))
+        return index.lines_at(at, joins) or lines
+    return lines or _lines_of_restored_links(index, at, first)
+
+
+def _lines_of_restored_links(index: CaseIndex, at: Instant, finding: Finding) -> tuple[Evidence, ...]:
+    """Return the lines in which corosync reports a link as up at the end of a loss of connectivity."""
+    troubles = (each for node in finding.nodes for each in index.intervals(f"node:{node}", "network_trouble"))
+    if finding.class_ != "network_failure" or not any(each.end == at for each in troubles):
+        return ()
+    ups = (up for node in index.nodes for up in index.events(node, "knet_link_up") if up.at == at)
+    return index.lines_at(at, (line for up in ups for line in up.evidence[:1]))
+
+
+def _describe_recovery(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return the recovery of a group. A finding about several nodes ends when the last of them recovers."""
+    text = write_clause(group, "recovered", index.count_nodes())
+    if not text:
+        return ""
+    if len(group) == 1 and len(group[0].nodes) > 1:
+        return f"{text} by this time"
+    return text + _spread_words(each.end for each in group if each.end)
+
+
+def _repeats_recovery(milestone: Milestone, entries: Sequence[_Entry]) -> bool:
+    """Return whether the end of a finding already reports this return of a node, from the same line."""
+    if not milestone.is_recovery or milestone.guest:
+        return False
+    ends = (each for each in entries if each.finding.class_ == "quorum_loss" and each.finding.ending is Ending.RECOVERY)
+    return any(milestone.node in each.nodes and milestone.line in each.evidence for each in ends)
+
+
+def _milestone_entries(index: CaseIndex, view: IncidentView, entries: Sequence[_Entry]) -> list[_Entry]:
+    """Return the milestones, with those that several nodes or guests reached together as one entry."""
+    groups: list[list[Milestone]] = []
+    milestones = (each for each in find_milestones(index, view) if not _repeats_recovery(each, entries))
+    for milestone in sorted(milestones, key=lambda each: each.at.us):
+        # Only the last 20 groups are searched, which keeps the time linear in the number of milestones.
+        recent = (group for group in reversed(groups[-20:]) if milestone.at.us - group[0].at.us <= _TOGETHER_US)
+        group = next((each for each in recent if each[0].sentences == milestone.sentences), None)
+        if group is None:
+            groups.append([milestone])
+        else:
+            group.append(milestone)
+    return [_joint_entry(group, index.count_nodes()) for group in groups]
+
+
+def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
+    """Return one entry that names all nodes or guests that reached the same milestone together."""
+    first = group[0]
+    nodes = tuple(dict.fromkeys(each.node for each in group if each.node))
+    guests = tuple(dict.fromkeys(each.guest for each in group if each.guest))
+    names = list_guests(guests) if guests else list_nodes(nodes, cluster_size)
+    singular, plural = first.sentences
+    text = (plural if len(guests or nodes) > 1 else singular).replace("{}", names)
+    text += _spread_words(each.at for each in group)
+    lines = tuple(each.line for each in group)
+    priority = _IMPORTANT if first.is_recovery else _SUPPORTING
+    why = next((each.why for each in group if each.why), "")
+    return _Entry(first.at, start_with_nodes(text), first.finding, lines, priority, nodes, guests, why=why)

@@ -1,0 +1,309 @@
+"""What leads a report that has no failure: an unrecognized error, a risk, planned work, or a healthy log."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Case, Criticality, Event, Finding, Phrase, Status, StoryRow
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import describe
+from pveforensics.summary.headline import (
+    MOST_WORDS,
+    count_headline_words,
+    quote_within,
+    state_failure,
+    write_headline,
+)
+from pveforensics.summary.incident_view import IncidentView, is_same_failure, view_alone
+from pveforensics.summary.status import has_recovered
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import HOUR, Instant, duration_words, parse_moment
+from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
+
+_MAINTENANCE_ROUND_US = 4 * HOUR
+"""Planned shutdowns this close together are reported as one round."""
+
+_SHORTEST_QUOTE = 5
+"""A quotation of fewer words is left out."""
+
+_SHORTEST_WAIT_S = 60
+"""Every CRM waits for a few rounds after it starts."""
+
+_LONGEST_WAIT_S = 900
+"""A CRM that waits longer without any other sign of trouble is most likely idle."""
+
+_NO_FAILURE = Phrase("No failure was found", strong=True)
+_NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
+
+
+class Opening(Struct, frozen=True):
+    """A headline with its status, and what it rests on: an incident, loose findings, or single lines."""
+
+    headline: Sentence
+    status: Status
+    view: IncidentView | None = None
+    findings: Sequence[Finding] = ()
+    story: tuple[StoryRow, ...] = ()
+
+
+def open_without_failure(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening:
+    """Return the most important thing to say where nothing failed, except for the side effects of planned work."""
+    return (
+        _empty_window(index.case, times)
+        or _unrecognized_error(index, times)
+        or _notable_finding(index, times)
+        or _planned_work(index, times, has_side_effects=has_side_effects)
+        or _nothing_to_judge(index.case)
+        or _healthy_logs(index, times)
+    )
+
+
+def admit_accepted_failures(opening: Opening) -> Opening:
+    """Return an opening that does not deny the failures that were accepted."""
+    return replace(
+        opening, headline=tuple(_NO_OTHER_FAILURE if part == _NO_FAILURE else part for part in opening.headline)
+    )
+
+
+def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
+    """Return a headline that gives the period of the logs if `--since` and `--until` exclude all of them, or None."""
+    since, until = (_option_time(option) for option in (case.options.since, case.options.until))
+    spans = [(source.first, source.last) for source in case.sources if source.first and source.last]
+    if not spans or any(_overlaps(first, last, since, until) for first, last in spans):
+        return None
+    first = min(first for first, _ in spans)
+    last = max(last for _, last in spans)
+
+    def in_full(moment: Instant) -> str:
+        return f"{date_words(moment, times.clock, year=True)} {time_words(moment, times.clock)}"
+
+    window = "between --since and --until"
+    if since is not None and last.us < since.us:
+        window = f"after {in_full(since)} (--since)"
+    elif until is not None and first.us > until.us:
+        window = f"before {in_full(until)} (--until)"
+    zone = " UTC" if times.clock.zone == "UTC" else ""
+    extent = Phrase(f" The logs cover {in_full(first)} to {in_full(last)}{zone}.")
+    return Opening((Phrase(f"There is no log line {window}.", strong=True), extent), Status.UNKNOWN)
+
+
+def _option_time(option: str | None) -> Instant | None:
+    try:
+        return parse_moment(option) if option else None
+    except ValueError:  # A JSON report of the first release holds the option as it was typed.
+        return None
+
+
+def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Instant | None) -> bool:
+    return (since is None or since.us <= last.us) and (until is None or first.us <= until.us)
+
+
+def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Quote the most serious message that no rule explains, without a claim about its cause."""
+    if not index.case.unexplained:
+        return None
+    error = index.case.unexplained[0]
+    nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
+    subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
+    if error.fields.get("says"):
+        return _recognized_error(index, times, error, subject, nodes)
+    kinds = len(index.case.unexplained)
+    what = "an unrecognized error" if kinds == 1 else f"{kinds} kinds of unrecognized errors"
+    begin: Sentence = (Phrase(f"{subject} logged {what}", strong=True),)
+    if kinds > 1:
+        begin = (Phrase(f"The logs contain {what}.", strong=True), Phrase(f" {subject} logged one"))
+    if error.at is not None:
+        begin += times.at("at" if error.count == 1 else "starting at", error.at)
+    quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
+    lines = index.lines_at(error.at, error.evidence) if error.at else ()
+    row = StoryRow(error.at, "", "", f"{subject} logged an unrecognized error.", nodes, evidence=lines[:1])
+    return Opening((*begin, Phrase(f": {quote}.")), Status.UNKNOWN, story=(row,) if lines else ())
+
+
+def _recognized_error(
+    index: CaseIndex, times: TimePhrases, error: Event, subject: str, nodes: tuple[str, ...]
+) -> Opening:
+    """Lead with a known message that no finding covers, and say what it means."""
+    begin: Sentence = (Phrase(f"{subject} logged an error", strong=True),)
+    if error.at is not None:
+        begin += times.at("at" if error.count == 1 else "starting at", error.at)
+    meaning = Phrase(f" {error.fields['says'].partition('. ')[0].removesuffix('.')}.")
+    spare_words = MOST_WORDS - count_headline_words((*begin, meaning))
+    quote = f": {quote_within(error.fields['text'], spare_words)}" if spare_words >= _SHORTEST_QUOTE else ""
+    lines = index.lines_at(error.at, error.evidence) if error.at else ()
+    row = StoryRow(error.at, "", "", f"{subject} logged an error.", nodes, evidence=lines[:1])
+    return Opening((*begin, Phrase(f"{quote}."), meaning), Status.UNKNOWN, story=(row,) if lines else ())
+
+
+def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return an opening for the worst risk, near miss or irregular shutdown, or None. Dated findings come first."""
+    notable = [each for each in index.case.counted_findings if _is_notable(each)]
+    worst = max(notable, key=lambda each: (each.start is not None, each.criticality.rank), default=None)
+    if worst is None:
+        return None
+    equals = [each for each in notable if is_same_failure(worst, each) and _is_same_round(each, worst)]
+    view = view_alone([worst, *(each for each in equals if each.id != worst.id)])
+    view.group = list(view.findings)
+    headline = write_headline(index, view, times)
+    if worst.class_ == "near_miss":
+        return Opening(headline, Status.NO_FAILURE, view)
+    if index.is_from_logs(worst):
+        # Something did go wrong, even if its class is not a failure.
+        is_over = all(has_recovered(index, each) for each in equals)
+        return Opening(headline, Status.RECOVERED if is_over else Status.UNKNOWN, view)
+    return Opening(headline, Status.NO_FAILURE, view)
+
+
+def _is_notable(finding: Finding) -> bool:
+    """Return whether a finding that is not a failure can lead the report: an irregular shutdown or a serious risk.
+
+    A near miss counts like a risk. Both need at least medium severity and a headline.
+    """
+    if finding.class_ == "planned_shutdown":
+        return finding.criticality is not Criticality.INFO
+    is_serious = finding.criticality.rank >= Criticality.MEDIUM.rank
+    is_warning = finding.class_ in ("misconfiguration", "near_miss")
+    return is_warning and is_serious and bool(finding.headline.says)
+
+
+def _is_same_round(one: Finding, other: Finding) -> bool:
+    """Return whether two findings belong to one round of maintenance, or are both undated."""
+    if one.start is None or other.start is None:
+        return one.start is other.start
+    return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US
+
+
+def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening | None:
+    """Return a headline about the last round of planned shutdowns, or None if no node was shut down or restarted.
+
+    Without a planned shutdown, it reports the last restart whose reason is not in the logs, with the status unknown.
+    `has_side_effects` means that the shutdowns caused harmless errors, which the headline then mentions.
+    """
+    findings = index.case.findings
+    planned = [each for each in findings if each.class_ == "planned_shutdown" and each.start]
+    stops = planned or list(filter(_is_unexplained_restart, findings))
+    if not stops:
+        return None
+    group = [each for each in stops if is_same_failure(stops[-1], each) and _is_same_round(each, stops[-1])]
+    if not planned:
+        return Opening(_state_unexplained_restart(index, group, times), Status.UNKNOWN, findings=group)
+    statement = (*state_failure(index, group, times), Phrase("."))
+    if has_side_effects:
+        return Opening(
+            (*statement, Phrase(" The errors around that time were side effects.")), Status.NO_FAILURE, findings=group
+        )
+    # Only `No failure was found` is emphasized in this headline.
+    plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
+    return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=group)
+
+
+def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+    """Return a sentence on restarts, each of which lies between the last line before it and the first line after it."""
+    starts = [finding.start for finding in group if finding.start is not None]
+    ends = [finding.end for finding in group if finding.end is not None]
+    if starts and ends:
+        when = times.between(min(starts), max(ends))
+    elif starts:
+        when = times.at("at or after", min(starts))
+    else:
+        when = times.before(max(ends)) if ends else ()
+    return (Phrase(describe(group, index.count_nodes()), strong=True), *when, Phrase("."))
+
+
+def _is_unexplained_restart(finding: Finding) -> bool:
+    """Return whether a gap in the evidence is about something that a node did, which is to boot or to go down."""
+    return finding.class_ == "evidence_gap" and bool(finding.headline.says) and finding.headline.about == "nodes"
+
+
+def _nothing_to_judge(case: Case) -> Opening | None:
+    """Return a headline that says that the input could not be assessed, or None if any line was recognized."""
+    if case.events or any(source.recognized for source in case.sources):
+        return None
+    headline = (Phrase("The input could not be assessed.", strong=True), Phrase(" None of its lines was recognized."))
+    return Opening(headline, Status.UNKNOWN)
+
+
+def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
+    """Return `No failure was found` with the extent of the evidence, and at most one remark.
+
+    The remark is about a rollback, or else task logs without a result, or else a slow start of HA.
+    """
+    case = index.case
+    if not any(source.format for source in case.sources):
+        limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
+        if index.nodes_with_task_logs():
+            limit = Phrase(". The bundle has records of tasks, but no system logs.")
+        return Opening((_NO_FAILURE, limit, *_tasks_without_end(case)), Status.NO_FAILURE)
+    # Only logs have a format. A file that holds several logs has an entry for each.
+    logs = [source for source in case.sources if source.format]
+    by_path = group_by_key((source.path, source.lines) for source in logs)
+    lines = sum(map(max, by_path.values()))
+    nodes = _nodes_with_logs(case)
+    scope = f" in {count_words(lines, 'line')}"
+    if nodes:
+        scope += f" from {list_nodes(nodes, index.count_nodes())}"
+    if {each.path for each in case.not_read if each.damage} & {source.path for source in case.sources}:
+        scope += ", as far as they could be read"
+    headline = (_NO_FAILURE, Phrase(f"{scope}."))
+    opening = _with_rollback(index, times, headline)
+    if opening.story:
+        return opening
+    return Opening((*headline, *(_tasks_without_end(case) or _slow_ha_start(index))), Status.NO_FAILURE)
+
+
+def _tasks_without_end(case: Case) -> Sentence:
+    """Mention task logs without a result, because such a task may have hung or failed after its last line."""
+    count = sum(each.state == "breaks_off" for each in case.history.intervals)
+    if not count:
+        return ()
+    subject = "One task log ends" if count == 1 else f"{count} task logs end"
+    return (Phrase(f" {subject} without a result.", strong=True),)
+
+
+def _slow_ha_start(index: CaseIndex) -> Sentence:
+    """Mention a long wait of the CRM. Only its state is named, because a CRM without resources stays in it too."""
+    waits = [(seconds, node) for node in index.nodes for seconds in _waits_after_start(index, node)]
+    if not waits:
+        return ()
+    longest = duration_words(max(seconds for seconds, _ in waits))
+    bound = "up to " if len({seconds for seconds, _ in waits}) > 1 else ""
+    nodes = list_nodes(dict.fromkeys(node for _, node in waits), index.count_nodes())
+    return (Phrase(f" After starting, HA stayed in `wait_for_quorum` for {bound}{longest} on {nodes}."),)
+
+
+def _waits_after_start(index: CaseIndex, node: str) -> Iterator[int]:
+    """Yield the seconds that a node's CRM spent in `wait_for_quorum` after each start, if that is 1 to 15 minutes."""
+    # Each change names the state that it leaves, so the wait runs from leaving `startup` to the next change.
+    changes = [(each.at, each.fields.get("from")) for each in index.events(node, "crm_status_changed") if each.at]
+    for (start, first), (end, second) in pairwise(sorted(changes, key=lambda change: change[0].us)):
+        seconds = round(end.seconds_since(start))
+        if (first, second) == ("startup", "wait_for_quorum") and _SHORTEST_WAIT_S <= seconds <= _LONGEST_WAIT_S:
+            yield seconds
+
+
+def _nodes_with_logs(case: Case) -> list[str]:
+    """Return the nodes that have a log of their own, or lines in a log of several nodes."""
+    owners = {source.path: source.node for source in case.sources if source.format}
+    writers = {event.node for event in case.events if any(line.path in owners for line in event.evidence)}
+    logged = writers.union(owners.values()) - {UNKNOWN_NODE}
+    return [node.name for node in case.nodes if node.in_bundle and node.name in logged]
+
+
+def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:
+    """Return the opening, with a sentence on the last rollback if all rollbacks concern the same guest.
+
+    A rollback is mentioned because it discards data on request and often surprises somebody else.
+    """
+    rollbacks = [each for each in index.case.history.changes if each.topic == "rollback"]
+    last = rollbacks[-1] if len({each.guest for each in rollbacks}) == 1 else None
+    if last is None or last.at is None or not last.evidence:
+        return Opening(headline, Status.NO_FAILURE)
+    clause = f"{guest_label(last.guest)} was rolled back to a snapshot"
+    why = "This is the start time of the task."
+    row = StoryRow(last.at, "", "", f"{clause}.", (last.node,), basis="inferred", why=why, evidence=last.evidence[:1])
+    second = (Phrase(f" {clause}", strong=True), *times.at("at", last.at), Phrase("."))
+    return Opening((*headline, *second), Status.NO_FAILURE, story=(row,))

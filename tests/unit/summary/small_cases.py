@@ -1,0 +1,134 @@
+"""Small cases for the account, built from findings and intervals. Times are seconds after 02:00 UTC on 14 March 2026."""
+
+from msgspec.structs import replace
+
+from pveforensics.findings.incidents import order_incidents
+from pveforensics.model import (
+    Boot,
+    Case,
+    Cluster,
+    Course,
+    Criticality,
+    Ending,
+    Evidence,
+    Finding,
+    Headline,
+    History,
+    Interval,
+    NodeInfo,
+    Options,
+    SourceInfo,
+)
+from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.timebase import parse_moment
+
+BEGIN = parse_moment("2026-03-14T02:00:00Z")
+NODES = ("alpha", "beta", "gamma")
+END = 3600
+
+NO_QUORUM = Headline(
+    says="lost quorum",
+    since="has had no quorum",
+    since_many="have had no quorum",
+    now="has no quorum",
+    now_many="have no quorum",
+    recovered="regained quorum",
+)
+NIC_HANG = Headline(
+    subject="NIC eno1", about="thing", says="hung", reason="NIC eno1 hung", reason_elsewhere="NIC eno1 on beta hung"
+)
+RESET = Headline(says="was reset by its watchdog", many="were reset by their watchdogs")
+
+
+def at(seconds):
+    return None if seconds is None else BEGIN.plus(seconds)
+
+
+def line(node, seconds, path="syslog"):
+    return Evidence(f"{node}/{path}", int(seconds or 0) + 1, node, f"a line at {seconds}", at=at(seconds))
+
+
+def finding(node="alpha", start=600, end=660, **keys):
+    """A loss of quorum that ends with a recovery, unless `keys` say otherwise."""
+    lines = tuple(line(node, seconds) for seconds in dict.fromkeys((start, end or start)))
+    defaults = {
+        "rule": "test-rule",
+        "class_": "quorum_loss",
+        "criticality": Criticality.HIGH,
+        "confidence": 0.99,
+        "title": "A title",
+        "summary": "A summary.",
+        "headline": NO_QUORUM,
+        "course": Course.OUTAGE,
+        "ending": Ending.OPEN if end is None else Ending.RECOVERY,
+        "evidence": lines,
+        "proof": lines,
+    }
+    return Finding(nodes=(node,), start=at(start), end=at(end), **(defaults | keys))
+
+
+def reset(node="alpha", start=600, end=720, **keys):
+    return finding(node, start, end, rule="reset", class_="fencing", course=Course.EVENT, headline=RESET, **keys)
+
+
+def interval(subject, state, start, end, node="alpha", /, **fields):
+    lines = tuple(line(node, seconds) for seconds in (start, end) if seconds is not None)
+    return Interval(subject, state, at(start), at(end), fields, lines)
+
+
+def downtime(guest, start, end, **fields):
+    """The downtime of a guest of alpha, and its time running on beta if it was started there."""
+    fields = {"node_before": "alpha", "planned": "no"} | fields
+    if end is None:
+        return [interval(f"guest:{guest}", "down", start, None, **fields)]
+    down = interval(f"guest:{guest}", "down", start, end, node_after="beta", closed_by="started", **fields)
+    return [down, Interval(f"guest:{guest}", "running", at(end), None, {"node": "beta"}, (line("beta", end),))]
+
+
+def node(name, log_end=END, boots=None, **keys):
+    if log_end is None:
+        return NodeInfo(name)
+    return NodeInfo(
+        name,
+        in_bundle=True,
+        boots=boots or (Boot(name, None, at(log_end)),),
+        coverage=((BEGIN, at(log_end)),),
+        last_line=line(name, log_end),
+        **keys,
+    )
+
+
+def rebooted(name, down=600, up=720):
+    first = Boot(name, None, at(down), "unclean", next_start=at(up), evidence=(line(name, down),))
+    return node(name, boots=(first, Boot(name, at(up), at(END))))
+
+
+def account(*findings, intervals=(), nodes=(), changes=(), **keys):
+    """The case of three nodes with an hour of logs, in which a network failure leads to any failure within 5 minutes."""
+    given = {each.name: each for each in nodes}
+    infos = tuple(given.get(name) or node(name) for name in NODES)
+    history = History(Cluster(expected_votes=3), tuple(intervals), changes=tuple(changes))
+    path = CausalPath(("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300)
+    case = Case(
+        version="",
+        rules_sha256="",
+        options=Options(),
+        bundles=(),
+        history=history,
+        nodes=infos,
+        sources=tuple(
+            SourceInfo(f"{each.name}/syslog", each.name, "syslog", 0, "", 100, format="syslog", recognized=100)
+            for each in infos
+            if each.in_bundle
+        ),
+        findings=findings,
+        incidents=order_incidents(findings, history, (path,)),
+    )
+    return add_summary(add_state_at_end(replace(case, **keys)))
+
+
+def fact(case, topic):
+    found = next(each for each in case.summary.facts if each.topic == topic)
+    return f"{found.answer} {found.detail}".strip()

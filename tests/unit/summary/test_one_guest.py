@@ -1,0 +1,185 @@
+"""The report about one guest."""
+
+import json
+
+import pytest
+from msgspec.structs import replace
+from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset
+
+from pveforensics.case.document import document_json, make_document
+from pveforensics.errors import UsageError
+from pveforensics.model import Course, Downtime, Event, GuestEffect, Headline, Remedy, Status
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.summary.one_guest.account import restrict_to_guest
+from pveforensics.summary.one_guest.mentions import numbers_in_event
+
+NAMES = {"vm:105": "ledger", "vm:1050": "builder", "vm:110": "intranet", "ct:201": "test", "ct:202": "test"}
+HOMES = {"vm:105": "beta", "vm:1050": "beta", "vm:110": "gamma", "ct:201": "alpha", "ct:202": "beta"}
+
+NETWORK = finding(start=540, end=700, rule="nic", class_="network_failure", headline=NIC_HANG)
+FENCE = reset(remedies=(Remedy("Check the watchdog", step="look"),))
+OUT_OF_MEMORY = finding(
+    "beta",
+    2000,
+    2000,
+    rule="oom",
+    class_="resource_exhaustion",
+    course=Course.EVENT,
+    guests=("vm:1050",),
+    headline=Headline(says="ran out of memory"),
+    remedies=(Remedy("Check the memory", step="look"),),
+)
+FENCED = downtime("vm:105", 600, 681, state="fence")
+KILLED = downtime("vm:1050", 2000, 2600, state="killed", node_before="beta")
+
+
+def story(guest, *findings, **keys):
+    case = account(*findings, **keys)
+    case = replace(case, history=replace(case.history, guest_names=NAMES, guest_nodes=HOMES))
+    return restrict_to_guest(case, case, guest)
+
+
+def after_outage(guest, more=()):
+    intervals = [*FENCED, *KILLED, *more]
+    return story(guest, NETWORK, FENCE, OUT_OF_MEMORY, intervals=intervals, nodes=[rebooted("alpha")])
+
+
+def test_the_story_is_the_chain_that_led_to_the_downtime():
+    case = after_outage("105")
+    assert case.summary.headline == (
+        "VM 105 (ledger) was down for 81 s, starting at 02:10, because its node alpha was reset by its watchdog. "
+        "It is now running on beta."
+    )
+    assert case.guest_story.down == (Downtime(at(600), at(681), planned=False),)
+    assert [each.rule for each in case.counted_findings] == ["nic", "reset"]
+    assert [step.remedy.text for step in case.steps] == ["Check the watchdog"]
+    assert len(case.findings) == 3
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
+def test_a_saved_report_shows_only_the_story(write):
+    text = write(json.loads(document_json(make_document(after_outage("105")))))
+    assert "1 other failure" in " ".join(text.split())
+    assert "1050" not in text
+    assert "memory" not in text
+
+
+def test_a_killed_guest_is_down_until_its_next_start():
+    case = after_outage("builder")
+    assert "10 min, starting at 02:33, because its node beta ran out of memory." in case.summary.headline
+    assert case.guest_story.findings == (OUT_OF_MEMORY.id,)
+
+
+@pytest.mark.parametrize("given", ["105", "vm:105", "VM:105", "Ledger"])
+def test_a_guest_is_found_by_id_or_name(given):
+    assert after_outage(given).guest_story.guest == "vm:105"
+
+
+@pytest.mark.parametrize(
+    ("given", "answer"),
+    [("legder", r"vm:105 \(ledger\)"), ("ct:105", "vm:105"), ("test", "ct:201 and ct:202"), ("", "no guest")],
+)
+def test_an_unknown_or_ambiguous_guest_is_refused(given, answer):
+    with pytest.raises(UsageError, match=answer):
+        after_outage(given)
+
+
+def test_a_guest_that_was_not_hit_has_no_findings():
+    case = after_outage("110")
+    assert case.summary.headline.startswith("The logs show no downtime for VM 110 (intranet). This covers the logs of")
+    assert (case.summary.status, case.counted_findings, case.steps) == (Status.NO_FAILURE, (), ())
+
+
+@pytest.mark.parametrize(("log_end", "doubt"), [(None, "no system log from its node gamma"), (600, "ends early")])
+def test_no_downtime_is_not_claimed_without_the_log_of_the_node(log_end, doubt):
+    case = story("110", nodes=[node("gamma", log_end)])
+    assert doubt in case.summary.headline
+    assert case.summary.status is Status.UNKNOWN
+
+
+def test_no_downtime_is_not_claimed_for_a_container_whose_node_went_down():
+    case = after_outage("ct:201")
+    assert "CT 201 (test), but its node alpha was reset by its watchdog" in case.summary.headline
+    assert case.summary.status is Status.UNKNOWN
+
+
+def test_the_unplanned_downtime_leads_and_every_downtime_has_a_row():
+    case = after_outage("105", downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta"))
+    assert "81 s" in case.summary.headline
+    assert case.summary.headline.endswith("The logs also show 1 planned stop.")
+    assert [each.planned for each in case.guest_story.down] == [False, True]
+    assert terminal_summary(make_document(case)).count("VM 105 (ledger):") == 2
+
+
+def test_a_planned_stop_is_no_failure():
+    case = story("105", intervals=downtime("vm:105", 3000, 3060, state="stopped", planned="yes"))
+    assert "because it was stopped on request" in case.summary.headline
+    assert case.summary.status is Status.NO_FAILURE
+
+
+def test_a_planned_stop_without_a_restart_is_stated_once():
+    case = story("105", intervals=downtime("vm:105", 3000, None, state="stopped", planned="yes"))
+    assert case.summary.headline.startswith("VM 105 (ledger) was stopped at 02:50 on request. It is still stopped.")
+
+
+def test_a_guest_that_moved_after_its_restart_is_shown_on_both_nodes():
+    case = after_outage("105", [interval("guest:vm:105", "running", 900, None, node="gamma")])
+    assert case.summary.headline.endswith("It was restarted on beta and is now running on gamma.")
+
+
+def test_a_guest_stays_on_the_source_of_a_failed_migration():
+    on_target = Event("task.start", "beta", at(60), {"vmid": "300"}, (line("beta", 60),))
+    task = interval("task:qmigrate:300@gamma", "failed", 50, 70, guest="vm:300", from_node="gamma", target="beta")
+    assert "its node gamma" in story("300", events=(on_target,), intervals=[task]).summary.headline
+
+
+def test_a_second_instance_leads_the_headline():
+    headline = Headline(about="guests", says="ran on two nodes at once")
+    twice = finding("beta", rule="twice", class_="ha_failure", guests=("vm:105",), headline=headline)
+    case = story("105", twice, intervals=[interval("guest:vm:105@beta", "doubled", 600, 660, by="forced")])
+    assert case.summary.headline.startswith("VM 105 (ledger) ran on two nodes at once")
+
+
+def test_a_cause_outside_the_story_is_not_called_undetermined():
+    case = story("105", NETWORK, finding(guests=("vm:105",)))
+    root_cause = next(each for each in case.summary.facts if each.topic == "root_cause")
+    assert NETWORK.id not in case.guest_story.findings
+    assert root_cause.detail == "It is linked to a finding outside this summary: A title."
+
+
+def test_a_guest_that_stays_down_is_ongoing():
+    case = story("105", intervals=downtime("vm:105", 600, None, state="error"))
+    assert case.summary.headline == "VM 105 (ledger) has been down since 02:10. The reason was not determined."
+    assert case.summary.status is Status.ONGOING
+
+
+def test_a_hang_is_reported_without_a_downtime():
+    headline = Headline(subject="storage nas", about="thing", says="stopped responding")
+    outage = finding(rule="nas", class_="storage_failure", guests=("vm:105", "vm:110"), headline=headline)
+    case = story("105", replace(outage, impact=GuestEffect("hung")))
+    assert case.summary.headline.startswith("VM 105 (ledger) stopped responding for 60 s. Storage nas stopped")
+    assert (case.guest_story.down, [row.guest for row in case.impact]) == ((), ["vm:105"])
+
+
+def test_a_guest_that_only_the_logs_show_is_found():
+    event = Event("task.start", "beta", at(60), {"vmid": "300"}, (line("beta", 60),))
+    case = story("300", events=(event,), intervals=[interval("guest:ct:301", "running", 60, None, node="beta")])
+    assert case.summary.headline.startswith(
+        "The logs show no downtime for VM 300. This covers the logs of its node beta"
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "numbers"),
+    [
+        ("service status vm:105 started", {"105"}),
+        ("VM 1050 started with PID 105.", {"1050"}),
+        ("Killed process 105 (kvm) total-vm:105kB", set()),
+        ("task_memcg=/qemu.slice/105.scope,task=kvm,pid=7", {"105"}),
+        ("session-105.scope: Deactivated successfully.", set()),
+        ("UPID:beta:0037A91B:0A8B93A0:698BFF46:vzstart:200:root@pam:", {"200"}),
+    ],
+)
+def test_a_bare_number_names_no_guest(text, numbers):
+    assert numbers_in_event(Event("", "beta", None, evidence=(replace(line("beta", 1), text=text),))) == numbers
