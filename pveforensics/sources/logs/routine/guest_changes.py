@@ -40,7 +40,7 @@ _REBOOT = _task_pattern(b"starting", REBOOTING_TASKS)
 """The start of a reboot, after which it is unknown whether the guest is running until its start is logged."""
 
 
-class GuestLineMeaning(NamedTuple):
+class LoggedGuestChange(NamedTuple):
     """A state change of a guest.
 
     `what` is an index into `_CHANGES`. `position` is that of its line among the routine lines of the log with the
@@ -57,16 +57,16 @@ class GuestChanges:
     """Collects the state changes of each guest from all logs."""
 
     def __init__(self) -> None:
-        self._of_guests: dict[bytes, list[GuestLineMeaning]] = defaultdict(list)
+        self._of_guests: dict[bytes, list[LoggedGuestChange]] = defaultdict(list)
 
     def add(self, log: int, lines: EverydayLog) -> None:
         """Add the changes in one log."""
         for index, found in chain(lines.find_all(_STATE_CHANGE), lines.find_all(_REBOOT)):
             self._of_guests[found["guest"]].append(
-                GuestLineMeaning(lines.at.item(index), log, index, _WHAT[found["kind"]])
+                LoggedGuestChange(lines.at.item(index), log, index, _WHAT[found["kind"]])
             )
 
-    def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[GuestLineMeaning]:
+    def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[LoggedGuestChange]:
         """Yield the guest starts, stops and migrations that are needed to explain the node outages in `cuts`.
 
         They show each guest's state at each outage and what happened to it afterward. `lived` is a number of changes:
@@ -82,7 +82,7 @@ class GuestChanges:
             yield from _changes_of_guest(sorted(changes), edges)
 
 
-def _changes_of_guest(rows: Sequence[GuestLineMeaning], edges: Sequence[int]) -> Iterator[GuestLineMeaning]:
+def _changes_of_guest(rows: Sequence[LoggedGuestChange], edges: Sequence[int]) -> Iterator[LoggedGuestChange]:
     """Yield the starts, stops and migrations of one guest that matter for the periods around node outages.
 
     `rows` are its changes, and `edges` alternate between the start and the end of a period. Both are sorted by time.
@@ -90,7 +90,7 @@ def _changes_of_guest(rows: Sequence[GuestLineMeaning], edges: Sequence[int]) ->
     up to the next start. A stop is therefore never reported without the start that ends it. A change may be yielded
     twice.
     """
-    last_known_state: list[GuestLineMeaning] = []
+    last_known_state: list[LoggedGuestChange] = []
     previous_interval, awaits_start = 0, False
     for row in rows:
         # The edges divide time into intervals. The odd ones are the periods, and the even ones lie outside them.
@@ -109,7 +109,7 @@ def _changes_of_guest(rows: Sequence[GuestLineMeaning], edges: Sequence[int]) ->
     yield from last_known_state
 
 
-def _is_still_needed(earlier: GuestLineMeaning, later: GuestLineMeaning) -> bool:
+def _is_still_needed(earlier: LoggedGuestChange, later: LoggedGuestChange) -> bool:
     """Return whether an earlier change of a guest must be kept once a later one is known.
 
     A start is always kept. Any other change is superseded by a later one of the same type in the same log.
