@@ -36,15 +36,48 @@ class TimeBasis(enum.StrEnum):
     ALIGNED = "aligned"
 
 
-class Instant(Struct, frozen=True, order=True):
-    """A point in time: microseconds since 1970 in UTC, its possible error, and how it was determined.
+class Meaning(enum.StrEnum):
+    """What a time stands for. The code that chooses a time sets it, because later code cannot tell."""
 
-    Equality compares only the time. When sorting equal times, the one with the smaller error comes first.
+    ITSELF = "itself"
+    """The time at which it happened."""
+    LAST_LINE = "last_line"
+    """The last line before a log stops. It happened then or later."""
+    TASK_START = "task_start"
+    """The start of the task in which it happened, then or later."""
+    PEER_REPORT = "peer_report"
+    """The time at which other nodes noticed it, seconds after it happened."""
+    DETECTED = "detected"
+    """The time at which a timeout or a periodic check noticed it. It happened then or earlier."""
+    FENCE_ORDER = "fence_order"
+    """The time at which HA began to fence the node, which was lost earlier."""
+    LOG_START = "log_start"
+    """The start of a log that already shows it. It happened then or earlier."""
+    OUTPUT = "output"
+    """The time of a command output that shows it. It happened then or earlier."""
+
+    @property
+    def is_earliest(self) -> bool:
+        """Whether the true time is this one or later."""
+        return self in (Meaning.LAST_LINE, Meaning.TASK_START)
+
+    @property
+    def is_latest(self) -> bool:
+        """Whether the true time is this one or earlier, by an unknown amount."""
+        return self in (Meaning.DETECTED, Meaning.FENCE_ORDER, Meaning.LOG_START, Meaning.OUTPUT)
+
+
+class Instant(Struct, frozen=True):
+    """A point in time: microseconds since 1970 in UTC, its possible error, how it was determined, and its meaning.
+
+    Equality compares only the time. When sorting equal times, the one with the smaller error comes first. The
+    meaning takes no part in any comparison.
     """
 
     us: int
     error_us: int = 0
     basis: TimeBasis = TimeBasis.STATED
+    meaning: Meaning = Meaning.ITSELF
 
     @property
     def is_approximate(self) -> bool:
@@ -54,16 +87,37 @@ class Instant(Struct, frozen=True, order=True):
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Instant) and other.us == self.us
 
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
     def __hash__(self) -> int:
         return hash(self.us)
+
+    def __lt__(self, other: Instant) -> bool:
+        if self.us != other.us:
+            return self.us < other.us
+        return (self.error_us, self.basis) < (other.error_us, other.basis)
+
+    def __gt__(self, other: Instant) -> bool:
+        return other < self
+
+    def __le__(self, other: Instant) -> bool:
+        return not other < self
+
+    def __ge__(self, other: Instant) -> bool:
+        return not self < other
 
     def seconds_since(self, other: Instant) -> float:
         """Return the seconds from `other` to this time. The result is negative if this time is earlier."""
         return (self.us - other.us) / SECOND
 
     def plus(self, seconds: float) -> Instant:
-        """Return the time `seconds` later (earlier if negative), with the same error and basis."""
-        return Instant(self.us + round(seconds * SECOND), self.error_us, self.basis)
+        """Return the time `seconds` later (earlier if negative), with the same error, basis and meaning."""
+        return Instant(self.us + round(seconds * SECOND), self.error_us, self.basis, self.meaning)
+
+    def meant_as(self, meaning: Meaning) -> Instant:
+        """Return the same time with another meaning."""
+        return Instant(self.us, self.error_us, self.basis, meaning)
 
     def iso(self) -> str:
         """Return the time as RFC 3339 in UTC with milliseconds, as in the JSON report."""

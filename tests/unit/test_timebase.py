@@ -14,6 +14,7 @@ from pveforensics.timebase import (
     HOUR,
     SECOND,
     Instant,
+    Meaning,
     load_zone,
     local_us,
     lower_bound_words,
@@ -167,3 +168,14 @@ def test_forever_is_after_every_date_and_leaves_room_in_an_int64():
     last_date_us = int(dt.datetime.max.replace(tzinfo=dt.UTC).timestamp()) * SECOND
     assert last_date_us < FOREVER_US
     assert 2 * FOREVER_US + last_date_us < 2**63
+
+
+def test_meaning_takes_no_part_in_comparisons():
+    plain = Instant(5_000_000)
+    bound = plain.meant_as(Meaning.LAST_LINE)
+    assert (plain == bound, plain != bound, hash(plain) == hash(bound)) == (True, False, True)
+    assert (plain < bound, plain > bound, plain <= bound, plain >= bound) == (False, False, True, True)
+
+
+def test_shifted_time_keeps_its_meaning():
+    assert Instant(0).meant_as(Meaning.FENCE_ORDER).plus(60).meaning is Meaning.FENCE_ORDER
