@@ -10,7 +10,8 @@ from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
-from pveforensics.history.trackers import TRACKERS, boot_records, node_life, partitions
+from pveforensics.history.trackers import boot_records, node_life, partitions
+from pveforensics.history.trackers.registry import TRACKERS
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import FOREVER_US

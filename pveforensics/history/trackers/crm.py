@@ -7,10 +7,10 @@ from msgspec import Struct, field
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node
 from pveforensics.history.evidence import distinct_lines, evidence_of_row
+from pveforensics.history.nodes import unproven_fence
 from pveforensics.history.rings import orderly_leaves
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.forced_splits import unproven_fence
 from pveforensics.history.trackers.ha_daemons import DaemonStates, events_and_boot_ends
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant

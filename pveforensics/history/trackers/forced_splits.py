@@ -1,4 +1,4 @@
-"""Partitions whose quorum was forced, and what a fence across their border proves.
+"""Partitions whose quorum was forced, across whose border a fence proves nothing.
 
 HA assumes a node was reset once it holds that node's lock. That is sound only with one quorate partition. With two, each
 side has its own copy of the locks, renews its own, and finds those of the other side expired.
@@ -11,7 +11,7 @@ from msgspec import Struct
 from pveforensics.history.by_node import remembered
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.membership import is_off_on_purpose, unreachable_nodes
+from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.quorum import forced_quorums
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
@@ -109,40 +109,6 @@ def _splits_of(view: TimelineIndex, node: str) -> Iterator[ForcedSplit]:
         if window.start is not None and window.end is not None:
             restart = view.starts_of_boots(node).after(window.end.us)  # A restart restores the expected votes.
             yield ForcedSplit(members, window.start, window.end, min(filter(None, (grown, restart)), default=None))
-
-
-def unproven_fence(view: TimelineIndex, manager: str, node: str, at: Instant) -> ForcedSplit | None:
-    """Return the split across which an HA manager fenced a node, unless other evidence shows that it went down."""
-    for split in forced_splits(view):
-        is_current = split.start.us <= at.us and (split.healed is None or at.us <= split.healed.us)
-        is_across = (manager in split.members) != (node in split.members)
-        if is_current and is_across and not _has_gone_down(view, split, node, at):
-            return split
-    return None
-
-
-def _has_gone_down(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
-    """Return whether anything other than the fence shows that a node went down during the split.
-
-    The evidence is a boot since the split began, a planned shutdown, or an unclean end of a boot with no new boot by
-    `at`. For a node outside of the side that forced quorum, it is also enough that the quorate partition had lost it.
-    """
-    if view.starts_of_boots(node).any_between(split.cut.us, at.us) or is_off_on_purpose(view, node, at):
-        return True
-    for boot in view.boots_of(node):
-        is_off = boot.next_start is None or boot.next_start.us > at.us
-        if boot.manner == "unclean" and boot.end is not None and boot.end.us <= at.us and is_off:
-            return True
-    return node not in split.members and _is_lost_to_majority(view, node, at)
-
-
-def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
-    """Return whether the quorate partition had lost contact with a node at that time."""
-    return any(
-        gone.start is not None and gone.start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
-        for gone in unreachable_nodes(view)
-        if gone.node == node and gone.fields["side"] == "quorate"
-    )
 
 
 def is_shown_running(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:

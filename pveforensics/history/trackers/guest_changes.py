@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
+from pveforensics.history.nodes import unproven_fence
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.forced_splits import unproven_fence
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant

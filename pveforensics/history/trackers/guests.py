@@ -10,19 +10,19 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
+from pveforensics.history.nodes import (
+    LOCK_HOLDS_US,
+    WATCHDOG_S,
+    NodeDeath,
+    find_node_deaths,
+    is_off_on_purpose,
+    nodes_missed_by_crm,
+)
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestChange, guest_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
-from pveforensics.history.trackers.membership import is_off_on_purpose
-from pveforensics.history.trackers.node_deaths import (
-    LOCK_HOLDS_US,
-    WATCHDOG_S,
-    NodeDeath,
-    find_node_deaths,
-    nodes_missed_by_crm,
-)
 from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies

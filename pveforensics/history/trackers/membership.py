@@ -13,7 +13,6 @@ from pveforensics.history.rings import RingMembership, losses_by_ring, orderly_l
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import runs_by_uptime
-from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
@@ -329,29 +328,6 @@ def _is_unlogged_boot_between(run: Interval, since_us: int, until: Instant | Non
     if run.fields["logged"] != "no" or run.start is None:
         return False
     return since_us <= run.start.us and (until is None or run.start.us < until.us)
-
-
-_HA_REPORT_DELAY_US = 10 * MINUTE
-
-
-def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> bool:
-    """Return whether a node was down for a planned shutdown at that time, by its own logs or those of its peers.
-
-    This lasts from the shutdown request until the node is back, and at least ten minutes past the shutdown, because HA
-    may log the consequences that late.
-    """
-    if at is None:
-        return False
-    downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == "clean"]
-    downtimes += [
-        (each.start, each.end)
-        for each in unreachable_nodes(view)
-        if each.node == node and each.fields["manner"] == "clean"
-    ]
-    begun_downtimes = ((end.us, back) for end, back in downtimes if end is not None and end.us <= at.us)
-    return is_stopping(view, node, at) or any(
-        back is None or at.us <= max(back.us, end_us + _HA_REPORT_DELAY_US) for end_us, back in begun_downtimes
-    )
 
 
 def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -> Iterator[tuple[Instant, Interval]]:

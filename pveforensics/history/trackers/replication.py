@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node
 from pveforensics.history.meanings import replication_cause
+from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
-from pveforensics.history.trackers.membership import is_off_on_purpose
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.reasons import FailureReason, find_reason, is_specific, is_vague, ssh_target
 from pveforensics.timebase import HOUR, SECOND, Instant

@@ -6,8 +6,9 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
+from pveforensics.history.nodes import unproven_fence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running, unproven_fence
+from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running
 from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes, start_after_recovery
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Evidence, Interval, join_names

@@ -1,0 +1,511 @@
+"""Answers what state a node was in at a time, whether its corosync was running, and when it went down.
+
+The answers come from the node's own boots and from what its peers logged. Each carries its lines. A missing line
+proves nothing, so without evidence the answer is unknown.
+"""
+
+from __future__ import annotations
+
+import enum
+from bisect import bisect_right
+from collections.abc import Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.history.by_node import remembered
+from pveforensics.history.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
+from pveforensics.history.rings import RingMembership, ring_memberships
+from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.episodes import is_stopping
+from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits
+from pveforensics.history.trackers.links import link_outages
+from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.model import Boot, Evidence, Interval
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+WATCHDOG_S = 60
+"""An isolated node keeps running its guests for this long after it lost quorum."""
+LOCK_HOLDS_US = 2 * MINUTE
+"""The lock of a lost node expires after this time, and its watchdog before that."""
+_BEFORE_RING_US = MINUTE
+"""The links to a dead node go down at most this long before its peers form a ring without it."""
+_SAME_RING_US = 10 * SECOND
+"""Both sides of a partition form their new rings within this time of each other."""
+_TREATED_AS_DOWN_US = 10 * MINUTE
+"""HA may treat the guests of a failed node as down for this long, even if the node is up again by then."""
+_HA_REPORT_DELAY_US = 10 * MINUTE
+"""HA may log the consequences of a shutdown this long after it."""
+_LOSS_NOTICED_US = 30 * SECOND
+"""Corosync forms a membership without a dead node within this time, unless its token timeout is unusually long."""
+_RETRY_US = 10 * SECOND
+"""While corosync is not running, pmxcfs fails to connect to it at least this often."""
+
+
+class NodeCondition(enum.StrEnum):
+    """What a node was doing. `ABSENT` means that its peers had lost it, and nothing shows whether it was running."""
+
+    UP = "up"
+    STOPPING = "stopping"
+    DOWN = "down"
+    ABSENT = "absent"
+    UNKNOWN = "unknown"
+
+
+class NodeStatus(Struct, frozen=True):
+    """The condition of a node at one time. `since` is None if the logs do not show when that condition began.
+
+    `is_planned` means that the node was shut down, or left the cluster, in an orderly way.
+    """
+
+    condition: NodeCondition = NodeCondition.UNKNOWN
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+    is_planned: bool = False
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether evidence shows that the node was running. False does not mean that it was down."""
+        return self.condition in (NodeCondition.UP, NodeCondition.STOPPING)
+
+
+class CorosyncStatus(Struct, frozen=True):
+    """Whether corosync was running on a node at one time. `is_running` is None if the logs do not show it."""
+
+    is_running: bool | None = None
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class NodeDeath(Struct, frozen=True):
+    """An unexpected end of a node. `at` is its last sign of life, and `back` is when it returned.
+
+    `sure` is set if the node was down, and not possibly just isolated. `lag_s` is how long it may have kept running
+    after `at`, if only its peers report the loss.
+    """
+
+    at: Instant
+    node: str
+    back: Instant | None
+    evidence: tuple[Evidence, ...]
+    sure: bool = True
+    lag_s: int = 0
+
+    def holds(self, at: Instant) -> bool:
+        """Return whether this end explains what is logged about the node's guests at that time."""
+        return self.at.us <= at.us and (
+            self.back is None or at.us <= max(self.back.us, self.at.us + _TREATED_AS_DOWN_US)
+        )
+
+
+def state_at(view: TimelineIndex, node: str, at: Instant) -> NodeStatus:
+    """Return the condition of a node at a time. Its own log outranks what its peers saw.
+
+    A node is up only until its last sign of life. To learn whether it survived an event, ask for a time after it.
+    """
+    return (
+        _running_by_own_log(view, node, at)
+        or _down_by_own_log(view, node, at)
+        or _lost_by_peers(view, node, at)
+        or _member_for_peers(view, node, at)
+        or NodeStatus()
+    )
+
+
+def corosync_at(view: TimelineIndex, node: str, at: Instant) -> CorosyncStatus:
+    """Return whether corosync was running on a node at a time."""
+    status = state_at(view, node, at)
+    if status.condition is NodeCondition.DOWN:
+        return CorosyncStatus(False, status.since, status.evidence)
+    own = _corosync_by_own_log(view, node, at)
+    if own is not None:
+        return own
+    if status.condition is NodeCondition.ABSENT:
+        # Only a corosync that is being stopped sends a leave message.
+        return CorosyncStatus(False, status.since, status.evidence) if status.is_planned else CorosyncStatus()
+    member = _member_for_peers(view, node, at)
+    return CorosyncStatus() if member is None else CorosyncStatus(True, None, member.evidence)
+
+
+def went_down(view: TimelineIndex, node: str, start: Instant, end: Instant | None = None) -> NodeStatus | None:
+    """Return the first time from `start` to `end` at which a node is known to have gone down, planned or not.
+
+    Without `end`, the search continues to the end of the logs. None does not mean that the node stayed up.
+    """
+    for down in ends_of_node(view, node):
+        if down.since is not None and start.us <= down.since.us and (end is None or down.since.us <= end.us):
+            return down
+    return None
+
+
+@remembered
+def ends_of_node(view: TimelineIndex, node: str) -> tuple[NodeStatus, ...]:
+    """Return each dated time at which a node is known to have gone down, in order."""
+    ends = [down for boot in view.boots_of(node) if (down := _end_of_boot(view, boot)) is not None]
+    for death in find_node_deaths(view):
+        is_listed = any(down.since == death.at for down in ends)
+        if death.node == node and death.sure and not is_listed:
+            ends.append(NodeStatus(NodeCondition.DOWN, death.at, death.evidence))
+    return tuple(sorted(ends, key=lambda down: down.since.us if down.since else 0))
+
+
+def _running_by_own_log(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
+    """Return the node as up or stopping if one of its boots shows signs of life both before and after that time."""
+    boot = _boot_shown_at(view, node, at)
+    if boot is None:
+        return None
+    if is_stopping(view, node, at):
+        return NodeStatus(NodeCondition.STOPPING, None, boot.evidence[-1:], is_planned=True)
+    return NodeStatus(NodeCondition.UP, boot.start, _next_own_line(view, boot, at))
+
+
+def _boot_shown_at(view: TimelineIndex, node: str, at: Instant) -> Boot | None:
+    """Return the boot that is known to include a time. One with an unknown start counts from its first line."""
+    previous_end_us = -FOREVER_US
+    for boot in view.boots_of(node):
+        if boot.end is None:
+            continue
+        if at.us <= boot.end.us:
+            first_sign = boot.start or _signs_of_life(view, node).after(previous_end_us)
+            return boot if first_sign is not None and first_sign.us <= at.us else None
+        previous_end_us = boot.end.us
+    return None
+
+
+@remembered
+def _signs_of_life(view: TimelineIndex, node: str) -> SortedTimes:
+    """Return the times of a node's events and of the first line of each of its logs."""
+    log_starts = (span.start for span in view.coverage_of(node))
+    return SortedTimes.build((*log_starts, *view.times_of(node).at))
+
+
+def _next_own_line(view: TimelineIndex, boot: Boot, at: Instant) -> tuple[Evidence, ...]:
+    """Return a line that a node wrote in this boot at or after a time, or else the lines that show the boot."""
+    following = view.times_of(boot.node).after(at.us - 1)
+    if following is not None and boot.end is not None and following.us <= boot.end.us:
+        _, event = view.events_between(boot.node, following.us, following.us)[0]
+        return event.evidence[:1]
+    last_lines = (span.last_line for span in view.coverage_of(boot.node) if span.end == boot.end)
+    return tuple(filter(None, last_lines))[:1] or boot.evidence[-1:]
+
+
+def _down_by_own_log(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
+    """Return the node as down if its last boot before that time is known to have ended, and it had not returned."""
+    earlier = [boot for boot in view.boots_of(node) if boot.end is not None and boot.end.us < at.us]
+    if not earlier:
+        return None
+    boot = earlier[-1]
+    down = _end_of_boot(view, boot)
+    if down is None or down.since is None or (boot.next_start is not None and boot.next_start.us <= at.us):
+        return None
+    has_rejoined = any(down.since.us < back.us <= at.us for back in _rejoins(view, node))
+    return None if has_rejoined else down
+
+
+def _end_of_boot(view: TimelineIndex, boot: Boot) -> NodeStatus | None:
+    """Return how a boot is known to have ended, or None if the logs do not show or date its end."""
+    if boot.end is None:
+        return None
+    if boot.manner == "clean":
+        return NodeStatus(NodeCondition.DOWN, boot.end, boot.evidence[::-1], is_planned=True)
+    if boot.manner == "unclean" or boot.next_start is not None:
+        return NodeStatus(NodeCondition.DOWN, boot.end, _line_of_end(view, boot, boot.end))
+    return None
+
+
+@remembered
+def losses_of_node(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the times when any of its peers could not reach a node, sorted by start."""
+    return tuple(loss for loss in unreachable_nodes(view) if loss.node == node)
+
+
+def _rejoins(view: TimelineIndex, node: str) -> list[Instant]:
+    """Return the times at which peers that had lost a node saw it join again."""
+    ended = (loss for loss in losses_of_node(view, node) if loss.fields["closed_by"] == "joined")
+    return [loss.end for loss in ended if loss.end is not None]
+
+
+def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
+    """Return the node as absent if its peers had lost it, or as down once HA had fenced it.
+
+    An isolated node sees all others vanish, which says nothing about them.
+    """
+    for loss in losses_of_node(view, node):
+        if loss.start is None or loss.fields["side"] == "inquorate":
+            continue
+        if at.us < loss.start.us or (loss.end is not None and loss.end.us <= at.us):
+            continue
+        is_planned = loss.fields["manner"] == "clean"
+        is_fenced = _was_fenced_during(view, replace(loss, end=at), loss.start)
+        condition = NodeCondition.DOWN if is_fenced else NodeCondition.ABSENT
+        return NodeStatus(condition, loss.start, loss.evidence[:1], is_planned)
+    return None
+
+
+def _member_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
+    """Return the node as up if a peer had it as a member, and would have logged its loss but did not."""
+    noticed_by = Instant(at.us + _LOSS_NOTICED_US)
+    for peer in view.nodes:
+        rings = _rings_in_force(view, peer, at, noticed_by) if peer != node else ()
+        if not rings or any(node not in ring.members for ring in rings):
+            continue
+        run = _run_at(view, peer, rings[0].at)
+        has_kept_running = run is not None and (run.end is None or noticed_by.us <= run.end.us)
+        if has_kept_running and view.covered(peer, rings[0].at, noticed_by):
+            rejoined = max((back for back in _rejoins(view, node) if back.us <= at.us), default=None)
+            return NodeStatus(NodeCondition.UP, rejoined, rings[0].evidence[-1:])
+    return None
+
+
+def _rings_in_force(view: TimelineIndex, node: str, start: Instant, end: Instant) -> Sequence[RingMembership]:
+    """Return a node's membership at `start` and those that followed until `end`, or none if the first is unknown."""
+    rings = ring_memberships(view, node)
+    begun = bisect_right(rings, start.us, key=lambda ring: ring.at.us)
+    last = bisect_right(rings, end.us, key=lambda ring: ring.at.us)
+    return rings[begun - 1 : last] if begun else ()
+
+
+def _run_at(view: TimelineIndex, node: str, at: Instant) -> CorosyncRun | None:
+    """Return the last run of corosync that a node had logged by that time, whether or not it had ended."""
+    begun = [run for run in corosync_runs(view, node) if run.seen is not None and run.seen.us <= at.us]
+    return begun[-1] if begun else None
+
+
+def _corosync_by_own_log(view: TimelineIndex, node: str, at: Instant) -> CorosyncStatus | None:
+    """Return what a node's own log shows of its corosync at a time, or None if it shows nothing."""
+    boot = _boot_shown_at(view, node, at)
+    if boot is None:
+        return None
+    run = _run_at(view, node, at)
+    is_run_of_boot = run is not None and run.seen is not None and _boot_shown_at(view, node, run.seen) is boot
+    if run is not None and is_run_of_boot and run.end is not None:
+        if at.us < run.end.us or (at.us == run.end.us and run.ended == "boot_end"):
+            return CorosyncStatus(True, run.start, run.evidence[:1])
+        if run.ended in ("clean", "crash"):
+            return CorosyncStatus(False, run.end, run.evidence[-1:])
+    if failed_connection := _failed_connection(view, node, at, run):
+        return CorosyncStatus(False, None, failed_connection)
+    if run is not None and is_run_of_boot and run.end is None:
+        return CorosyncStatus(True, run.start, run.evidence[:1])
+    return _corosync_by_later_line(view, boot, at)
+
+
+def _failed_connection(view: TimelineIndex, node: str, at: Instant, run: CorosyncRun | None) -> tuple[Evidence, ...]:
+    """Return a line in which pmxcfs could not reach corosync at that time, unless corosync has started since."""
+    started_us = run.start.us if run is not None and run.start is not None else -FOREVER_US
+    for first, event in view.dated_events(node, UNREACHABLE):
+        last = event.last or first
+        if first.us <= at.us <= last.us + _RETRY_US and last.us > started_us + _RETRY_US:
+            return event.evidence[:1]
+    return ()
+
+
+def _corosync_by_later_line(view: TimelineIndex, boot: Boot, at: Instant) -> CorosyncStatus | None:
+    """Return corosync as running if it logs later in the boot, and a complete log shows no start in between."""
+    later = (run for run in corosync_runs(view, boot.node) if run.seen is not None and run.seen.us > at.us)
+    run = next(later, None)
+    if run is None or run.seen is None or run.start is not None:
+        return None
+    is_same_boot = _boot_shown_at(view, boot.node, run.seen) is boot
+    if is_same_boot and view.covered(boot.node, at, run.seen):
+        return CorosyncStatus(True, None, run.evidence[:1])
+    return None
+
+
+def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> bool:
+    """Return whether a node was down for a planned shutdown at that time, by its own logs or those of its peers.
+
+    This lasts from the shutdown request until the node is back, and at least ten minutes past the shutdown, because HA
+    may log the consequences that late.
+    """
+    if at is None:
+        return False
+    downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == "clean"]
+    downtimes += [
+        (each.start, each.end)
+        for each in unreachable_nodes(view)
+        if each.node == node and each.fields["manner"] == "clean"
+    ]
+    begun_downtimes = ((end.us, back) for end, back in downtimes if end is not None and end.us <= at.us)
+    return is_stopping(view, node, at) or any(
+        back is None or at.us <= max(back.us, end_us + _HA_REPORT_DELAY_US) for end_us, back in begun_downtimes
+    )
+
+
+def unproven_fence(view: TimelineIndex, manager: str, node: str, at: Instant) -> ForcedSplit | None:
+    """Return the split across which an HA manager fenced a node, unless other evidence shows that it went down."""
+    for split in forced_splits(view):
+        is_current = split.start.us <= at.us and (split.healed is None or at.us <= split.healed.us)
+        is_across = (manager in split.members) != (node in split.members)
+        if is_current and is_across and not _has_gone_down(view, split, node, at):
+            return split
+    return None
+
+
+def _has_gone_down(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
+    """Return whether anything other than the fence shows that a node went down during the split.
+
+    The evidence is a boot since the split began, a planned shutdown, or an unclean end of a boot with no new boot by
+    `at`. For a node outside of the side that forced quorum, it is also enough that the quorate partition had lost it.
+    """
+    if view.starts_of_boots(node).any_between(split.cut.us, at.us) or is_off_on_purpose(view, node, at):
+        return True
+    for boot in view.boots_of(node):
+        is_off = boot.next_start is None or boot.next_start.us > at.us
+        if boot.manner == "unclean" and boot.end is not None and boot.end.us <= at.us and is_off:
+            return True
+    return node not in split.members and _is_lost_to_majority(view, node, at)
+
+
+def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the quorate partition had lost contact with a node at that time."""
+    return any(
+        gone.start is not None and gone.start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
+        for gone in unreachable_nodes(view)
+        if gone.node == node and gone.fields["side"] == "quorate"
+    )
+
+
+@remembered
+def find_node_deaths(view: TimelineIndex) -> Sequence[NodeDeath]:
+    """Return the times when nodes went down without a shutdown, sorted by time.
+
+    A node's own log is used if it shows an unclean end. Otherwise the end is inferred from the peers that lost the
+    node. If a node flapped before it was fenced, its end is dated from the first of those losses.
+    """
+    own = [
+        NodeDeath(boot.end, boot.node, boot.next_start, _line_of_end(view, boot, boot.end))
+        for boot in view.boots
+        if boot.manner == "unclean" and boot.end is not None
+    ]
+    deaths = list(filter(None, (_death_seen_by_peers(view, gone, own) for gone in unreachable_nodes(view))))
+    missed = nodes_missed_by_crm(view)
+    for fenced in [death for death in deaths if death.sure]:
+        deaths = _from_first_loss(deaths, fenced, missed)
+    return sorted((*own, *deaths), key=lambda death: (death.at.us, death.node))
+
+
+def _from_first_loss(deaths: list[NodeDeath], fenced: NodeDeath, missed: Sequence[NodeDeath]) -> list[NodeDeath]:
+    """Return the deaths with that of a fenced node moved back to the loss at which HA began to miss it.
+
+    A flapping node rejoins briefly, so its peers log several losses before the fence. Those earlier, unproven losses
+    are merged into `fenced`. Without any, the list is returned unchanged.
+    """
+    until_us = fenced.at.us + _BEFORE_RING_US
+    missed_at = max((each.at for each in missed if each.node == fenced.node and each.at.us <= until_us), default=None)
+    if missed_at is None or not 0 < fenced.at.us - missed_at.us <= _TREATED_AS_DOWN_US:
+        return deaths
+    unproven = (each for each in deaths if each.node == fenced.node and not each.sure)
+    losses = [each for each in unproven if missed_at.us - _BEFORE_RING_US <= each.at.us < fenced.at.us]
+    if not losses:
+        return deaths
+    first = min(losses, key=lambda loss: loss.at.us)
+    joined = replace(fenced, at=first.at, evidence=first.evidence, lag_s=first.lag_s)
+    return [joined, *(each for each in deaths if each is not fenced and each not in losses)]
+
+
+def nodes_missed_by_crm(view: TimelineIndex) -> list[NodeDeath]:
+    """Return an unconfirmed death for each time that the HA manager changed a node from `online` to `unknown`.
+
+    `back` is set to the time of the change itself, so that such a record explains a guest's fence state only for the
+    next few minutes.
+    """
+    return [
+        NodeDeath(
+            at=at,
+            node=view.resolve(event.fields.get("node", "")),
+            back=at,
+            evidence=event.evidence[:1],
+            sure=False,
+            lag_s=WATCHDOG_S,
+        )
+        for at, event in sorted(view.events_of_all("crm_node_state_changed"), key=lambda each: each[0].us)
+        if (event.fields.get("from"), event.fields.get("to")) == ("online", "unknown")
+    ]
+
+
+def _line_of_end(view: TimelineIndex, boot: Boot, end: Instant) -> tuple[Evidence, ...]:
+    """Return the line that best shows an unclean end: the node's own, a peer's report of its loss, or its next boot."""
+    own = [line for line in boot.evidence if line.at is not None and abs(line.at.us - end.us) <= 15 * SECOND]
+    own = [line for line in own if line.at not in (boot.start, boot.next_start)]
+    if own:
+        return (own[-1],)
+    for gone in unreachable_nodes(view):
+        if gone.node == boot.node and gone.start is not None and 0 <= gone.start.us - end.us <= _BEFORE_RING_US:
+            return gone.evidence[:1]
+    return boot.evidence[-1:]
+
+
+def _kept_running_while_absent(view: TimelineIndex, gone: Interval, start: Instant) -> bool:
+    """Return whether a node's own log shows that it kept running while its peers could not reach it.
+
+    `gone` is that absence, which began at `start`. The node kept running if it did not boot meanwhile and itself logged
+    a new membership (ring) both when the absence began and when it ended.
+    """
+    end = gone.end
+    if end is None or view.starts_of_boots(gone.node).any_between(start.us - _BEFORE_RING_US, end.us):
+        return False
+    rings = [ring.at.us for ring in ring_memberships(view, gone.node)]
+    has_both_edges = all(any(abs(at - edge.us) <= _SAME_RING_US for at in rings) for edge in (start, end))
+    # In a shorter absence, a single ring could match both edges and would prove nothing.
+    return has_both_edges and end.us - start.us > 2 * _SAME_RING_US
+
+
+def _death_seen_by_peers(view: TimelineIndex, gone: Interval, own: list[NodeDeath]) -> NodeDeath | None:
+    """Return the end of a node that vanished from the cluster, as its peers saw it.
+
+    The result is None if the node's own log shows that end, or if it continues, because then the node was only
+    isolated.
+    """
+    node, start, end = gone.node, gone.start, gone.end
+    if start is None or gone.fields["manner"] != "vanished":
+        return None
+    if any(death.node == node and abs(death.at.us - start.us) <= _TREATED_AS_DOWN_US for death in own):
+        return None
+    own_line_times = [
+        at
+        for at, _ in view.dated_events(node)
+        if start.us - _BEFORE_RING_US <= at.us and (end is None or at.us < end.us)
+    ]
+    # An isolated node keeps logging for at most three minutes before its watchdog resets it.
+    if any(at.us > start.us + 3 * MINUTE for at in own_line_times) or _kept_running_while_absent(view, gone, start):
+        return None
+    last_contact, evidence = _last_contact(view, gone, start)
+    last_sign = max((last_contact, *own_line_times, *_log_ends_during(view, gone, start)), key=lambda at: at.us)
+    lag_s = max(0, round(start.seconds_since(last_sign)) + WATCHDOG_S)
+    return NodeDeath(last_sign, node, end, evidence, sure=_was_fenced_during(view, gone, start), lag_s=lag_s)
+
+
+def _last_contact(view: TimelineIndex, gone: Interval, start: Instant) -> tuple[Instant, tuple[Evidence, ...]]:
+    """Return when the first peer lost its last link to a node, which is before the new ring is formed.
+
+    The line that shows it is returned too. Without a lost link in the logs, the result is `start`.
+    """
+    contacts = []
+    for peer in gone.fields.get("seen_by", "").split():
+        outages = [outage for outage in link_outages(view, peer) if outage.subject.split("/")[1] == gone.node]
+        downs = [(outage.start, outage.evidence[:1]) for outage in outages if outage.start is not None]
+        if near := [down for down in downs if 0 <= start.us - down[0].us <= _BEFORE_RING_US]:
+            contacts.append(max(near, key=lambda down: down[0].us))
+    return min(contacts, key=lambda sign: sign[0].us, default=(start, gone.evidence[:1]))
+
+
+def _log_ends_during(view: TimelineIndex, gone: Interval, start: Instant) -> list[Instant]:
+    """Return the times at which logs of a lost node end, shortly after its peers lost it at `start`.
+
+    The node was still running at each of these times. Only ends before its HA lock expired and before it returned
+    count.
+    """
+    ends = (each.end for each in view.coverage_of(gone.node) if 0 <= each.end.us - start.us <= LOCK_HOLDS_US)
+    return [at for at in ends if gone.end is None or at.us < gone.end.us]
+
+
+def _was_fenced_during(view: TimelineIndex, gone: Interval, start: Instant) -> bool:
+    """Return whether HA got the lock of a lost node. Its watchdog has reset it by then, if nothing else ended it."""
+    return any(
+        start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
+        for at, event in view.events_of_all("node_fence_acknowledged")
+        if view.resolve(event.fields.get("node", "")) == gone.node
+        and not unproven_fence(view, event.node, gone.node, at)
+    )

@@ -1,0 +1,101 @@
+"""The state of a node and of its corosync at a given time, from its own log and from those of its peers."""
+
+import pytest
+from factory import at, naming
+from nodelog import event
+
+from pveforensics.history.nodes import corosync_at, state_at, went_down
+from pveforensics.history.timeline_index import index_timeline
+from pveforensics.history.trackers.node_life import find_boots
+from pveforensics.model import Cluster, Coverage, Member, Timeline
+
+CLUSTER = Cluster(members=tuple(Member(name, number) for number, name in enumerate(("alpha", "beta", "gamma"), 1)))
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+UNCLEAN = "systemd-journald: File /var/log/journal/aa/system.journal corrupted or uncleanly shut down, renaming and replacing."
+STARTED = "corosync:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
+TOKEN_LOST = "corosync:   [TOTEM ] A processor failed, forming new configuration."
+NO_COROSYNC = "pmxcfs: [quorum] crit: quorum_initialize failed: 2"
+FENCED = "pve-ha-crm: fencing: acknowledged - got agent lock for node 'alpha'"
+
+
+def view_of(**logs):
+    """Return the view of logs that are given as `(first second, last second, (seconds, line), ...)`."""
+    lines = sorted(
+        (when, order, node, line) for node, log in logs.items() for order, (when, line) in enumerate(log[2:])
+    )
+    events = tuple(
+        event(when, line.replace(":   ", ": "), seq, node) for seq, (when, _, node, line) in enumerate(lines)
+    )
+    coverage = tuple(Coverage(node, at(log[0]), at(log[1]), f"{node}/syslog") for node, log in logs.items())
+    view = index_timeline(Timeline(events, coverage), naming(dict.fromkeys(logs, ())), CLUSTER)
+    return view.with_boots(find_boots(view))
+
+
+def joins(when):
+    return (
+        (when, f"corosync:   [TOTEM ] A new membership (1.{when:x}) was formed. Members joined: 1"),
+        (when, "corosync:   [QUORUM] Members[3]: 1 2 3"),
+    )
+
+
+def vanishes(when):
+    return (
+        (when, f"corosync:   [TOTEM ] A new membership (2.{when:x}) was formed. Members left: 1"),
+        (when, "corosync:   [TOTEM ] Failed to receive the leave message. failed: 1"),
+        (when, "corosync:   [QUORUM] Members[2]: 2 3"),
+    )
+
+
+@pytest.mark.parametrize(
+    ("second", "condition"), [(50, "unknown"), (100, "up"), (500, "up"), (550, "down"), (700, "up"), (950, "unknown")]
+)
+def test_own_log_shows_a_node_only_from_its_first_line_to_its_last(second, condition):
+    view = view_of(alpha=(100, 900, (500, TOKEN_LOST), (600, BOOT), (601, UNCLEAN)))
+    assert state_at(view, "alpha", at(second)).condition == condition
+
+
+@pytest.mark.parametrize(
+    ("second", "condition", "is_corosync_running"),
+    [
+        (50, "unknown", None),
+        (200, "up", True),
+        (495, "unknown", None),  # It may have died seconds before its peers noticed.
+        (550, "absent", None),
+        (650, "down", False),
+        (850, "up", True),
+        (990, "unknown", None),  # The peer's log ends too early to show a loss.
+    ],
+)
+def test_peers_show_the_state_of_a_node_without_a_log(second, condition, is_corosync_running):
+    view = view_of(beta=(0, 1000, *joins(100), *vanishes(500), (620, FENCED), *joins(800)))
+    status = state_at(view, "alpha", at(second))
+    assert status.condition == condition
+    assert bool(status.evidence) == (condition != "unknown")
+    assert corosync_at(view, "alpha", at(second)).is_running is is_corosync_running
+
+
+def test_a_node_that_logs_while_its_peers_miss_it_is_up():
+    view = view_of(alpha=(0, 1000, (498, TOKEN_LOST)), beta=(0, 1000, *joins(100), *vanishes(500)))
+    assert state_at(view, "alpha", at(700)).is_alive
+    assert corosync_at(view, "alpha", at(700)).is_running
+    assert went_down(view, "alpha", at(0)) is None
+
+
+def test_a_node_that_rejoins_after_the_end_of_its_log_is_up_again():
+    own = (0, 500, (499, "systemd: Reached target reboot.target - System Reboot."))
+    view = view_of(alpha=own, beta=(0, 1000, *joins(100), *vanishes(505), *joins(800)))
+    assert state_at(view, "alpha", at(600)).is_planned
+    assert state_at(view, "alpha", at(900)).condition == "up"
+
+
+def test_went_down_looks_only_at_the_period_asked_for():
+    view = view_of(alpha=(100, 900, (500, TOKEN_LOST), (600, BOOT), (601, UNCLEAN)))
+    assert went_down(view, "alpha", at(400), at(550)).since == at(500)
+    assert went_down(view, "alpha", at(100), at(499)) is None
+    assert went_down(view, "alpha", at(501)) is None
+
+
+@pytest.mark.parametrize(("second", "is_running"), [(100, None), (304, False), (402, True), (1100, None)])
+def test_pmxcfs_shows_that_corosync_was_not_running(second, is_running):
+    view = view_of(alpha=(0, 1000, (300, NO_COROSYNC), (396, NO_COROSYNC), (400, STARTED)))
+    assert corosync_at(view, "alpha", at(second)).is_running is is_running
