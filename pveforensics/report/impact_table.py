@@ -6,7 +6,7 @@ from pveforensics.case import schema
 from pveforensics.model import ImpactRow
 from pveforensics.report.clock import timestamp
 from pveforensics.report.phrases import as_sentence
-from pveforensics.summary.impact import duration_of
+from pveforensics.summary.times import duration_of
 from pveforensics.timebase import upper_bound_words
 from pveforensics.wording import guest_label
 
@@ -40,6 +40,8 @@ def duration_text(row: schema.ImpactRow) -> str:
             duration_s=row.duration_s,
             bound=row.bound,
             start_bound=row.start_bound,
+            end_bound=row.end_bound,
+            ongoing=row.ongoing,
             restart=row.restart,
         )
     )

@@ -8,10 +8,11 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestState, ImpactRow, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import has_kept_running, presumably_down_guests, row_of_downtime
-from pveforensics.summary.failures import failure_time, has_only_task_start, is_failure
+from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.guests_at_end import paused_guests
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.timebase import Instant, duration_words, lower_bound_words, upper_bound_words
+from pveforensics.summary.times import bounded_duration, joint_duration
+from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_guests, list_nodes, name_guests, sort_names
 
 _EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
@@ -24,7 +25,6 @@ _DEFAULT_TEXTS = {
     "unreachable": "Unreachable",
     "unknown": "Unknown",
 }
-_BOUNDS = {"exact": "", "at_least": "at least ", "at_most": "up to "}
 
 
 def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
@@ -157,9 +157,10 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
     if is_shared or not index.is_from_logs(finding):
         return row
-    if has_only_task_start(finding):
-        return replace(row, start=finding.start, start_bound="earliest")
-    return _with_span_of(finding, replace(row, start=failure_time(finding)))
+    start = failure_time(finding)
+    if start is not None and start.meaning is Meaning.TASK_START and finding.end is None:
+        return replace(row, start=start, start_bound="earliest")
+    return _with_span_of(finding, replace(row, start=start))
 
 
 def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
@@ -205,29 +206,6 @@ def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
     if finding.impact.effect not in ("down", "hung"):
         return True
     return any(each.guest == guest and each.state in (GuestState.DOWN, GuestState.HUNG) for each in at_end.guests)
-
-
-def duration_of(row: ImpactRow) -> str:
-    """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
-    if row.duration_s is None:
-        return ""
-    format_duration = {"at_most": upper_bound_words, "at_least": lower_bound_words}.get(row.bound, duration_words)
-    return _bound_words(row.bound, [row]) + format_duration(row.duration_s)
-
-
-def _bound_words(bound: str, rows: Sequence[ImpactRow]) -> str:
-    """Return the words that precede a duration, such as `at least `, `up to about ` or none for an exact one.
-
-    `bound` is `exact`, `at_least` or `at_most`. `about` is added to a bound if the start of a row is approximate, and
-    to an exact duration if a guest ran on two nodes at once.
-    """
-    qualifier = _BOUNDS.get(bound, "")
-    # The start of an upper bound is the node's own last line, which is strict, unless only its peers give the time.
-    approximate_starts = ("detected",) if bound == "at_most" else ("detected", "about")
-    if not qualifier and any(row.restart == "doubled" for row in rows):
-        return "about "  # The second instance may have outlived the last line of its node.
-    is_approximate = any(row.start_bound in approximate_starts for row in rows)
-    return f"{qualifier}about " if qualifier and is_approximate else qualifier
 
 
 def describe_impact(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
@@ -280,22 +258,11 @@ def _outcome(row: ImpactRow, *, is_presumed: bool) -> str:
 
 
 def _joint_duration(rows: Sequence[ImpactRow]) -> str:
-    """Return one duration for all rows, such as ` for 81 s`, using only durations that the table shows too.
-
-    Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
-    empty if a duration is unknown, or if lower and upper bounds are mixed.
-    """
-    if any(row.duration_s is None for row in rows):
-        return ""
-    if len({duration_of(row) for row in rows}) == 1:
-        return f" for {duration_of(rows[0])}"
-    seconds = [row.duration_s or 0 for row in rows]
-    bounds = {row.bound for row in rows}
-    if "at_least" not in bounds:
-        return f" for {_bound_words('at_most', rows)}{upper_bound_words(max(seconds))}"
-    return "" if "at_most" in bounds else f" for at least {lower_bound_words(min(seconds))}"
+    """Return a phrase such as ` for 81 s`, or nothing if no duration is true of all rows."""
+    duration = joint_duration(rows)
+    return f" for {duration}" if duration else ""
 
 
 def _joint_age(rows: Sequence[ImpactRow]) -> str:
     """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
-    return f"up to {upper_bound_words(max(row.data_age_s or 0 for row in rows))}"
+    return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")

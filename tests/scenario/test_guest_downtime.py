@@ -75,7 +75,7 @@ GUEST = "name: {}\nmemory: 2048\ncores: 2\nostype: l26\nonboot: {}\nscsi0: san:v
 def test_a_guest_that_ha_took_over_was_down_since_its_node_fell_silent(told):
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]})
     assert "has not rejoined" in text
-    assert "for up to about 2 min 15 s" in text
+    assert "for about 2 min 15 s" in text
 
 
 def test_a_guest_without_ha_stays_down_with_its_node(told):

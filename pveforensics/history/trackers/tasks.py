@@ -24,7 +24,7 @@ from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, TimeBasis
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
 NO_FAILURE = (
     "OK",
@@ -355,7 +355,8 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
     }
     subject = f"task:{task.type or 'task'}:{task.guest.partition(':')[2]}@{task.node}"
-    return Interval(subject, "failed", task.start, task.end, fields, task.evidence)
+    start = task.start.meant_as(Meaning.TASK_START) if task.start else None
+    return Interval(subject, "failed", start, task.end, fields, task.evidence)
 
 
 def _is_vmid(number: str, task_type: str) -> bool:

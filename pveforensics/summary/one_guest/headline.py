@@ -10,12 +10,11 @@ from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.headline import state_failure
-from pveforensics.summary.impact import duration_of
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.one_guest.chain import GuestOutage, has_ended_boot
 from pveforensics.summary.one_guest.mentions import number_of
 from pveforensics.summary.root_cause import Explanation
-from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.times import Sentence, TimePhrases, duration_of
 from pveforensics.wording import count_words, guest_label
 
 _WORDS_BEFORE_START = {"exact": "at", "earliest": "at or after", "latest": "at or before"}

@@ -1,0 +1,33 @@
+"""A time and a duration are worded by what they stand for, and never with two qualifiers at once."""
+
+import pytest
+
+from pveforensics.model import ImpactRow
+from pveforensics.summary.times import duration_of, joint_duration
+
+
+def row(seconds, **keys):
+    return ImpactRow("vm:100", "i-1", duration_s=seconds, **keys)
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({}, "81 s"),
+        ({"bound": "at_most", "start_bound": "earliest"}, "up to 82 s"),
+        ({"bound": "at_least", "start_bound": "latest"}, "at least 81 s"),
+        ({"bound": "at_most", "start_bound": "detected"}, "about 81 s"),
+        ({"bound": "at_most", "start_bound": "detected", "end_bound": "latest"}, "up to 82 s"),
+        ({"bound": "at_least", "start_bound": "about", "ongoing": True}, "about 81 s so far"),
+    ],
+)
+def test_a_duration_is_a_bound_or_an_estimate_but_not_both(keys, words):
+    assert duration_of(row(81.3, **keys)) == words
+
+
+def test_one_duration_for_several_guests_is_true_of_each():
+    estimated = {"bound": "at_most", "start_bound": "detected"}
+    assert joint_duration([row(80, **estimated), row(85, **estimated)]) == "about 85 s"
+    assert joint_duration([row(20, **estimated), row(100, **estimated)]) == "up to 115 s"
+    assert joint_duration([row(20, bound="at_least"), row(100)]) == "at least 20 s"
+    assert joint_duration([row(20, bound="at_least"), row(100, bound="at_most")]) == ""
