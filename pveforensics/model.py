@@ -6,6 +6,7 @@ All values are frozen. An unknown time is `None`, and is never guessed.
 import enum
 import functools
 import hashlib
+import re
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence
 
@@ -23,6 +24,11 @@ class _NoFields(dict[str, str]):
 
 
 NO_FIELDS: Mapping[str, str] = _NoFields()
+
+# These are the lowest confidences at which a finding or a cause is called confirmed, likely and possible.
+CONFIRMED = 0.95
+LIKELY = 0.75
+POSSIBLE = 0.4
 
 
 def content_id(prefix: str, *parts: object) -> str:
@@ -50,6 +56,11 @@ def join_names(names: Sequence[str], most: int | None = 4) -> str:
     """Return `alpha, beta and gamma`, or `alpha, beta, gamma and 5 more` if there are more than `most` names."""
     shown = names if most is None or len(names) <= most else (*names[: most - 1], f"{len(names) - most + 1} more")
     return " and ".join(filter(None, (", ".join(shown[:-1]), *shown[-1:])))
+
+
+def is_id_name(name: str) -> bool:
+    """Return whether a name has the form `node2`, which a node gets if only its corosync ID is known."""
+    return re.fullmatch(r"node\d+", name) is not None
 
 
 class BundleInfo(Struct, frozen=True):
@@ -153,6 +164,41 @@ class Event(Struct, frozen=True):
 
 LAPSED_AT = "lapsed_at"
 """The field of an open interval whose messages stopped too early: the time of the last one, in microseconds."""
+
+
+class ClosedBy(enum.StrEnum):
+    """What ended a state. These are the values of the `closed_by` field of an interval."""
+
+    NOTHING = ""  # The state is open, or its tracker does not say.
+    ALIVE = "alive"  # The unit logged a line again.
+    BACK = "back"  # A line reports the storage, device or service as working again.
+    CHANGE = "change"  # The HA daemon logged its next state.
+    CLOSED = "closed"  # The watchdog was closed.
+    CORRECTED = "corrected"  # The clock was right again.
+    DUMP = "dump"  # Later command output no longer shows the state.
+    GAINED = "gained"  # The node gained quorum.
+    IDLE = "idle"  # The LRM became idle.
+    JOINED = "joined"  # The node was a member again.
+    SEEN = "seen"  # The guest was seen running.
+    STARTED = "started"  # The unit or guest started.
+    SUCCEEDED = "succeeded"  # A later run of the job succeeded.
+    SYNCED = "synced"  # pmxcfs finished a synchronization.
+    UP = "up"  # The link came up.
+    QUIET = "quiet"  # The messages stopped, and the log continues.
+    AGAIN = "again"  # The unit failed again.
+    BOOT_END = "boot_end"  # The boot ended.
+    END_OF_BOOT = "end_of_boot"  # The boot ended. Quorum windows use this spelling, which rules rely on.
+    KILL = "kill"  # The OOM killer ended a process.
+    RESTART = "restart"  # A new process of the HA daemon started.
+    RESTARTED = "restarted"  # Corosync was started again.
+    STOPPED = "stopped"  # The observing service stopped, or HA left the guest stopped.
+    LAST_MESSAGE = "last_message"  # Nothing is known after the last message.
+    LAST_WORD = "last_word"  # The state is known from a single output.
+    LINES_MISSING = "lines_missing"  # The line that ended the state is not in the log.
+    RESILVERED = "resilvered"  # A resilver finished, but no line shows the device online.
+    REQUEST_STOP = "request_stop"  # HA was asked to stop the guest.
+    FREEZE = "freeze"  # HA froze the service.
+    IGNORED = "ignored"  # HA stopped managing the guest.
 
 
 class Interval(Struct, frozen=True):
@@ -274,23 +320,36 @@ class Cluster(Struct, frozen=True):
     is_from_corosync_conf: bool = False
 
 
+class BootManner(enum.StrEnum):
+    """How a boot ended according to the log markers alone."""
+
+    CLEAN = "clean"  # The log has shutdown messages.
+    UNCLEAN = "unclean"  # A later boot follows without them, in a log that would show them.
+    UNKNOWN = "unknown"  # The boot ended, but the log cannot show how.
+    OPEN = "open"  # The log ends first.
+
+
 class Boot(Struct, frozen=True):
     """One boot of a node, from its first log line to its last.
 
-    `manner` is how it ended according to the log markers alone: `clean` (shutdown messages), `unclean` (a later boot
-    without them, in a log that would show them), `open` (the log ends) or `unknown` (see `why`). `next_start` is the
-    first line of the next boot. `ended_by` is the verdict, which is filled in after the rules have run.
+    `why` explains the `manner` of its end. `next_start` is the first line of the next boot. `ended_by` is the verdict,
+    which is filled in after the rules have run.
     """
 
     node: str
     start: Instant | None
     end: Instant | None
-    manner: str = "open"
+    manner: BootManner = BootManner.OPEN
     why: str = ""
     next_start: Instant | None = None
     boot_id: str = ""
     ended_by: str = ""
     evidence: tuple[Evidence, ...] = ()
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the boot is known to be over, in whatever manner."""
+        return self.manner != BootManner.OPEN
 
 
 class AnchorPair(Struct, frozen=True):

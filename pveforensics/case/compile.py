@@ -8,6 +8,7 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.model import (
     Boot,
+    BootManner,
     Case,
     Coverage,
     Event,
@@ -21,6 +22,7 @@ from pveforensics.model import (
     Options,
     Timeline,
     Verdicts,
+    is_id_name,
 )
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.read import Sources, distinct_not_read
@@ -28,6 +30,12 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import merge_spans
 from pveforensics.version import __version__
 
+_ENDED_BY_FOR_MANNER = {
+    BootManner.CLEAN: "clean_shutdown",
+    BootManner.UNCLEAN: "unclean_unknown",
+    BootManner.UNKNOWN: "unclean_unknown",
+    BootManner.OPEN: "end_of_log",
+}
 _ENDED_BY_FOR_CLASS = {
     "fencing": "fencing",
     "kernel_crash": "kernel_crash",
@@ -116,9 +124,7 @@ def how_boot_ended(boot: Boot, findings: Iterable[Finding]) -> str:
     answering = [finding for finding in findings if finding.class_ in order and _is_about_end(finding, boot)]
     best = min(answering, key=lambda finding: (order.index(finding.class_), -finding.confidence), default=None)
     if best is None:
-        return {"clean": "clean_shutdown", "unclean": "unclean_unknown", "unknown": "unclean_unknown"}.get(
-            boot.manner, "end_of_log"
-        )
+        return _ENDED_BY_FOR_MANNER[boot.manner]
     # An unclean boot gets a more exact value if its best cause, such as a power loss, is more likely than not.
     has_probable_cause = best.class_ == "unclean_boot" and bool(best.causes) and best.causes[0].confidence >= 0.5
     cause = best.causes[0].cause if has_probable_cause else ""
@@ -131,11 +137,11 @@ def _is_about_end(finding: Finding, boot: Boot) -> bool:
     The boot must belong to the finding's first node. A planned shutdown cannot explain an unclean end, and a failure
     cannot explain a clean one.
     """
-    if boot.node not in finding.nodes[:1] or boot.end is None or finding.start is None or boot.manner == "open":
+    if boot.node not in finding.nodes[:1] or boot.end is None or finding.start is None or not boot.has_ended:
         return False
     until = boot.next_start or boot.end
     last = finding.end or finding.start
-    contradicting_manner = "unclean" if finding.class_ == "planned_shutdown" else "clean"
+    contradicting_manner = BootManner.UNCLEAN if finding.class_ == "planned_shutdown" else BootManner.CLEAN
     return finding.start.us <= until.us and last.us >= boot.end.us and boot.manner != contradicting_manner
 
 
@@ -170,7 +176,7 @@ def _name_basis(name: str, naming: NodeNames, timeline: Timeline) -> str:
     """Return where a node's name comes from. A name such as `node2` that no file contains stands for a corosync id."""
     if name in naming.name_bases or name == UNKNOWN:
         return naming.name_bases.get(name, "")
-    if name in naming.nodes or not re.fullmatch(r"node\d+", name):
+    if name in naming.nodes or not is_id_name(name):
         return "stated"
     word = re.compile(rf"\b{name}\b")
     lines = (event.evidence[0].text for event in timeline.events if event.evidence)

@@ -11,7 +11,7 @@ from pveforensics.clocks.manual_offsets import describe_manual_offsets, find_con
 from pveforensics.clocks.offsets import ClockError, find_common_clock, offset_at_line
 from pveforensics.errors import PveForensicsWarning
 from pveforensics.grouping import group_by_key
-from pveforensics.model import ClockOffset, Coverage, Event, Interval, NodeClock, Options, Timeline
+from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Timeline
 from pveforensics.timebase import (
     HOUR,
     QUARTER,
@@ -277,9 +277,9 @@ def _fields_of_offset(offset: ClockError, following: ClockError | None, *, drift
     }
 
 
-def _how_offset_ended(following: ClockError | None) -> str:
+def _how_offset_ended(following: ClockError | None) -> ClosedBy:
     """Return `corrected` only if the next offset shows the clock right again; otherwise the log merely ends."""
-    return "corrected" if following is not None and abs(following.seconds) < 1 else "last_message"
+    return ClosedBy.CORRECTED if following is not None and abs(following.seconds) < 1 else ClosedBy.LAST_MESSAGE
 
 
 def _is_zone_assumed(timeline: Timeline, node: str) -> bool:

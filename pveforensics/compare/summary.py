@@ -4,10 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
-from pveforensics.model import Phrase, WallClock, join_names
+from pveforensics.model import LIKELY, Phrase, WallClock, join_names
 from pveforensics.wording import count_words, list_nodes
 
-_POSSIBLE_BELOW = 0.75
 _MOST_HEADLINE_WORDS = 30
 _HEADLINE_LABELS = {
     "new": "New",
@@ -98,7 +97,7 @@ def _label_of(row: Row) -> str:
         label = "Possibly new"
     elif row.earlier:
         label = "Not new"
-    return f"{label} (possible)" if row.confidence < _POSSIBLE_BELOW else label
+    return f"{label} (possible)" if row.confidence < LIKELY else label
 
 
 def _title_of(row: Row) -> str:

@@ -10,7 +10,7 @@ from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import CITED, Holds, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
-from pveforensics.model import NO_FIELDS, Cause, Evidence, Reason, RuledOut
+from pveforensics.model import CONFIRMED, NO_FIELDS, Cause, Evidence, Reason, RuledOut
 from pveforensics.rulepack.clauses import (
     AbsenceClause,
     AllClause,
@@ -22,7 +22,6 @@ from pveforensics.rulepack.clauses import (
 
 RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled out by a reason against it.
 DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
-DECIDED_FROM = 0.95  # From this confidence on, a cause is proven and no further evidence is requested.
 CIRCUMSTANTIAL_AT_MOST = 0.9  # A cause that no line states is likely, but never confirmed.
 
 _IMPLIED_CAUSES = {"out_of_memory": "starved_host"}
@@ -158,7 +157,7 @@ def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
         confidence=round(min(confidence, 0.99), 2),
         speaks_for=tuple(reason for each in rows for reason in each.speaks_for),
         speaks_against=tuple(reason for each in rows for reason in each.against),
-        decided_by=", as well as ".join(deciders) if confidence < DECIDED_FROM else "",
+        decided_by=", as well as ".join(deciders) if confidence < CONFIRMED else "",
     )
 
 

@@ -14,7 +14,7 @@ from pveforensics.findings.index import FactIndex
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Check, Facts, Finding, Outcome, join_names
+from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, join_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Rule
@@ -23,7 +23,6 @@ from pveforensics.wording import sort_names
 
 _TABLES = read_table(__file__, "checks.toml")
 BOOT_END_CLASSES = frozenset(_TABLES["boot_end_classes"])
-_CLAIMED_FROM = 0.4  # A report may name a cause of this confidence, at least as a possible one.
 _GENERAL_COMPONENTS = ("", "cluster")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
 _ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
@@ -287,7 +286,7 @@ def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapp
 
 def _claimed_cause(finding: Finding) -> str:
     """Return the cause that a report may name for a finding, or an empty string."""
-    return next((cause.cause for cause in finding.causes[:1] if cause.confidence >= _CLAIMED_FROM), "")
+    return next((cause.cause for cause in finding.causes[:1] if cause.confidence >= POSSIBLE), "")
 
 
 def _is_same_kind(rule: Rule, other: Rule) -> bool:

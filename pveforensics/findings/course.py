@@ -8,14 +8,16 @@ from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import RuleContext, moment_of
 from pveforensics.findings.index import FactMatch
-from pveforensics.model import LAPSED_AT, Course, Ending, Evidence
+from pveforensics.model import LAPSED_AT, ClosedBy, Course, Ending, Evidence
 from pveforensics.rulepack.clauses import Rule, SnapshotClause, ThresholdClause
 from pveforensics.timebase import MINUTE, SECOND, Instant, longest_pause_us
 
 PROOF_LINES = 3
 _BACKGROUND_US = 10 * MINUTE
 
-_INTERRUPTIONS = frozenset({"boot_end", "end_of_boot", "stopped", "kill", "again", "restarted"})
+_INTERRUPTIONS = frozenset(
+    {ClosedBy.BOOT_END, ClosedBy.END_OF_BOOT, ClosedBy.STOPPED, ClosedBy.KILL, ClosedBy.AGAIN, ClosedBy.RESTARTED}
+)
 """The values of a state's `closed_by` field that mean that the observer stopped, not that the problem did."""
 
 
@@ -42,7 +44,7 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         return replace(match.start, us=int(match.fields[LAPSED_AT])), Ending.LAPSED
     if end is None:
         # Lines without timestamps can show a recovery by their order alone.
-        is_undated_recovery = match.start is None and match.fields.get("closed_by") in ("up", "gained")
+        is_undated_recovery = match.start is None and match.fields.get("closed_by") in (ClosedBy.UP, ClosedBy.GAINED)
         return None, Ending.RECOVERY if is_undated_recovery else Ending.OPEN
     # Only a tracked state has a subject, and it records what closed it.
     if match.subject:
@@ -73,12 +75,12 @@ def ending_of_state(closed_by: str, *, has_length: bool) -> Ending:
     Its messages can have stopped (`SILENCE`), the observing service or boot can have ended (`INTERRUPTED`), or the end
     is just its last message. Anything else is a recovery. `has_length` is False if the state starts and ends at once.
     """
-    if closed_by == "quiet":
+    if closed_by == ClosedBy.QUIET:
         return Ending.SILENCE
     if closed_by in _INTERRUPTIONS:
         return Ending.INTERRUPTED
     # A state with neither a stated end nor a duration is a single message, which proves no recovery.
-    if closed_by in ("last_message", "resilvered") or not (closed_by or has_length):
+    if closed_by in (ClosedBy.LAST_MESSAGE, ClosedBy.RESILVERED) or not (closed_by or has_length):
         return Ending.LAST_MESSAGE
     return Ending.RECOVERY
 

@@ -10,7 +10,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from pveforensics.findings.index import FactMatch
-from pveforensics.model import LAPSED_AT, Ending, Finding, Interval
+from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Finding, Interval
 from pveforensics.resources import read_table
 from pveforensics.timebase import Instant
 
@@ -32,7 +32,7 @@ def find_proof_of_recovery(things: Sequence[str], after_us: int, working: Mappin
 def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[str, Interval]) -> Finding:
     """Return the finding with `needs_working`, and with `recovered_by` if output shows all of that working again."""
     finding = replace(finding, needs_working=_things_that_failed(failure, finding.rule))
-    if failure.what == "inquorate" and failure.fields.get("closed_by") == "dump":
+    if failure.what == "inquorate" and failure.fields.get("closed_by") == ClosedBy.DUMP:
         # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
         return replace(finding, recovered_by=failure.end, recovery_proof=failure.evidence[-1:])
     last_us = _last_sign_us(failure, finding.start, finding.end)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Boot, Event, Evidence, Finding, Snapshot, Verdicts
+from pveforensics.model import Boot, BootManner, Event, Evidence, Finding, Snapshot, Verdicts
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spans
@@ -370,7 +370,7 @@ def _startups_and_shutdowns(boots: Iterable[Boot]) -> defaultdict[str, list[tupl
     for boot in boots:
         if boot.start is not None:
             periods[boot.node].append((boot.start.us - SECOND, boot.start.us + _STARTUP_US))
-        if boot.end is not None and boot.manner in ("clean", "unknown"):
+        if boot.end is not None and boot.manner in (BootManner.CLEAN, BootManner.UNKNOWN):
             periods[boot.node].append((boot.end.us - _SHUTDOWN_US, boot.end.us + SECOND))
     return periods
 

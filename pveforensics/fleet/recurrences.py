@@ -6,10 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.fleet.occurrences import ClusterRecord, FaultOccurrence, format_time
 from pveforensics.fleet_schema import FleetRecurrence, RecurringRule
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality
+from pveforensics.model import LIKELY, Criticality
 from pveforensics.wording import sort_names
-
-_LIKELY = 0.75
 
 
 def find_recurrences(cluster: ClusterRecord) -> Iterator[FleetRecurrence]:
@@ -49,7 +47,7 @@ def _recurrence(cluster_id: str, occurrences: Sequence[FaultOccurrence], cases: 
         last=format_time(occurrences[-1].start_us),
         times=[format_time(occurrence.start_us) for occurrence in occurrences],
         criticality=max((finding.criticality for finding in findings), key=_rank),
-        possible=sum(finding.confidence >= _LIKELY for finding in findings) < 2,
+        possible=sum(finding.confidence >= LIKELY for finding in findings) < 2,
         title=last.title,
         action=last.action,
     )

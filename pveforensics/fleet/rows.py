@@ -10,10 +10,8 @@ import msgspec
 from pveforensics.case import schema
 from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality, FindingKind, Outcome
+from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
 from pveforensics.timebase import HOUR, Instant, merge_spans, parse_moment
-
-LEAST_CONFIDENCE = 0.4
 
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
 _Row = TypeVar("_Row", bound=msgspec.Struct)
@@ -70,7 +68,7 @@ class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     @property
     def is_significant(self) -> bool:
         """Whether the finding is severe and certain enough to be counted."""
-        return self.level > 0 and self.confidence >= LEAST_CONFIDENCE
+        return self.level > 0 and self.confidence >= POSSIBLE
 
     @property
     def is_fault(self) -> bool:
@@ -242,7 +240,7 @@ def _node_row(node: schema.Node) -> NodeRow:
         in_bundle=node.in_bundle,
         log_hours=sum(end.us - start.us for start, end in merge_spans(_coverage(node))) / HOUR,
         boots=len(node.boots),
-        unclean_boots=sum(boot.manner == "unclean" for boot in node.boots),
+        unclean_boots=sum(boot.manner == BootManner.UNCLEAN for boot in node.boots),
     )
 
 

@@ -220,7 +220,7 @@ def _boot_ends(view: TimelineIndex, node: str) -> Iterator[_Step]:
     log events (rank 0) come before the end of a boot, and after the start of the next one.
     """
     for boot in view.boots_of(node):
-        if boot.end is not None and boot.manner != "open":
+        if boot.end is not None and boot.has_ended:
             yield _Step(boot.end, rank=1, event=None)
         elif boot.end is None and boot.next_start is not None:
             yield _Step(boot.next_start, rank=-1, event=None)

@@ -7,7 +7,7 @@ from pveforensics.history.trackers.hangs import hung_pmxcfs
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.services import blocked_pmxcfs
-from pveforensics.model import LAPSED_AT, Snapshot
+from pveforensics.model import LAPSED_AT, ClosedBy, Snapshot
 from pveforensics.timebase import MINUTE
 
 _LAG_US = MINUTE
@@ -25,7 +25,7 @@ def _has_outdated_copy(view: TimelineIndex, node: str) -> bool:
     """Return whether the last thing known of a node is that it was outside the quorum or that its pmxcfs failed."""
     last_loss = windows_without_quorum(view, node)[-1:]
     # A reboot ends the time without quorum in the log, but only a return to the cluster updates /etc/pve.
-    lacks_quorum = any(loss.fields["closed_by"] not in ("gained", "dump") for loss in last_loss)
+    lacks_quorum = any(loss.fields["closed_by"] not in (ClosedBy.GAINED, ClosedBy.DUMP) for loss in last_loss)
     absences = (lost for lost in unreachable_nodes(view) if lost.node == node and lost.fields.get("side") == "quorate")
     lasting = (state for state in (*absences, *blocked_pmxcfs(view, node)) if LAPSED_AT not in state.fields)
     return lacks_quorum or any(state.end is None for state in lasting) or hung_pmxcfs(view, node) is not None

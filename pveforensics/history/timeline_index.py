@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.model import Boot, Cluster, Coverage, Event, Snapshot, Timeline
+from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Snapshot, Timeline, is_id_name
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant, merge_spans
 
@@ -84,7 +84,7 @@ def find_node_ids(logs: Mapping[str, NodeEvents], known: Mapping[int, str]) -> d
     stated = _add_fenced_id(_ids_beside_names(logs), logs, known)
     # A name such as `node3` is only a placeholder for the ID.
     named = {number: name for number, name in {**stated, **known}.items() if name != f"node{number}"}
-    without_id = [node for node in logs if node not in named.values() and not re.fullmatch(r"node\d+", node)]
+    without_id = [node for node in logs if node not in named.values() and not is_id_name(node)]
     nodes_by_own_id = group_by_key((_own_id(logs[node]), node) for node in without_id)
     # An ID that the logs of several nodes point to identifies none of them.
     self_identified = {
@@ -337,7 +337,7 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
             ("starts of boots", node, len(self.boots)), lambda: SortedTimes.build(filter(None, starts))
         )
 
-    def ends_of_boots(self, node: str, *manners: str) -> SortedTimes:
+    def ends_of_boots(self, node: str, *manners: BootManner) -> SortedTimes:
         """Return the end times of a node's boots. If manners are given, only boots that ended that way count."""
         ends = (boot.end for boot in self.boots_of(node) if not manners or boot.manner in manners)
         return self.remember(
@@ -408,7 +408,7 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
         the placeholders if both have the same size.
         """
         found = set(names)
-        known_by_id_only = {name for name in found if name not in self.nodes and re.fullmatch(r"node\d+", name)}
+        known_by_id_only = {name for name in found if name not in self.nodes and is_id_name(name)}
         known_by_name_only = found - known_by_id_only - self.numbered
         return found - (known_by_name_only if len(known_by_name_only) < len(known_by_id_only) else known_by_id_only)
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from pveforensics.case import schema
 from pveforensics.masking import mask_secrets
-from pveforensics.model import Cluster
+from pveforensics.model import Cluster, is_id_name
 from pveforensics.redaction.collect import FORMS, Collector
 from pveforensics.redaction.values import collect_names
 from pveforensics.sources.read import Sources
@@ -52,9 +52,7 @@ def collect_from_report(document: schema.Document, collector: Collector) -> None
     collect_names(document, collector)
     # A name such as `node4` that no line contains stands for a corosync id.
     quoted = set(re.findall(r"\bnode\d+\b", " ".join(line.text for line in document.evidence.values())))
-    collector.numbered_nodes.update(
-        name for name in collector.found["host"] if re.fullmatch(r"node\d+", name) and name not in quoted
-    )
+    collector.numbered_nodes.update(name for name in collector.found["host"] if is_id_name(name) and name not in quoted)
 
 
 def _collect_aliases(aliases: Iterable[tuple[str, str]], collector: Collector) -> None:

@@ -5,7 +5,7 @@ from functools import cached_property
 from operator import itemgetter
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Case, Course, Event, Evidence, Finding, Interval, working_things
+from pveforensics.model import BootManner, Case, ClosedBy, Course, Event, Evidence, Finding, Interval, working_things
 from pveforensics.summary.cluster_size import find_cluster_size
 from pveforensics.summary.failures import DETECTED_LATE, NODE_ENDING_CLASSES
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -59,7 +59,7 @@ class CaseIndex:
     def returns_of(self, node: str) -> list[Instant]:
         """Return when a node booted or rejoined. A loss that ended because its observer stopped is no return."""
         losses = self.intervals(f"node:{node}", "unreachable")
-        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", "joined") == "joined"]
+        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED]
         return list(filter(None, (*(boot.start for boot in self.nodes[node].boots), *rejoins)))
 
     def joins_of(self, node: str) -> list[tuple[Instant, Evidence]]:
@@ -144,7 +144,7 @@ class CaseIndex:
         if finding.class_ not in ("fencing", "unclean_boot", "evidence_gap") or start is None or end is None:
             return False
         boots = (boot for name in finding.nodes if name in self.nodes for boot in self.nodes[name].boots)
-        boot = next((each for each in boots if each.manner != "clean" and each.next_start == end), None)
+        boot = next((each for each in boots if each.manner != BootManner.CLEAN and each.next_start == end), None)
         if boot is None:
             return False
         final_times = [event.at.us for event in self.events(boot.node, *FINAL_EVENTS) if event.at]

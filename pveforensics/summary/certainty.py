@@ -6,9 +6,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from pveforensics.model import Case, Cause, Finding
+from pveforensics.model import LIKELY, POSSIBLE, Case, Cause, Finding
 from pveforensics.resources import read_table
-from pveforensics.summary.failures import LIKELY, POSSIBLE, confidence_word
+from pveforensics.summary.failures import confidence_word
 
 CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
 

@@ -1,14 +1,12 @@
 """How many nodes the cluster has. Logs prove only a minimum, because they need not mention every node."""
 
-import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Case
+from pveforensics.model import Case, is_id_name
 
-_ID = re.compile(r"node\d+")
 _FIELDS_WITH_IDS = {
     "corosync_members": ("ids",),
     "corosync_sync_members": ("ids",),
@@ -47,7 +45,7 @@ def _sizes_of_listings(case: Case) -> Iterator[int]:
     """Yield how many nodes each file of command output lists by name, and how many by id alone."""
     listed = (each for each in case.history.intervals if each.state == "listed" and each.evidence)
     rows = (each for each in listed if each.subject.startswith("node:"))  # Guests are listed too.
-    by_file = group_by_key(((row.evidence[0].path, bool(_ID.fullmatch(row.node))), row.node) for row in rows)
+    by_file = group_by_key(((row.evidence[0].path, is_id_name(row.node)), row.node) for row in rows)
     return (len(set(nodes)) for nodes in by_file.values())
 
 

@@ -1,9 +1,7 @@
 """Which findings are failures, and when each one happened."""
 
-from pveforensics.model import Course, Criticality, Finding
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding
 from pveforensics.timebase import Instant
-
-CONFIRMED, LIKELY, POSSIBLE = 0.95, 0.75, 0.4
 
 NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
 

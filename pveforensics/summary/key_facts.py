@@ -7,11 +7,11 @@ from msgspec.structs import replace
 from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.pacemaker import is_pacemaker_cluster
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import LIMIT, Criticality, Finding, KeyFact, Outcome, Status, join_names
+from pveforensics.model import CONFIRMED, LIKELY, LIMIT, Criticality, Finding, KeyFact, Outcome, Status, join_names
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import claimed_causes
 from pveforensics.summary.clauses import as_sentence, describe, title_of, write_clause
-from pveforensics.summary.failures import CONFIRMED, LIKELY, confidence_word, failure_time, is_risk
+from pveforensics.summary.failures import confidence_word, failure_time, is_risk
 from pveforensics.summary.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.incident_view import IncidentView, is_same_failure

@@ -11,7 +11,7 @@ from pveforensics.case.document import replace_summary
 from pveforensics.case.restore import restore_case
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.model import AdvisedStep, Case, Course, Ending, Finding, Headline, Interval, Remedy
+from pveforensics.model import AdvisedStep, Case, ClosedBy, Course, Ending, Finding, Headline, Interval, Remedy
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
 from pveforensics.timebase import SECOND
@@ -82,7 +82,7 @@ def _mark_stopped_observers(intervals: Sequence[Interval]) -> list[Interval]:
         if loss.state != "unreachable" or loss.end is None or "closed_by" in loss.fields:
             return loss
         has_stopped = any(abs(stop - loss.end.us) <= SECOND for stop in stops)
-        return replace(loss, fields={**loss.fields, "closed_by": "stopped"}) if has_stopped else loss
+        return replace(loss, fields={**loss.fields, "closed_by": ClosedBy.STOPPED}) if has_stopped else loss
 
     return [mark(each) for each in intervals]
 
@@ -95,7 +95,7 @@ def _running_guests(intervals: Sequence[Interval]) -> list[Interval]:
     return [
         Interval(subject, "running", down.end, None, {"node": down.fields.get("node_after", "")}, down.evidence[-1:])
         for subject, down in downs.items()
-        if down.end is not None and down.fields.get("closed_by") == "started"
+        if down.end is not None and down.fields.get("closed_by") == ClosedBy.STARTED
     ]
 
 

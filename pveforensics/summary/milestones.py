@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from msgspec import Struct
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import Course, Event, Evidence, Finding, Interval
+from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import downtime_interval
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
@@ -155,7 +155,7 @@ class _NodeSteps:
         yield from self._boot(boot.start, boot)
         for window in self.index.intervals(f"node:{self.node}", "inquorate"):
             is_in_boot = window.end and window.end.us > boot.start.us and not (boot.end and window.end > boot.end)
-            if is_in_boot and window.fields.get("closed_by") == "gained":
+            if is_in_boot and window.fields.get("closed_by") == ClosedBy.GAINED:
                 yield from self._milestone_at(window.end, _QUORATE, reversed(window.evidence), is_recovery=True)
                 return
         yield from list(self._rejoin_seen_by_peers()) or self._join_after_boot(boot.start)
@@ -217,7 +217,7 @@ def _guest_starts(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the start that ended each guest's downtime, or HA's order to start it if only that is logged."""
     for hit in view.guests:
         down = downtime_interval(index, hit)
-        if down is None or down.end is None or down.fields.get("closed_by") != "started":
+        if down is None or down.end is None or down.fields.get("closed_by") != ClosedBy.STARTED:
             continue
         where = f" on {hit.node_after}" if hit.node_after else ""
         sentences = ("{} was started" + where, "{} were started" + where)

@@ -1,7 +1,7 @@
 """The state of each node at the end of the logs, from its own log and from what its peers saw."""
 
 from pveforensics.findings.later_output import is_ended_by_output
-from pveforensics.model import Boot, Evidence, Finding, Interval, NodeAtEnd, NodeState
+from pveforensics.model import Boot, BootManner, ClosedBy, Evidence, Finding, Interval, NodeAtEnd, NodeState
 from pveforensics.summary.case_index import CURRENT_US, FINAL_EVENTS, CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.timebase import MINUTE, Instant
@@ -109,9 +109,9 @@ class _Node:
         ends = self.index.intervals(f"node:{self.name}", "ended")
         if any(end.fields.get("outcome") == "services_stopped" for end in ends):
             return NodeAtEnd(self.name)  # The services may only have been restarted.
-        if boot.manner == "clean":
+        if boot.manner == BootManner.CLEAN:
             return self._state(NodeState.SHUT_DOWN, boot.end, boot.evidence[::-1])
-        if boot.manner == "unclean":
+        if boot.manner == BootManner.UNCLEAN:
             return self._state(NodeState.DOWN, boot.end, boot.evidence)
         return None
 
@@ -176,7 +176,12 @@ class _Node:
         """Return the last time without quorum if only a reboot ended it, and the other nodes still miss this one."""
         windows = self.index.intervals(f"node:{self.name}", "inquorate")
         loss = _last_open(self.index, f"node:{self.name}", "unreachable")
-        if not windows or windows[-1].fields.get("closed_by") != "end_of_boot" or loss is None or loss.start is None:
+        if (
+            not windows
+            or windows[-1].fields.get("closed_by") != ClosedBy.END_OF_BOOT
+            or loss is None
+            or loss.start is None
+        ):
             return None
         peers = loss.fields.get("seen_by", "").split() if loss.fields.get("side") == "quorate" else ()
         return windows[-1] if any(self._would_log_loss(peer, loss.start) for peer in peers) else None
@@ -199,7 +204,7 @@ class _Node:
         if stopped is None or stopped.start is None:
             return stopped
         windows = self.index.intervals(f"node:{self.name}", "inquorate")
-        returns = [each.end for each in windows if each.fields.get("closed_by") == "gained"]
+        returns = [each.end for each in windows if each.fields.get("closed_by") == ClosedBy.GAINED]
         return None if any(at and at.us > stopped.start.us for at in returns) else stopped
 
     def _may_have_ended(self) -> bool:
@@ -208,7 +213,7 @@ class _Node:
         The reasons are a last boot with an unclear end, a shutdown by the UPS, and a log that ends in a panic, a
         stalled boot, a shutdown or a fence.
         """
-        if self.boot is not None and self.boot.manner == "unknown" and self.boot.next_start is None:
+        if self.boot is not None and self.boot.manner == BootManner.UNKNOWN and self.boot.next_start is None:
             return True
         booted_us = self.boot.start.us if self.boot and self.boot.start else 0
         if any(event.at and event.at.us > booted_us for event in self.index.events(self.name, "ups_shutdown_started")):

@@ -13,9 +13,8 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 import pveforensics
-from pveforensics.model import Criticality
+from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Criticality
 from pveforensics.report.labels import STATUSES
-from pveforensics.summary.failures import CONFIRMED, LIKELY, POSSIBLE
 
 ROOT = Path(__file__).parents[2]
 DEMO = ROOT / "demo" / "demo-cluster.tgz"

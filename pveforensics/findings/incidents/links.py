@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, Interval, Link
+from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, Interval, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -15,7 +15,6 @@ CLASSES: dict[str, dict[str, Any]] = read_table(__file__, "classes.toml")
 
 # If the effect gives a cause less confidence than this, no link is made, even if time and nodes fit.
 OUT_OF_THE_QUESTION = 0.05
-NAMED = 0.4  # From this confidence on, the effect names the cause as at least possible.
 GRACE_S = 5.0  # An effect that ends with its cause may be logged this long after the last line of the cause.
 OPEN_S = 600.0  # A finding without an end is assumed to last this long.
 # Timestamps of one clock prove an order from this difference on. Below it, one may merely be coarser.
@@ -259,7 +258,7 @@ def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool
     if weight is not None and weight < OUT_OF_THE_QUESTION:
         return False
     # A standing condition fits at any time, so the effect must name it as a cause unless both are about one guest.
-    if leads.standing and leads.shared != "guest" and (weight or 0) < NAMED:
+    if leads.standing and leads.shared != "guest" and (weight or 0) < POSSIBLE:
         return False
     return _is_in_time(leads, cause, effect)
 

@@ -13,13 +13,19 @@ from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.placement import move_stranded_guests_back
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
 
 _MIB = 1024 * 1024
 _DEFAULT_MEMORY_MIB = 512  # VMs and containers have the same default.
 
 _RUNS_BY_HA_STATE = {"started": True, "migrate": True, "stopped": False, "fence": False, "recovery": False}
-_RUNS_BY_CHANGE = {"started": True, "stopped": False, "ended": False, "unit_ended": False, "failed": False}
+_RUNS_BY_CHANGE = {
+    GuestChangeKind.STARTED: True,
+    GuestChangeKind.STOPPED: False,
+    GuestChangeKind.ENDED: False,
+    GuestChangeKind.UNIT_ENDED: False,
+    GuestChangeKind.FAILED: False,
+}
 _RUNS_BY_LISTED_STATUS = {
     "running": True,
     "paused": True,  # A paused VM keeps its process and its memory.
@@ -87,7 +93,7 @@ def _nodes_in_later_logs(
         is_later = change.at.us > copied.us if copied else guest is not None and guest.node in offline
         if is_later and (node := node_after_change(change)):
             found[change.guest] = node
-        elif change.what == "moved":  # The log of the target node may be missing.
+        elif change.what == GuestChangeKind.MOVED:  # The log of the target node may be missing.
             found.pop(change.guest, None)
     return found
 

@@ -21,7 +21,7 @@ from pveforensics.history.configuration import Configuration
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE
 
@@ -148,7 +148,7 @@ def _service(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]) -> H
 def _after_change(service: HaServiceStatus, change: GuestChange, configuration: Configuration) -> HaServiceStatus:
     """Return a service with the state or the node that a log message gives it."""
     line = first_line(change.evidence)
-    if change.what == "state":
+    if change.what == GuestChangeKind.STATE:
         return replace(service, state=change.to, target="", evidence=line)
     node = node_after_change(change)
     return replace(service, node=node, evidence=line) if node in configuration.nodes else service
@@ -156,6 +156,6 @@ def _after_change(service: HaServiceStatus, change: GuestChange, configuration: 
 
 def node_after_change(change: GuestChange) -> str:
     """Return the node on which a log message shows a guest, or an empty string if it shows none."""
-    if change.what == "recovered":
+    if change.what == GuestChangeKind.RECOVERED:
         return change.to
-    return change.node if change.what == "started" else ""
+    return change.node if change.what == GuestChangeKind.STARTED else ""

@@ -12,7 +12,7 @@ from pveforensics.history.cluster_state.recency import Observation, first_line, 
 from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Interval, Member, Snapshot
+from pveforensics.model import BootManner, ClosedBy, Interval, Member, Snapshot
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
 """The states that the HA master gives a node that is not a member (pve-ha-manager:src/PVE/HA/NodeStatus.pm)."""
@@ -111,11 +111,11 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[Ob
 def _offline_by_logs(view: TimelineIndex, node: str, outages: Sequence[Interval]) -> Iterator[Observation[bool]]:
     """Yield when a node shut down for good, when the quorate partition lost it, and when it returned."""
     for boot in view.boots_of(node)[-1:]:
-        if boot.manner == "clean" and boot.end is not None and boot.next_start is None:
+        if boot.manner == BootManner.CLEAN and boot.end is not None and boot.next_start is None:
             yield Observation(boot.end.us, True, first_line(reversed(boot.evidence)))
     for outage in (each for each in outages if each.subject == f"node:{node}"):
         is_loss = outage.state == "unreachable"
-        if outage.end is not None and (is_loss or outage.fields.get("closed_by") == "gained"):
+        if outage.end is not None and (is_loss or outage.fields.get("closed_by") == ClosedBy.GAINED):
             yield Observation(outage.end.us, False)
         # An isolated node sees all others vanish, which says nothing about them.
         elif is_loss and outage.start is not None and outage.fields.get("side") != "inquorate":

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.history.configuration import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
 from pveforensics.history.configuration.successful_runs import logged_runs, runs_copied_to
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.history.trackers.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.timebase import SECOND, Instant
 
@@ -85,7 +85,7 @@ def _was_migrated_back(view: TimelineIndex, found: RecoveredGuest, since: Instan
     """Return whether the guest was migrated from the new node and started on the old one. That runs the job, too."""
     later = [change for change in guest_changes(view) if change.guest == found.sid and change.at.us > since.us]
     steps = {(change.what, change.node) for change in later}
-    return {("moved", found.after), ("started", found.before)} <= steps
+    return {(GuestChangeKind.MOVED, found.after), (GuestChangeKind.STARTED, found.before)} <= steps
 
 
 def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> bool:

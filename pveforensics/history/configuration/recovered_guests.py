@@ -15,7 +15,7 @@ from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
-from pveforensics.model import Interval, join_names
+from pveforensics.model import ClosedBy, Interval, join_names
 from pveforensics.reasons import ssh_target
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, duration_words, upper_bound_words
 
@@ -59,7 +59,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             continue
         if fields["overwritten"] == "possibly" and end is None:
             end = max(filter(None, (found.returned, down.end)))
-            fields["closed_by"] = "quiet"
+            fields["closed_by"] = ClosedBy.QUIET
         synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
         lines = (*distinct_lines(next(synced, None), found.job.evidence), *down.evidence)
         yield Interval(subject, "restored", down.end, end, fields, lines)
@@ -226,7 +226,7 @@ def _when_node_was_lost(view: TimelineIndex, node: str, outage_start: Instant) -
     before it recovers the guests.
     """
     window = range(outage_start.us - 10 * MINUTE, outage_start.us + 1)
-    boot_ends = [boot.end for boot in view.boots_of(node) if boot.end is not None and boot.manner != "open"]
+    boot_ends = [boot.end for boot in view.boots_of(node) if boot.end is not None and boot.has_ended]
     if recent_ends := [end for end in boot_ends if end.us in window]:
         return max(recent_ends)
     marked_unknown = (

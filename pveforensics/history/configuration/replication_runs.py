@@ -16,7 +16,7 @@ from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
-from pveforensics.model import Interval, NodeClock, Snapshot
+from pveforensics.model import ClosedBy, Interval, NodeClock, Snapshot
 from pveforensics.reasons import shorten_command
 from pveforensics.timebase import SECOND, Instant, duration_words, load_zone
 
@@ -351,7 +351,7 @@ def end_at_last_failure(interval: Interval) -> Interval:
     """Close the failures of a job that has succeeded since; return any other interval unchanged."""
     if not interval.subject.startswith("job:") or interval.fields.get("recovered") != "yes":
         return interval
-    return replace(interval, end=_last_failure(interval), fields={**interval.fields, "closed_by": "succeeded"})
+    return replace(interval, end=_last_failure(interval), fields={**interval.fields, "closed_by": ClosedBy.SUCCEEDED})
 
 
 def _last_failure(failed: Interval) -> Instant | None:
@@ -360,7 +360,7 @@ def _last_failure(failed: Interval) -> Instant | None:
     An interval that was closed because the errors stopped (`quiet`) ends at its last failure. Any other may end later,
     so its latest dated line is used.
     """
-    if failed.fields.get("closed_by") == "quiet":
+    if failed.fields.get("closed_by") == ClosedBy.QUIET:
         return failed.end
     times = (failed.start, *(line.at for line in failed.evidence))
     return max(filter(None, times), key=lambda at: at.us, default=failed.end)
@@ -404,7 +404,7 @@ def _does_silence_show_success(
 
     That does not hold if the errors suggest that the target was down, and the target was indeed unavailable then.
     """
-    if failed.fields.get("closed_by") != "quiet" or job is None or job.disabled:
+    if failed.fields.get("closed_by") != ClosedBy.QUIET or job is None or job.disabled:
         return False
     return failed.fields.get("cause") not in TARGET_MAY_BE_DOWN or not _was_unavailable(intervals, job.target, since)
 

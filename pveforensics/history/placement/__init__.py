@@ -21,7 +21,7 @@ from pveforensics.history.placement.checks import (
 )
 from pveforensics.history.placement.selection import HaTarget, ha_targets
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Evidence
 from pveforensics.timebase import Instant, duration_words
 from pveforensics.wording import name_guests
@@ -174,8 +174,10 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
     """
     guests, jobs = dict(configuration.guests), configuration.jobs
     changes = guest_changes(view)
-    last_start = {(change.guest, change.node): change.at for change in changes if change.what == "started"}
-    last_recovery = {change.guest: change for change in changes if change.what == "recovered"}
+    last_start = {
+        (change.guest, change.node): change.at for change in changes if change.what == GuestChangeKind.STARTED
+    }
+    last_recovery = {change.guest: change for change in changes if change.what == GuestChangeKind.RECOVERED}
     last_failure_us = _last_start_failures(view)
     for sid, recovery in sorted(last_recovery.items()):
         guest = guests.get(sid)

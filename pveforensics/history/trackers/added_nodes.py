@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LAG_US = 2 * SECOND
@@ -67,6 +67,6 @@ def _has_lost_member(view: TimelineIndex, node: str, rings: Sequence[RingMembers
 def _newcomers(window: Interval, start: Instant, rings: Sequence[RingMembership]) -> set[str]:
     """Return the nodes whose arrival restored quorum within the time that a join takes."""
     end = window.end
-    if end is None or window.fields["closed_by"] != "gained" or end.us - start.us > _LONGEST_JOIN_US:
+    if end is None or window.fields["closed_by"] != ClosedBy.GAINED or end.us - start.us > _LONGEST_JOIN_US:
         return set()
     return {name for ring in rings if abs(ring.at.us - end.us) <= _LAG_US for name in ring.joined}

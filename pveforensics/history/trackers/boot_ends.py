@@ -18,7 +18,7 @@ from pveforensics.history.trackers.boot_marks import NODE_SHUTDOWN
 from pveforensics.history.trackers.boot_records import BootRecord, BootStart, end_in_wtmp
 from pveforensics.history.trackers.last_contact import has_left_cleanly
 from pveforensics.history.trackers.undated_lines import stated_moment
-from pveforensics.model import Coverage, Event, Evidence
+from pveforensics.model import BootManner, Coverage, Event, Evidence
 from pveforensics.resources import read_table
 from pveforensics.sources.logfiles import rotations_between
 from pveforensics.sources.logs.coverage import HOLE_US
@@ -169,7 +169,7 @@ class BootEnd(Struct, frozen=True):
     `asked` is when a shutdown was requested.
     """
 
-    manner: str
+    manner: BootManner
     why: str
     by: str = "unknown"
     who: str = ""
@@ -276,9 +276,11 @@ def _end_of_latest_boot(marks: ShutdownMarks, expiry: Event | None) -> BootEnd:
         return _clean_end(marks, None, expired=expiry is not None)
     markers = kinds_of_marks(marks)
     if expiry is None:
-        return BootEnd("open", "no shutdown or later boot was detected", markers=markers)
+        return BootEnd(BootManner.OPEN, "no shutdown or later boot was detected", markers=markers)
     why = "the log ends after the watchdog expired, and no later boot was detected"
-    return BootEnd("open", why, markers=markers, unclean=(expiry.kind,), expired=True, evidence=expiry.evidence[:1])
+    return BootEnd(
+        BootManner.OPEN, why, markers=markers, unclean=(expiry.kind,), expired=True, evidence=expiry.evidence[:1]
+    )
 
 
 def _end_before_next_boot(
@@ -356,14 +358,14 @@ def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
     """Return the end of a boot without log lines, for which the login records are the only source."""
     recorded = end_in_wtmp(view, life.node, life.next_at)
     if life.next is None:
-        return BootEnd("open", "only the start of this boot is known")
+        return BootEnd(BootManner.OPEN, "only the start of this boot is known")
     if recorded is None:
-        return BootEnd("unknown", "no log lines of that boot were found")
+        return BootEnd(BootManner.UNKNOWN, "no log lines of that boot were found")
     kinds = (f"wtmp_{recorded.what}",)
     if recorded.what == "shutdown":
-        return BootEnd("clean", _SHUTDOWN_IN_WTMP, markers=kinds, evidence=recorded.evidence)
+        return BootEnd(BootManner.CLEAN, _SHUTDOWN_IN_WTMP, markers=kinds, evidence=recorded.evidence)
     return BootEnd(
-        "unclean",
+        BootManner.UNCLEAN,
         "the login records show two boots with no shutdown between them",
         unclean=kinds,
         evidence=recorded.evidence,
@@ -383,7 +385,7 @@ def _clean_end(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bo
         evidence = (*evidence, *recorded.evidence)
     by = way_of_shutdown(event for _, event in marks)
     ending = BootEnd(
-        "clean",
+        BootManner.CLEAN,
         why,
         by=by,
         who=name_of_asker(marks),
@@ -440,7 +442,7 @@ def _interrupted_shutdown(
     """Return the end of a shutdown that began but did not finish. `ended_by` completes the explanation."""
     _, first_mark = marks[0]
     return BootEnd(
-        "unclean" if life.next is not None else "open",
+        BootManner.UNCLEAN if life.next is not None else BootManner.OPEN,
         f"a shutdown had begun, and {ended_by}",
         by=way_of_shutdown(event for _, event in marks),
         who=name_of_asker(marks),
@@ -519,11 +521,13 @@ def _end_without_shutdown(
     evidence = (*tuple(dict.fromkeys(line for kind in kinds for line in unclean[kind]))[:5], *following)
     if unclean:
         why = f"there are signs of an unclean shutdown ({_describe_signs(unclean)})"
-        return BootEnd("unclean", why, markers=markers, unclean=tuple(unclean), expired=expired, evidence=evidence)
+        return BootEnd(
+            BootManner.UNCLEAN, why, markers=markers, unclean=tuple(unclean), expired=expired, evidence=evidence
+        )
     if doubt := _why_shutdown_may_be_unlogged(view, life, markers):
-        return BootEnd("unknown", doubt, markers=markers)
+        return BootEnd(BootManner.UNKNOWN, doubt, markers=markers)
     why = "the log continues with the next boot, and no shutdown was detected before it"
-    return BootEnd("unclean", why, markers=markers, evidence=evidence)
+    return BootEnd(BootManner.UNCLEAN, why, markers=markers, evidence=evidence)
 
 
 _INDIRECT_BOOTS = {

@@ -13,7 +13,7 @@ from pveforensics.history.trackers.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
-from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 _CLOCKS = re.compile(r"clock skew")
@@ -174,7 +174,7 @@ def _end_cleared_spells(episodes: NodeEpisodes, event: Event, active: set[str]) 
     """End the spells whose kind of complaint is no longer active, citing the line that cleared them."""
     for key in [key for key, episode in episodes.going_on.items() if episode.state not in active]:
         episodes.going_on[key].evidence += event.evidence[:1]
-        episodes.end(key, event.at, "back")
+        episodes.end(key, event.at, ClosedBy.BACK)
 
 
 def _kind_of_spell(text: str, how: str) -> str:
@@ -270,7 +270,7 @@ def _clocks_of(view: TimelineIndex, node: str) -> Iterator[Interval]:
         what = event.fields.get("what", "")
         if event.kind == "storage.ceph_healthy":
             if event.fields.get("code", code) == code:
-                episodes.end((subject, "skewed"), at, "back")
+                episodes.end((subject, "skewed"), at, ClosedBy.BACK)
         elif _CLOCKS.search(what):
             who = _nodes_of_monitors([what])
             fields = episodes.add(at, event, subject, "skewed", {"detail": what, "who": who}).fields
@@ -416,7 +416,7 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
         elif not what or code == _ALL:
             failing_checks = set() if code == _ALL else failing_checks - {code, _ALL}
             if not failing_checks:
-                episodes.end((subject, "unhealthy"), at, "back")
+                episodes.end((subject, "unhealthy"), at, ClosedBy.BACK)
     return [_merge_periods(group) for group in group_neighbours(episodes.leave_open(), _is_soon_after)]
 
 

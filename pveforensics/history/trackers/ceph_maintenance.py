@@ -1,7 +1,7 @@
 """Decides whether Ceph's OSDs were down because of planned work."""
 
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval
+from pveforensics.model import BootManner, Event, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _STOP_US = 3 * MINUTE
@@ -51,7 +51,7 @@ def _is_noout_set(view: TimelineIndex, moment: Instant) -> bool:
 def _is_node_shut_down(view: TimelineIndex, moment: Instant) -> bool:
     """Return whether any node was shut down cleanly around that time."""
     first, last = moment.us - _STOP_US, moment.us + _STOP_US
-    return any(view.ends_of_boots(node, "clean").any_between(first, last) for node in view.nodes)
+    return any(view.ends_of_boots(node, BootManner.CLEAN).any_between(first, last) for node in view.nodes)
 
 
 def _has_osd_failed(view: TimelineIndex, start: Instant, end: Instant) -> bool:

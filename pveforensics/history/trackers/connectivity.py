@@ -17,7 +17,7 @@ from pveforensics.history.trackers import links
 from pveforensics.history.trackers.network_outages import EpisodeEnd, sign_ends_us
 from pveforensics.history.trackers.network_signs import NetworkSign, Pair, node_pair
 from pveforensics.history.trackers.stuck_messages import find_stuck_message, probe_path_mtu
-from pveforensics.model import Evidence, join_names
+from pveforensics.model import ClosedBy, Evidence, join_names
 from pveforensics.timebase import MINUTE, SECOND
 from pveforensics.wording import sort_names
 
@@ -267,7 +267,7 @@ def _large_packets(picture: _ErrorPeriod) -> NetworkFault | None:
     probe = probe_path_mtu(picture.view, storms)
     nodes = (probe.suspect,) if probe.suspect else tuple(sort_names({sign.reporter for sign in storms}))
     fields = {"message": stuck.number, "suspect": probe.suspect}
-    end = None if probe.restored is None else EpisodeEnd(probe.restored, "up")
+    end = None if probe.restored is None else EpisodeEnd(probe.restored, ClosedBy.UP)
     return NetworkFault("large_packets", "storm", nodes, storms, fields, end, stuck.evidence + probe.evidence)
 
 

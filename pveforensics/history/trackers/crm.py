@@ -12,7 +12,7 @@ from pveforensics.history.rings import orderly_leaves
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.ha_daemons import DaemonStates, events_and_boot_ends
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _ONE_ROUND_US = 3 * SECOND
@@ -49,12 +49,12 @@ def _states(view: TimelineIndex, node: str) -> list[Interval]:
     states = DaemonStates(f"crm:{node}")
     for at, event in events_and_boot_ends(view, node, "crm_status_changed", "ha_daemon_stopped"):
         if at is None or event is None:
-            states.leave(at, "boot_end")
+            states.leave(at, ClosedBy.BOOT_END)
         elif event.kind == "crm_status_changed":
             states.change(at, event)
         elif event.program.lower() == "pve-ha-crm" or event.fields.get("daemon") == "crm":
-            states.leave(at, "stopped")
-    states.leave(None, "")
+            states.leave(at, ClosedBy.STOPPED)
+    states.leave(None, ClosedBy.NOTHING)
     return states.found
 
 
@@ -241,9 +241,9 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
         if (
             boot.end is not None
             and -_LEAVE_US <= boot.end.us - since.us <= 60 * SECOND
-            and boot.manner in ("clean", "unclean")
+            and boot.manner in (BootManner.CLEAN, BootManner.UNCLEAN)
         ):
-            return boot.manner == "clean"
+            return boot.manner == BootManner.CLEAN
     if any(node == claim.node and -_LEAVE_US <= at.us - since.us <= 10 * SECOND for node, at in orderly_leaves(view)):
         return True
     taken = claim.acknowledged

@@ -14,7 +14,7 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
-from pveforensics.model import Event, Evidence, Interval, join_names
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 KINDS: Mapping[str, tuple[str, str]] = {
@@ -88,7 +88,7 @@ def _suspect_core(view: TimelineIndex, node: str) -> Iterator[Interval]:
     if len(on_core) >= max(CRASHES, SHARE * sum(map(len, crashes.values()))) and len(programs) >= PROGRAMS:
         cpus = join_names(sorted({event.fields.get("cpu", "") for event in on_core}))
         fields = {"core": core, "cpu": cpus, "programs": join_names(programs, 6), "count": str(len(on_core))}
-        fields["closed_by"] = "last_message"
+        fields["closed_by"] = ClosedBy.LAST_MESSAGE
         dated = [event.at for event in on_core if event.at is not None]
         start, end = (dated[0], dated[-1]) if dated else (None, None)
         yield Interval(f"processor:{socket}/{core}@{node}", "suspect", start, end, fields, first_lines(on_core, 12))

@@ -15,7 +15,7 @@ from pveforensics.history.trackers.damaged_data import damage_of_all_copies
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.history.trackers.usb_hubs import losses_by_hub
-from pveforensics.model import Event, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
 
 KINDS = (
@@ -146,7 +146,7 @@ def _failed_at_once(node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequ
         if len(devs) >= SEVERAL:
             count = sum(int(disk.fields["count"]) for disk in members)
             fields = {"devs": join_names(devs, 8), "number": str(len(devs)), "dev": devs[0], "count": str(count)}
-            fields["closed_by"] = "last_message"
+            fields["closed_by"] = ClosedBy.LAST_MESSAGE
             end = last_end([disk.end for disk in members])
             yield (
                 members,
@@ -172,7 +172,7 @@ def _suspect_controller(
     if len(shared) == 1 and controller and healthy:
         numbers = {"number": str(len(names)), "well": str(len(healthy)), "count": str(len(disks))}
         start = min((disk.start for disk in disks if disk.start is not None), default=None)
-        fields = {"device": controller, "disks": join_names(names, 8), "closed_by": "last_message", **numbers}
+        fields = {"device": controller, "disks": join_names(names, 8), "closed_by": ClosedBy.LAST_MESSAGE, **numbers}
         end = last_end([disk.end for disk in disks])
         yield disks, Interval(f"controller:{controller}@{node}", "suspect", start, end, fields, first_lines(disks, 12))
 

@@ -15,7 +15,7 @@ from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.node_life import lives_with_ends
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.model import Event, Evidence, Interval, Snapshot
+from pveforensics.model import BootManner, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 
@@ -47,7 +47,7 @@ def _hung_shutdowns(view: TimelineIndex, node: str, records: Sequence[Interval])
     """Yield `node:<n>` hung for each requested shutdown that did not finish until the node was reset."""
     resets = [record for record in records if record.node == node and record.fields["what"] in _HANG_DELAY_US_BY_RESET]
     for life, ending in lives_with_ends(view, node):
-        if ending.manner != "clean" or ending.asked is None or life.end is None or life.next_at is None:
+        if ending.manner != BootManner.CLEAN or ending.asked is None or life.end is None or life.next_at is None:
             continue
         reset = _late_reset(resets, life.end, life.next_at)
         timeouts = view.events_between(node, ending.asked.us, life.end.us + SECOND, "service.unit_stuck")
@@ -112,7 +112,7 @@ def _running_after_last_line(view: TimelineIndex, node: str, spans: Sequence[_Cu
     start of the next boot is yielded.
     """
     for life, ending in lives_with_ends(view, node) if spans else ():
-        if ending.manner != "unclean" or life.end is None or life.next_at is None:
+        if ending.manner != BootManner.UNCLEAN or life.end is None or life.next_at is None:
             continue
         for span in spans:
             if life.end.us < span.start.us < span.end.us <= life.next_at.us:
@@ -156,7 +156,7 @@ def _cut_off_until_peer_ended(view: TimelineIndex, peer: str, without_quorum: So
     if not rings:
         return
     for boot in view.boots_of(peer):
-        if boot.manner != "unclean" or boot.end is None or without_quorum.at(boot.end.us) is None:
+        if boot.manner != BootManner.UNCLEAN or boot.end is None or without_quorum.at(boot.end.us) is None:
             continue
         earlier = [ring for ring in rings if ring.at.us <= boot.end.us]
         last = max(earlier, key=lambda ring: ring.at.us, default=rings[0])

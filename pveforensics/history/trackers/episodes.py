@@ -9,7 +9,7 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import REQUEST_US
 from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.model import LAPSED_AT, Event, Evidence, Interval
+from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
@@ -56,7 +56,7 @@ class Episode(Struct):
         if self.last is not None:
             self.fields[LAPSED_AT] = str(self.last.us)
 
-    def as_interval(self, end: Instant | None, closed_by: str) -> Interval:
+    def as_interval(self, end: Instant | None, closed_by: ClosedBy) -> Interval:
         """Return the episode as an interval. `end` is None if it is unknown."""
         fields = {**self.fields, "count": str(self.count), "closed_by": closed_by}
         return Interval(self.subject, self.state, self.start, end, fields, tuple(self.evidence))
@@ -87,7 +87,7 @@ def _shutdown_periods(view: TimelineIndex, node: str) -> tuple[tuple[int, int], 
     ]
     stops = []
     for boot in view.boots_of(node):
-        if boot.manner == "clean" and boot.end is not None:
+        if boot.manner == BootManner.CLEAN and boot.end is not None:
             first = max(boot.end.us - REQUEST_US, boot.start.us if boot.start is not None else 0)
             stops.append((min([boot.end.us - 3 * MINUTE, *(us for us in requests if us >= first)]), boot.end.us))
     return tuple(stops)
@@ -101,7 +101,7 @@ def is_starting(view: TimelineIndex, node: str, at: Instant | None) -> bool:
 def boot_end_after(view: TimelineIndex, node: str, since: Instant | None) -> Instant | None:
     """Return the end of the boot that contains a time, or None if that boot is not known to have ended."""
     boot = view.boot_at(node, since) if since is not None else None
-    if boot is None or boot.manner == "open":
+    if boot is None or not boot.has_ended:
         return None
     return boot.end or boot.next_start
 
@@ -172,7 +172,7 @@ class NodeEpisodes(Struct):
         if at.us - episode.last.us > episode.quiet_us or (end is not None and end.us < at.us):
             self._close_by_silence(key)
 
-    def end(self, key: tuple[str, ...], at: Instant | None, why: str) -> None:
+    def end(self, key: tuple[str, ...], at: Instant | None, why: ClosedBy) -> None:
         """Close an episode because a message shows that the problem is over."""
         self.close_if_over(key, at)
         self._close(key, at, why)
@@ -182,7 +182,7 @@ class NodeEpisodes(Struct):
         self.close_if_over(key, event.at)
         if episode := self.going_on.get(key):
             episode.evidence[4:] = event.evidence[:1]
-        self._close(key, event.at, "back")
+        self._close(key, event.at, ClosedBy.BACK)
 
     def close(self) -> list[Interval]:
         """Close the remaining episodes as far as the log shows an end, and return all intervals."""
@@ -193,7 +193,7 @@ class NodeEpisodes(Struct):
     def leave_open(self) -> list[Interval]:
         """Return all intervals, leaving the remaining episodes without an end, because silence does not end them."""
         for key in list(self.going_on):
-            self._close(key, None, "")
+            self._close(key, None, ClosedBy.NOTHING)
         return self.over
 
     def _close_by_silence(self, key: tuple[str, ...]) -> None:
@@ -206,13 +206,13 @@ class NodeEpisodes(Struct):
         """
         last, quiet_us = self.going_on[key].last, self.going_on[key].quiet_us
         if last is not None and self.view.covered(self.node, last, last.plus(quiet_us / SECOND)):
-            self._close(key, last, "quiet")
+            self._close(key, last, ClosedBy.QUIET)
         else:
             end = boot_end_after(self.view, self.node, last)
             watched_until = end or _end_of_observation(self.view, self.node, self.going_on[key])
             if quiet_us != FOREVER_US and self.going_on[key].is_overdue(watched_until):
                 self._handle_stopped_repeats(key, end)
-            self._close(key, end, "boot_end" if end is not None else "")
+            self._close(key, end, ClosedBy.BOOT_END if end is not None else ClosedBy.NOTHING)
 
     def _handle_stopped_repeats(self, key: tuple[str, ...], boot_end: Instant | None) -> None:
         """Handle an episode whose message stopped repeating long before the end of its boot or of the log.
@@ -224,9 +224,9 @@ class NodeEpisodes(Struct):
         if boot_end is None:
             episode.note_lapse()
         elif self.is_polled:
-            self._close(key, episode.last, "last_message")
+            self._close(key, episode.last, ClosedBy.LAST_MESSAGE)
 
-    def _close(self, key: tuple[str, ...], at: Instant | None, why: str) -> None:
+    def _close(self, key: tuple[str, ...], at: Instant | None, why: ClosedBy) -> None:
         """End an episode, if it is open, and keep its interval unless `is_grave` rejects it."""
         episode = self.going_on.pop(key, None)
         if episode is not None and self.is_grave(episode):

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.history.by_node import first_lines, group_neighbours
 from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval, join_names
+from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.timebase import MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
@@ -117,11 +117,11 @@ def _key_refused_interval(view: TimelineIndex, node: str, refusals: Sequence[_Re
     is_at_end_of_log = not any(view.covered(each.reporter, last, last.plus(60)) for each in refusals[-4:])
     end: Instant | None
     if joined:
-        end, closed_by = joined.at, "joined"
+        end, closed_by = joined.at, ClosedBy.JOINED
     elif is_at_end_of_log:
-        end, closed_by = None, ""
+        end, closed_by = None, ClosedBy.NOTHING
     else:
-        end, closed_by = last, "last_message"
+        end, closed_by = last, ClosedBy.LAST_MESSAGE
     first_by_reporter = {refusal.reporter: refusal.event for refusal in reversed(refusals)}
     lines = first_lines(reversed(first_by_reporter.values()), 4)
     if joined:

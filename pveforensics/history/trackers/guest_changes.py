@@ -1,5 +1,6 @@
 """Reads the changes of guests from HA, task and qmeventd messages, and finds guests that ran on two nodes at once."""
 
+import enum
 import re
 from collections.abc import Iterator
 
@@ -39,15 +40,34 @@ STOPS = frozenset(
 ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 """The end of a guest's process is attributed to a request for this long after it."""
 
+
+class GuestChangeKind(enum.StrEnum):
+    """What a log line shows about a guest."""
+
+    STATE = "state"  # Its HA service went from `was` to `to`.
+    RECOVERED = "recovered"  # HA took it from a fenced node.
+    PLACED = "placed"  # HA began to manage it.
+    STARTED = "started"  # `to` is `boot` if it started with its node.
+    FAILED = "failed"  # HA could not start it.
+    ORDER = "order"  # `to` says whether a `stop`, a `move` or a `backup` was requested.
+    STOPPED = "stopped"  # A requested stop finished.
+    MOVED = "moved"  # A requested migration finished.
+    MOVE_ABORTED = "move_aborted"  # A requested migration was aborted.
+    ENDED = "ended"  # Its process ended for any reason, according to qmeventd.
+    UNIT_ENDED = "unit_ended"  # Its process ended for any reason, according to systemd.
+    SEEN = "seen"  # A replication job or a listing found it running.
+    KILLED = "killed"  # `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
+
+
 _FIXED_MEANINGS = {
-    "ha_service_stop": ("order", "stop"),
-    "ha_service_migrate": ("order", "move"),
-    "backup.guest_start": ("order", "backup"),
-    "task.vm_started": ("started", ""),
-    "guest.cleanup": ("ended", ""),
-    "noise.unit_done": ("unit_ended", ""),
-    "ha_service_start_failed": ("failed", ""),
-    "ha_service_relocating": ("failed", ""),
+    "ha_service_stop": (GuestChangeKind.ORDER, "stop"),
+    "ha_service_migrate": (GuestChangeKind.ORDER, "move"),
+    "backup.guest_start": (GuestChangeKind.ORDER, "backup"),
+    "task.vm_started": (GuestChangeKind.STARTED, ""),
+    "guest.cleanup": (GuestChangeKind.ENDED, ""),
+    "noise.unit_done": (GuestChangeKind.UNIT_ENDED, ""),
+    "ha_service_start_failed": (GuestChangeKind.FAILED, ""),
+    "ha_service_relocating": (GuestChangeKind.FAILED, ""),
 }
 """The `what` and `to` of the events whose meaning does not depend on their fields."""
 
@@ -65,24 +85,11 @@ _UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d
 
 
 class GuestChange(Struct, frozen=True):
-    """One change that a log line shows for a guest on `node`.
-
-    `what` is one of:
-
-    - `state`: its HA service went from `was` to `to`.
-    - `recovered`, `placed`: HA took it from a fenced node, or began to manage it.
-    - `started`: `to` is `boot` if it started with its node.
-    - `failed`: HA could not start it.
-    - `order`: `to` says whether a `stop`, a `move` or a `backup` was requested.
-    - `stopped`, `moved`, `move_aborted`: the outcome of such a request.
-    - `ended`, `unit_ended`: its process ended for any reason, according to qmeventd or systemd.
-    - `seen`: a replication job found it running.
-    - `killed`: `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
-    """
+    """One change that a log line shows for a guest on `node`."""
 
     at: Instant
     guest: str
-    what: str
+    what: GuestChangeKind
     node: str = ""
     was: str = ""
     to: str = ""
@@ -149,19 +156,21 @@ def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestCha
     # qmeventd logs the start and the finish of a cleanup, and only the start marks the end of the process.
     if not guest or (kind == "guest.cleanup" and fields.get("what") != "Starting"):
         return None
-    change = GuestChange(at, guest, "", event.node, evidence=event.evidence[:1])
+    change = GuestChange(at, guest, GuestChangeKind.STATE, event.node, evidence=event.evidence[:1])
     match kind:
         case "crm_service_state_changed":
             found = re.search(r"\bnode = (?P<node>[^,\s)]+)", fields.get("params", ""))
             node = view.resolve(found["node"]) if found else ""
-            return replace(change, what="state", node=node, was=fields.get("from", ""), to=fields.get("to", ""))
+            return replace(change, node=node, was=fields.get("from", ""), to=fields.get("to", ""))
         case "ha_service_recovered":
             source, target = (view.resolve(fields.get(key) or fields.get("node", "")) for key in ("from", "to"))
-            return replace(change, what="recovered", node=target, was=source, to=target)
+            return replace(change, what=GuestChangeKind.RECOVERED, node=target, was=source, to=target)
         case "ha_service_added":
-            return replace(change, what="placed", node=view.resolve(fields.get("node", "")))
+            return replace(change, what=GuestChangeKind.PLACED, node=view.resolve(fields.get("node", "")))
         case "ha_service_started":
-            return replace(change, what="started" if fields.get("state") == "started" else "stopped")
+            return replace(
+                change, what=GuestChangeKind.STARTED if fields.get("state") == "started" else GuestChangeKind.STOPPED
+            )
     what, to = _FIXED_MEANINGS[kind]
     return replace(change, what=what, to=to)
 
@@ -181,10 +190,10 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChan
     kind, number = event.fields.get("type", ""), event.fields.get("tid", "")
     if event.kind == "task.start":
         to = _order_of_task(kind)
-        what = "order" if to else ""
+        what = GuestChangeKind.ORDER if to else None
     else:
         what = _outcome_of_task(kind, event.fields.get("status", ""))
-        to = "boot" if what == "started" and event.program == "pve-guests" else ""
+        to = "boot" if what == GuestChangeKind.STARTED and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
     return GuestChange(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
@@ -197,16 +206,16 @@ def _order_of_task(kind: str) -> str:
     return "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
 
 
-def _outcome_of_task(kind: str, status: str) -> str:
-    """Return what a finished task did to its guest: `started`, `moved`, `stopped`, `move_aborted`, or empty."""
+def _outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
+    """Return what a finished task did to its guest, or None if it changed nothing for certain."""
     if not status.startswith(("OK", "WARNINGS")):
         # After "migration problems" the guest may be on either node.
-        return "move_aborted" if kind in MOVING_TASKS and status.startswith("migration aborted") else ""
+        return GuestChangeKind.MOVE_ABORTED if kind in MOVING_TASKS and status.startswith("migration aborted") else None
     if kind in STARTING_TASKS:
-        return "started"
+        return GuestChangeKind.STARTED
     if kind in MOVING_TASKS:
-        return "moved"
-    return "stopped" if kind in STOPPING_TASKS else ""
+        return GuestChangeKind.MOVED
+    return GuestChangeKind.STOPPED if kind in STOPPING_TASKS else None
 
 
 SLACK_S = 30.0
@@ -241,7 +250,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     )
 
 
-_PROCESS_ENDED = frozenset({"ended", "unit_ended"})
+_PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
 
 
 def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
@@ -249,13 +258,15 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Inte
 
     Whenever a process ends, its lifetime is compared with the latest start on each other node.
     """
-    moves = SortedTimes.build(change.at for change in changes if change.what == "moved" or change.to == "move")
+    moves = SortedTimes.build(
+        change.at for change in changes if change.what == GuestChangeKind.MOVED or change.to == "move"
+    )
     first_start_by_node: dict[str, GuestChange] = {}
     last_start_by_node: dict[str, GuestChange] = {}
     reported_starts: set[Instant] = set()
     nodes_with_end: set[str] = set()
     for change in changes:
-        if change.what == "started":
+        if change.what == GuestChangeKind.STARTED:
             last_start_by_node[change.node] = change
             first_start_by_node.setdefault(change.node, change)
         elif change.what in _PROCESS_ENDED:
@@ -302,7 +313,7 @@ def _doubled_interval(
 def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
     """Yield the periods after HA recovered a guest from a node that kept running and logged no stop of that guest."""
     for taken in changes:
-        if taken.what != "recovered" or taken.was == taken.node:
+        if taken.what != GuestChangeKind.RECOVERED or taken.was == taken.node:
             continue
         start = start_after_recovery(changes, taken)
         on_old_node = [change for change in changes if change.node == taken.was]
@@ -322,7 +333,9 @@ def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]
 def start_after_recovery(changes: list[GuestChange], taken: GuestChange) -> GuestChange | None:
     """Return the start of a guest on the node to which HA recovered it."""
     after = (change for change in changes if taken.at.us <= change.at.us <= taken.at.us + RECOVERY_US)
-    return next((change for change in after if change.node == taken.node and change.what == "started"), None)
+    return next(
+        (change for change in after if change.node == taken.node and change.what == GuestChangeKind.STARTED), None
+    )
 
 
 def _boot_that_survived(
@@ -337,7 +350,12 @@ def _boot_that_survived(
     """
     # HA recovers the guests of a lost node minutes later. By then the node may be up again, without them.
     guest_started_us = max(
-        (change.at.us for change in on_old_node if change.what == "started" and change.at.us < taken.at.us), default=0
+        (
+            change.at.us
+            for change in on_old_node
+            if change.what == GuestChangeKind.STARTED and change.at.us < taken.at.us
+        ),
+        default=0,
     )
     for boot in view.boots_of(taken.was):
         is_current = boot.next_start is None or boot.next_start.us > start.at.us
@@ -350,7 +368,7 @@ def _boot_that_survived(
 def _doubled_by_recovery(taken: GuestChange, start: GuestChange, end: GuestChange | None, boot: Boot) -> Interval:
     """Return the time with two instances, which ends with the old process or, at the latest, with its node's boot."""
     lines = (*taken.evidence, *start.evidence)
-    boot_end = boot.end if boot.manner in ("clean", "unclean") else None
+    boot_end = boot.end if boot.has_ended else None
     if end is not None and (boot_end is None or end.at.us <= boot_end.us):
         return _doubled_interval(start, taken.was, end.at, "recovery", (*lines, *end.evidence))
     return _doubled_interval(start, taken.was, boot_end, "recovery", lines)

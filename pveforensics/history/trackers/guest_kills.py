@@ -5,7 +5,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.model import Event
 from pveforensics.timebase import SECOND, Instant
 
@@ -23,7 +23,7 @@ def guest_kills(view: TimelineIndex) -> Iterator[GuestChange]:
         for at, event in view.dated_events(node, *_OOM_KINDS, *_CRASH_KINDS):
             if guest := _guest_of(view, at, event):
                 how = "killed" if event.kind in _OOM_KINDS else "crashed"
-                yield GuestChange(at, guest, "killed", node, to=how, evidence=event.evidence[:1])
+                yield GuestChange(at, guest, GuestChangeKind.KILLED, node, to=how, evidence=event.evidence[:1])
 
 
 def _guest_of(view: TimelineIndex, at: Instant, event: Event) -> str:
@@ -63,6 +63,10 @@ def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: st
     """Return the VM whose process ended on the node right after the line, if there is exactly one."""
     first = bisect_left(changes, at.us - SECOND, key=lambda change: change.at.us)
     last = bisect_right(changes, at.us + _CLEANUP_FOLLOWS_US, key=lambda change: change.at.us)
-    ends = (change for change in changes[first:last] if change.node == node and change.what in ("ended", "unit_ended"))
+    ends = (
+        change
+        for change in changes[first:last]
+        if change.node == node and change.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
+    )
     guests = {change.guest for change in ends if change.guest.startswith("vm:")}
     return guests.pop() if len(guests) == 1 else ""

@@ -10,7 +10,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.model import Interval, Snapshot
 
 _GUEST_TYPES = {"qm_list": "vm", "pct_list": "ct"}
@@ -41,14 +41,14 @@ def guest_sightings(view: TimelineIndex) -> Iterator[GuestChange]:
         for at, event in view.dated_events(node, "replication.run_guest"):
             if event.fields.get("running", "0") != "0":
                 guest = f"{event.fields.get('gtype', 'vm').lower()}:{event.fields.get('vmid', '')}"
-                yield GuestChange(at, guest, "seen", node, evidence=event.evidence[:1])
+                yield GuestChange(at, guest, GuestChangeKind.SEEN, node, evidence=event.evidence[:1])
 
 
 def dated_listings(view: TimelineIndex) -> Iterator[GuestChange]:
     """Yield a `seen` change for each guest that command output with a known time shows running."""
     for (guest, node), (dump, row) in _listed_as_running(view).items():
         if dump.at is not None:
-            yield GuestChange(dump.at, guest, "seen", node, evidence=lines_of_rows(dump, row))
+            yield GuestChange(dump.at, guest, GuestChangeKind.SEEN, node, evidence=lines_of_rows(dump, row))
 
 
 def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestChange]:
@@ -58,7 +58,7 @@ def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestChange]:
         newest_by_node = {dump.node: (at, dump, row) for at, dump, row in sorted(listings, key=itemgetter(0))}
         if all(row.get("status") == "stopped" for _, _, row in newest_by_node.values()):
             at, dump, row = max(newest_by_node.values(), key=itemgetter(0))
-            yield GuestChange(at, guest, "seen", dump.node, evidence=lines_of_rows(dump, row))
+            yield GuestChange(at, guest, GuestChangeKind.SEEN, dump.node, evidence=lines_of_rows(dump, row))
 
 
 def undated_listings(view: TimelineIndex) -> Iterator[Interval]:

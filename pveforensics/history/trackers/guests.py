@@ -20,13 +20,20 @@ from pveforensics.history.nodes import (
 )
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import DOWN, ENDED, ORDER_HOLDS_US, GuestChange, guest_changes
+from pveforensics.history.trackers.guest_changes import (
+    DOWN,
+    ENDED,
+    ORDER_HOLDS_US,
+    GuestChange,
+    GuestChangeKind,
+    guest_changes,
+)
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
 from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
-from pveforensics.model import Evidence, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _START_FOLLOWS_US = 15 * MINUTE
@@ -39,7 +46,7 @@ _SIGHTING_HOLDS_US = 30 * MINUTE
 """A guest that was seen running is taken to run for this long, unless a line says otherwise."""
 _RESET_AFTER_FENCE_STATE_S = 10
 """The CRM sets `fence` 60 s after its last round with the node, which may be one round before the loss."""
-_END_BASES = {"started": "start_logged", "seen": "seen_running"}
+_END_BASES = {GuestChangeKind.STARTED: "start_logged", GuestChangeKind.SEEN: "seen_running"}
 _MOST_LINES = 4
 _UNPLANNED_STATES = ("error", "killed", "crashed")
 
@@ -87,7 +94,7 @@ class _TrackedGuest(Struct):
         self.planned = planned
         self.since = change.at
         self.evidence = list(change.evidence[:1])
-        self.start_basis = "ha_state" if change.what in ("state", "recovered") else "logged"
+        self.start_basis = "ha_state" if change.what in (GuestChangeKind.STATE, GuestChangeKind.RECOVERED) else "logged"
         self.lag_s = _RESET_AFTER_FENCE_STATE_S if state == "fence" else 0
         self.is_presumed = False
         self.before = self.home
@@ -102,7 +109,9 @@ class _TrackedGuest(Struct):
     def goes_down_with_node(self, death: NodeDeath) -> None:
         """Begin a downtime at the last sign of life of the guest's node."""
         self.home = death.node
-        self.goes_down(GuestChange(death.at, self.name, "ended", death.node, evidence=death.evidence), "node", "no")
+        self.goes_down(
+            GuestChange(death.at, self.name, GuestChangeKind.ENDED, death.node, evidence=death.evidence), "node", "no"
+        )
         self.start_basis, self.lag_s = "node_end", death.lag_s
 
     def runs_on(self, death: NodeDeath) -> bool:
@@ -140,7 +149,7 @@ class _TrackedGuest(Struct):
             "node_before": self.before,
             "node_after": "",
             "state": self.state,
-            "closed_by": self.bookkeeping,
+            "closed_by": ClosedBy(self.bookkeeping),
             "planned": self.planned,
             "start_basis": self.start_basis,
             "end_basis": "",
@@ -152,7 +161,7 @@ class _TrackedGuest(Struct):
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         if start is not None:
             basis = _END_BASES.get(start.what, "handed_to_lrm")
-            closed_by = "seen" if start.what == "seen" else "started"
+            closed_by = ClosedBy.SEEN if start.what == GuestChangeKind.SEEN else ClosedBy.STARTED
             fields |= {"node_after": self.after, "closed_by": closed_by, "end_basis": basis}
             # A downtime cannot end before it began, even if the line of the start has an earlier time.
             end = self.since if self.since is not None and start.at.us < self.since.us else start.at
@@ -217,10 +226,10 @@ def _read_in_order(
             for guest in guests.values():
                 if guest.runs_on(mark):
                     guest.goes_down_with_node(mark)
-        elif mark.what != "unit_ended":
+        elif mark.what != GuestChangeKind.UNIT_ENDED:
             _resolve_start_order(guests[mark.guest], mark)
             _apply_change(guests[mark.guest], mark)
-            guests[mark.guest].sighting = mark if mark.what == "seen" else None
+            guests[mark.guest].sighting = mark if mark.what == GuestChangeKind.SEEN else None
 
 
 def _resolve_start_order(guest: _TrackedGuest, change: GuestChange) -> None:
@@ -234,11 +243,11 @@ def _resolve_start_order(guest: _TrackedGuest, change: GuestChange) -> None:
     if guest.handed is None:
         return
     is_soon = change.at.us - guest.handed.at.us <= _START_FOLLOWS_US
-    if change.what == "failed":  # A guest that was stopped on purpose ought to be running by now.
+    if change.what == GuestChangeKind.FAILED:  # A guest that was stopped on purpose ought to be running by now.
         guest.handed, guest.state, guest.planned = None, "error", "no"
-    elif change.what == "state" and change.to == "error" and is_soon:
+    elif change.what == GuestChangeKind.STATE and change.to == "error" and is_soon:
         guest.handed, guest.planned = None, "no"
-    elif change.what != "started" or not is_soon:
+    elif change.what != GuestChangeKind.STARTED or not is_soon:
         guest.starts_unseen()
 
 
@@ -285,7 +294,7 @@ def _follows_quorum_loss(window: Interval, death: NodeDeath) -> bool:
 
     Every start of corosync begins with a short wait for quorum, which explains nothing once it is over.
     """
-    is_normal_start = window.fields["opened_by"] == "start" and window.fields["closed_by"] == "gained"
+    is_normal_start = window.fields["opened_by"] == "start" and window.fields["closed_by"] == ClosedBy.GAINED
     if window.start is None or is_normal_start:
         return False
     return window.start.us <= death.at.us <= (window.end or death.at).us + 3 * MINUTE
@@ -453,32 +462,32 @@ def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
     source of a migration, so the guest has left that node or has stayed on it, respectively.
     """
     match change.what:
-        case "state":
+        case GuestChangeKind.STATE:
             _apply_state(guest, change)
-        case "recovered":
+        case GuestChangeKind.RECOVERED:
             if not guest.down:
                 guest.was_down_before(change, "recovery")
             guest.before, guest.after = change.was or guest.before, change.to
             guest.evidence.extend(change.evidence)
             _date_downtime_by_node_failure(guest)
-        case "placed":
+        case GuestChangeKind.PLACED:
             guest.home = change.node
-        case "started":
+        case GuestChangeKind.STARTED:
             _apply_start(guest, change)
-        case "seen":
+        case GuestChangeKind.SEEN:
             _apply_sighting(guest, change)
-        case "stopped" | "ended":
+        case GuestChangeKind.STOPPED | GuestChangeKind.ENDED:
             _apply_end(guest, change)
-        case "killed":
+        case GuestChangeKind.KILLED:
             _apply_kill(guest, change)
-        case "order":
+        case GuestChangeKind.ORDER:
             guest.orders[change.to] = change.at
-        case "moved":
+        case GuestChangeKind.MOVED:
             if guest.home == change.node:
                 guest.home, guest.up = "", False
             guest.source = ""
             guest.orders.pop("move", None)
-        case "move_aborted":
+        case GuestChangeKind.MOVE_ABORTED:
             guest.home = change.node
             guest.orders.pop("move", None)
 
@@ -523,7 +532,7 @@ def _apply_end(guest: _TrackedGuest, change: GuestChange) -> None:
     if _is_on_migration_target(guest, change):
         guest.home = guest.source  # The migration was canceled, and the guest keeps running where it was.
         return
-    if change.what == "stopped":
+    if change.what == GuestChangeKind.STOPPED:
         if not guest.down:
             guest.home = change.node
             guest.goes_down(change, "stopped", "yes")

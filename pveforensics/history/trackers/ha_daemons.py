@@ -6,7 +6,7 @@ from msgspec import Struct, field
 
 from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 
@@ -23,14 +23,14 @@ class DaemonStates(Struct):
         """Apply a status change. If no earlier line showed the previous state, its start is unknown."""
         before, after = event.fields.get("from", ""), event.fields.get("to", "")
         if before == "startup":
-            self.leave(at, "restart")  # This is a new process, so the old one had ended by now.
+            self.leave(at, ClosedBy.RESTART)  # This is a new process, so the old one had ended by now.
         elif self.state != before:
-            self.leave(None, "lines_missing")
+            self.leave(None, ClosedBy.LINES_MISSING)
             self.state, self.since, self.evidence = before, None, event.evidence[:1]
-        self.leave(at, "change", after, event.evidence)
+        self.leave(at, ClosedBy.CHANGE, after, event.evidence)
         self.state, self.since, self.evidence = after, at, event.evidence[:1]
 
-    def leave(self, at: Instant | None, why: str, to: str = "", evidence: tuple[Evidence, ...] = ()) -> None:
+    def leave(self, at: Instant | None, why: ClosedBy, to: str = "", evidence: tuple[Evidence, ...] = ()) -> None:
         """End the current state, if there is one, and record its interval."""
         if self.state:
             fields, lines = self.describe_end(why, to, evidence[:1])
@@ -38,7 +38,7 @@ class DaemonStates(Struct):
         self.state, self.since, self.evidence = "", None, ()
 
     def describe_end(
-        self, why: str, _to: str, _line: tuple[Evidence, ...]
+        self, why: ClosedBy, _to: str, _line: tuple[Evidence, ...]
     ) -> tuple[dict[str, str], tuple[Evidence, ...]]:
         """Return the fields and the additional evidence for a state that ends."""
         return {"closed_by": why}, ()
@@ -46,11 +46,7 @@ class DaemonStates(Struct):
 
 def events_and_boot_ends(view: TimelineIndex, node: str, *kinds: str) -> Iterator[tuple[Instant | None, Event | None]]:
     """Yield the events of these kinds in order, and `(last sign of life, None)` wherever a boot ended."""
-    ends = [
-        (boot.next_start or boot.end, boot.end)
-        for boot in view.boots_of(node)
-        if boot.next_start is not None or boot.manner != "open"
-    ]
+    ends = [(boot.next_start or boot.end, boot.end) for boot in view.boots_of(node) if boot.has_ended]
     marks: list[tuple[int, int, Instant | None, Event | None]] = [
         (at.us, 1, at, event) for at, event in view.dated_events(node, *kinds)
     ]
@@ -80,10 +76,10 @@ class _LrmReader(DaemonStates):
     armed_by: tuple[Evidence, ...] = ()
 
     def describe_end(
-        self, why: str, to: str, line: tuple[Evidence, ...]
+        self, why: ClosedBy, to: str, line: tuple[Evidence, ...]
     ) -> tuple[dict[str, str], tuple[Evidence, ...]]:
         """Return the fields of an ending state. For a lost lock, they include `regained` and `armed` (the watchdog)."""
-        fields = {"closed_by": why, "to": to}
+        fields: dict[str, str] = {"closed_by": why, "to": to}
         if self.state == "lost_agent_lock":
             fields |= {"regained": "yes" if to else "no", "armed": "no" if self.armed is False else "yes"}
         return fields, line
@@ -93,7 +89,7 @@ class _LrmReader(DaemonStates):
         if not self.armed:
             self.armed, self.armed_since, self.armed_by = True, at, event.evidence[:1]
 
-    def disarm(self, at: Instant | None, why: str, evidence: tuple[Evidence, ...] = ()) -> None:
+    def disarm(self, at: Instant | None, why: ClosedBy, evidence: tuple[Evidence, ...] = ()) -> None:
         """Record that the watchdog was closed or that the boot ended."""
         if self.armed:
             self.found.append(
@@ -114,16 +110,16 @@ class _LrmReader(DaemonStates):
                     return False
                 self.arm(None, event)
             case "lrm_exit_without_lock":
-                self.leave(at, "stopped", evidence=event.evidence)
+                self.leave(at, ClosedBy.STOPPED, evidence=event.evidence)
                 return False
             # The remaining messages all end the updates of the watchdog.
             case _:
                 if event.kind == "ha_daemon_stopped":
-                    self.leave(at, "stopped", evidence=event.evidence)
+                    self.leave(at, ClosedBy.STOPPED, evidence=event.evidence)
                 # A watchdog that is being closed must have been armed before the log begins.
                 elif self.armed is None and event.kind == "ha_watchdog_disarmed":
                     self.arm(None, event)
-                self.disarm(at, "closed", event.evidence)
+                self.disarm(at, ClosedBy.CLOSED, event.evidence)
         return True
 
     def _change_with_watchdog(self, at: Instant, event: Event) -> None:
@@ -139,7 +135,7 @@ class _LrmReader(DaemonStates):
         if after in ("active", "lost_agent_lock"):
             self.arm(at if after == "active" else None, event)
         elif after == "wait_for_agent_lock":
-            self.disarm(at, "idle", event.evidence)
+            self.disarm(at, ClosedBy.IDLE, event.evidence)
 
 
 def _is_lrm_line(event: Event) -> bool:
@@ -185,12 +181,12 @@ def _states_of_lrm(view: TimelineIndex, node: str) -> list[Interval]:
     reader = _LrmReader(f"ha:{node}")
     for at, event in events_and_boot_ends(view, node, *_KINDS):
         if event is None:
-            reader.leave(at, "boot_end")
-            reader.disarm(at, "boot_end")
+            reader.leave(at, ClosedBy.BOOT_END)
+            reader.disarm(at, ClosedBy.BOOT_END)
         elif at is not None and _is_lrm_line(event):
             reader.read(at, event)
-    reader.leave(None, "")
-    reader.disarm(None, "")
+    reader.leave(None, ClosedBy.NOTHING)
+    reader.disarm(None, ClosedBy.NOTHING)
     return reader.found
 
 

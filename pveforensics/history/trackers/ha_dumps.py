@@ -9,11 +9,11 @@ from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.history.trackers.guest_changes import guest_changes
+from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.history.trackers.guests import configured_guests
 from pveforensics.history.trackers.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, Instant
 
 DEAD_AFTER_S = 60.0
@@ -63,7 +63,7 @@ def _services_waiting_for_lost_node(view: TimelineIndex) -> Iterator[Interval]:
         lost.node for lost in unreachable_nodes(view) if lost.end is None and lost.fields.get("side") == "quorate"
     }
     end_us = max((at.us for at in filter(None, map(view.last_sign, view.nodes))), default=0)
-    states = {change.guest: change for change in guest_changes(view) if change.what == "state"}
+    states = {change.guest: change for change in guest_changes(view) if change.what == GuestChangeKind.STATE}
     for sid, last in sorted(states.items()):
         node = homes.get(sid, "")
         # A fence takes two minutes and a reboot rarely ten, so a service that waits longer is stuck.
@@ -164,7 +164,9 @@ def _ended_by_newer_status(view: TimelineIndex, stale: Interval) -> Interval:
     changes = view.events_between(stale.node, stale.start.us + MINUTE, end.us, "lrm_status_changed")
     starts = ((at, (*event.evidence[:1], *lines)) for at, event in changes if event.fields.get("from") == "startup")
     end, lines = next(starts, (end, lines))
-    return replace(stale, end=end, fields={**stale.fields, "closed_by": "dump"}, evidence=(*stale.evidence, *lines))
+    return replace(
+        stale, end=end, fields={**stale.fields, "closed_by": ClosedBy.DUMP}, evidence=(*stale.evidence, *lines)
+    )
 
 
 def _time_of_status(dump: Snapshot) -> str:
@@ -265,7 +267,9 @@ def _last_signs_of_life(view: TimelineIndex) -> Iterator[Interval]:
             and sign.start is not None
             and watchdog_armed_at(view, node, sign.start) is None
         ):
-            yield Interval(f"ha:{node}", "armed", sign.start, sign.start, {"closed_by": "last_word"}, sign.evidence)
+            yield Interval(
+                f"ha:{node}", "armed", sign.start, sign.start, {"closed_by": ClosedBy.LAST_WORD}, sign.evidence
+            )
         if source != "metrics" or not {("lrm_status", node), ("clusterlog", node)} & newest.keys():
             yield sign
 

@@ -9,7 +9,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import NodeLife
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.node_life import lives_with_ends
-from pveforensics.model import Evidence, Interval
+from pveforensics.model import BootManner, Evidence, Interval
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _MEMORY_FULL_PERCENT = 97.0
@@ -44,7 +44,7 @@ def _load_before_unclean_ends(view: TimelineIndex, node: str) -> Iterator[Interv
     if not samples:
         return
     for life, ending in lives_with_ends(view, node):
-        if life.end is None or ending.manner == "clean" or life.next is None:
+        if life.end is None or ending.manner == BootManner.CLEAN or life.next is None:
             continue
         # A node may keep running, and recording metrics, for a while after its last log line.
         last_us = max(life.end.us, life.next_at.us - SECOND if life.next_at else 0)
@@ -85,7 +85,7 @@ def _dated_rows(
     for boot_rows in _split_at_reboots([row for row in rows if "up" in row]):
         last = boot_rows[-1]
         for life, ending in lives_with_ends(view, node):
-            if life.next is None or ending.manner == "clean":
+            if life.next is None or ending.manner == BootManner.CLEAN:
                 continue
             if (last_at := _time_at_end_of_boot(view, life, last)) is not None:
                 yield from ((last_at.plus(float(row["up"]) - float(last["up"])), row) for row in boot_rows)

@@ -15,7 +15,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.model import Boot, Event, Evidence, Interval
+from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _FINAL_EXPIRIES = ("watchdog_expired", "watchdog_client_died")
@@ -117,7 +117,7 @@ def _last_minute(view: TimelineIndex, boot: Boot) -> _LastMinute | None:
     The expiry is the logged one, or 10 s after the warning that announces it. Without either, the end of the boot takes
     its place, provided that the boot ended uncleanly or the LRM had just lost its lock.
     """
-    if boot.end is None or boot.manner == "clean":
+    if boot.end is None or boot.manner == BootManner.CLEAN:
         return None
     signs = view.events_between(boot.node, boot.end.us - 45 * SECOND, boot.end.us, *_EXPIRIES, "watchdog_fence_averted")
     if signs and signs[-1][1].kind != "watchdog_fence_averted":
@@ -126,7 +126,9 @@ def _last_minute(view: TimelineIndex, boot: Boot) -> _LastMinute | None:
         return _LastMinute(view, boot.node, boot, expiry, [last, *(event for _, event in signs[:-1])])
     changes = view.events_between(boot.node, boot.end.us - 90 * SECOND, boot.end.us, "lrm_status_changed")
     has_lost_lock = bool(changes) and changes[-1][1].fields.get("to") == "lost_agent_lock"
-    return _LastMinute(view, boot.node, boot, boot.end, []) if has_lost_lock or boot.manner == "unclean" else None
+    return (
+        _LastMinute(view, boot.node, boot, boot.end, []) if has_lost_lock or boot.manner == BootManner.UNCLEAN else None
+    )
 
 
 def _client_died(minute: _LastMinute) -> Lines:
@@ -380,4 +382,4 @@ def _stayed_up(minute: _LastMinute, peer: str) -> bool:
     if boot is None or boot.end is None or minute.events(-70, 180, *_FINAL_EXPIRIES, node=peer):
         return False
     # An unclean end within three minutes may be a reset by the same fault, so it needs a longer margin.
-    return boot.end.us >= minute.offset(30 if boot.manner in ("open", "clean") else 180)
+    return boot.end.us >= minute.offset(30 if boot.manner in (BootManner.OPEN, BootManner.CLEAN) else 180)

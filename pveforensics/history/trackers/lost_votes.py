@@ -10,7 +10,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.history.trackers.node_life import lives_with_ends
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.model import Event, Interval
+from pveforensics.model import BootManner, Event, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _SLACK_US = 3 * SECOND
@@ -91,7 +91,7 @@ def _fate_of(view: TimelineIndex, peer: str, ring: RingMembership) -> str:
     has_noticed = view.events_between(peer, min(left_us, boot.end.us) - MINUTE, boot.end.us, *_CONTACT_LOSSES)
     if boot.end.us > left_us + _SLACK_US or has_noticed:
         return "running"
-    return "down" if boot.manner == "unclean" else "unknown"
+    return "down" if boot.manner == BootManner.UNCLEAN else "unknown"
 
 
 def _earlier_departures(view: TimelineIndex, ring: RingMembership) -> list[Interval]:
@@ -126,4 +126,4 @@ def _qdevice_errors(view: TimelineIndex, ring: RingMembership, how: str) -> list
 def _was_rebooting(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the last boot that a node began by that time ended with a clean reboot."""
     begun = [ending for life, ending in lives_with_ends(view, node) if life.start is None or life.start.us <= at.us]
-    return bool(begun) and begun[-1].manner == "clean" and begun[-1].by == "reboot"
+    return bool(begun) and begun[-1].manner == BootManner.CLEAN and begun[-1].by == "reboot"

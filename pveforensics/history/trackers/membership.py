@@ -14,7 +14,7 @@ from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import runs_by_uptime
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
-from pveforensics.model import Evidence, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
@@ -96,7 +96,9 @@ def _start_of_split(view: TimelineIndex, seen: Instant, *dumps: Snapshot) -> Ins
     for dump in dumps:
         at_us = dump.at.us if dump.at else 0
         rings = [ring for ring in ring_memberships(view, dump.node) if ring.at.us <= at_us]
-        windows = (each for each in windows_without_quorum(view, dump.node) if each.fields["closed_by"] == "gained")
+        windows = (
+            each for each in windows_without_quorum(view, dump.node) if each.fields["closed_by"] == ClosedBy.GAINED
+        )
         gains += [each.end for each in windows if each.end and rings and rings[-1].at.us < each.end.us <= at_us]
     return max(gains, default=seen)
 
@@ -275,12 +277,12 @@ def _observers(losses: Iterable[Interval]) -> dict[str, str]:
     return {"seen_by": " ".join(names), "observers": join_names(sort_names(names), most=None)}
 
 
-def _what_ended_loss(view: TimelineIndex, node: str, end: Instant | None) -> str:
+def _what_ended_loss(view: TimelineIndex, node: str, end: Instant | None) -> ClosedBy:
     """Return `joined` if the node was a member again at that time, or `stopped` if only its observers stopped."""
     if end is None:
-        return ""
+        return ClosedBy.NOTHING
     joins = _times_in_rings(view).get(node)
-    return "joined" if joins is not None and joins.any_between(end.us, end.us) else "stopped"
+    return ClosedBy.JOINED if joins is not None and joins.any_between(end.us, end.us) else ClosedBy.STOPPED
 
 
 @remembered

@@ -22,7 +22,7 @@ from pveforensics.history.trackers.mirrored_losses import mark_mirrors
 from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
-from pveforensics.model import Evidence, Interval, join_names
+from pveforensics.model import ClosedBy, Evidence, Interval, is_id_name, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
@@ -100,7 +100,7 @@ def _troubles_of_fault(
         trouble = replace(trouble, end=fault.end.at)
         fields["closed_by"] = fault.end.closed_by
     lines = fault.evidence + trouble.evidence
-    recovery = _recovery_lines(view, trouble.end) if fields["closed_by"] == "up" else ()
+    recovery = _recovery_lines(view, trouble.end) if fields["closed_by"] == ClosedBy.UP else ()
     evidence = tuple(dict.fromkeys(lines[:4] + recovery + lines[4:]))
     last_us = FOREVER_US if trouble.end is None else trouble.end.us + 10 * SECOND
     harmed = (
@@ -160,7 +160,7 @@ def _may_be_duplicate(view: TimelineIndex, trouble: Interval, troubles: Iterable
     one of the nodes that reported this problem has a problem of the same shape, that other interval describes the same
     event.
     """
-    if trouble.node in view.nodes or not re.fullmatch(r"node\d+", trouble.node):
+    if trouble.node in view.nodes or not is_id_name(trouble.node):
         return False
     reporters = set(trouble.fields["reporters"].split())
     may_be = set(view.nodes).difference(view.numbered, reporters)

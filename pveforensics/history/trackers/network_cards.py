@@ -23,7 +23,7 @@ from pveforensics.history.trackers.episodes import (
     is_stopping,
 )
 from pveforensics.history.trackers.undated_lines import uptime_us
-from pveforensics.model import LAPSED_AT, Event, Evidence, Interval, join_names
+from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
@@ -63,7 +63,7 @@ NOTHING_TOLD = {
     "decided": "no",
     "nic": "",
     "drops": "0",
-    "closed_by": "last_message",
+    "closed_by": ClosedBy.LAST_MESSAGE,
 }
 """The default fields of a `network_trouble` that is known only from a NIC message or a quoted line."""
 
@@ -128,7 +128,7 @@ def _hang_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) ->
         open_hang = episodes.going_on.get(key)
         if event.kind == BACK:
             if open_hang is not None and open_hang.fields["how"] == "removed":
-                episodes.end(key, at, "up")
+                episodes.end(key, at, ClosedBy.UP)
             elif open_hang is not None:
                 open_hang.note_lapse()  # The NIC works again, but it may hang again as part of this episode.
             continue
@@ -197,7 +197,7 @@ def _unbound_intervals(view: TimelineIndex, node: str, names: Mapping[str, str])
             taken = episodes.going_on.get(key)
             if taken is not None and taken.last is not None and at is not None and at.us - taken.last.us <= MINUTE:
                 del episodes.going_on[key]  # The driver was only reloaded.
-            episodes.end(key, at, "up")
+            episodes.end(key, at, ClosedBy.UP)
             continue
         if not is_stopping(view, node, at) and not is_starting(view, node, at):
             # Name the VM that was being started at that time, if there was exactly one.
@@ -259,7 +259,12 @@ def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_u
     That is assumed if the link went down when that node did, and came up again with it.
     """
     for boot in view.boots:
-        if boot.node == node or boot.manner != "clean" or boot.end is None or lost_us < boot.end.us - 10 * SECOND:
+        if (
+            boot.node == node
+            or boot.manner != BootManner.CLEAN
+            or boot.end is None
+            or lost_us < boot.end.us - 10 * SECOND
+        ):
             continue
         peer_down_us = boot.end.us
         peer_up_us = boot.next_start.us if boot.next_start is not None else FOREVER_US
@@ -333,7 +338,7 @@ def _cut_off_interval(node: str, card: str, occasions: Sequence[Sequence[tuple[I
         "ports": join_names(ports, 8),
         "number": str(len(ports)),
         "count": str(len(occasions)),
-        "closed_by": "last_message",
+        "closed_by": ClosedBy.LAST_MESSAGE,
     }
     cited = (event for occasion in occasions[:6] for _, event in occasion[:2])
     lines = tuple(line for event in cited for line in event.evidence[:1])

@@ -9,6 +9,7 @@ from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network_cards import returns_by_card
 from pveforensics.history.trackers.network_signs import NetworkSign
+from pveforensics.model import BootManner, ClosedBy
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LASTING = ("link", "left")  # These signs last until a line shows the recovery. All others are single messages.
@@ -23,7 +24,7 @@ class EpisodeEnd(NamedTuple):
     """The end of an episode, and the value of `closed_by` that says what it stands for."""
 
     at: Instant | None
-    closed_by: str
+    closed_by: ClosedBy
 
 
 def find_end(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], *, is_explained: bool) -> EpisodeEnd:
@@ -36,13 +37,17 @@ def find_end(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], *, is
     start_us = min(sign.at.us for sign in signs)
     end_us = math.inf if end.at is None else end.at.us
     for boot in view.boots_of(node):
-        if boot.manner not in ("clean", "unclean") or boot.end is None or not start_us < boot.end.us < end_us:
+        if (
+            boot.manner not in (BootManner.CLEAN, BootManner.UNCLEAN)
+            or boot.end is None
+            or not start_us < boot.end.us < end_us
+        ):
             continue
         is_rebooted = boot.next_start is not None and boot.next_start.us - boot.end.us <= _REBOOT_US
         # An episode continues across a boot only if it is unexplained, the node was back soon, and a line shows the
         # recovery. Otherwise it ends with the boot.
-        if is_explained or not is_rebooted or end.closed_by != "up":
-            return EpisodeEnd(boot.end, "boot_end")
+        if is_explained or not is_rebooted or end.closed_by != ClosedBy.UP:
+            return EpisodeEnd(boot.end, ClosedBy.BOOT_END)
     return end
 
 
@@ -57,17 +62,17 @@ def _end_of_signs(view: TimelineIndex, node: str, signs: Sequence[NetworkSign]) 
     ends = [_end_of_sign(sign, returns) for sign in signs]
     last = last_end([end.at for end in ends])
     if last is None:
-        return EpisodeEnd(None, "")
+        return EpisodeEnd(None, ClosedBy.NOTHING)
     reasons = {end.closed_by for end in ends}
-    if "stopped" in reasons:
-        return EpisodeEnd(last, "stopped")
+    if ClosedBy.STOPPED in reasons:
+        return EpisodeEnd(last, ClosedBy.STOPPED)
     # The return of a corosync link does not end a loss of carrier that came after it.
     ends_with_drop = any(sign.mark == "nic_link_down" and sign.at.us >= last.us for sign in signs)
-    if "up" in reasons and not ends_with_drop:
-        return EpisodeEnd(last, "up")
+    if ClosedBy.UP in reasons and not ends_with_drop:
+        return EpisodeEnd(last, ClosedBy.UP)
     if any(sign.kind == "nic" for sign in signs):
         return _end_of_lost_carrier(view, node, signs, last)
-    return EpisodeEnd(last, "quiet" if view.covered(node, last, last.plus(_QUIET_S)) else "last_message")
+    return EpisodeEnd(last, ClosedBy.QUIET if view.covered(node, last, last.plus(_QUIET_S)) else ClosedBy.LAST_MESSAGE)
 
 
 def _end_of_lost_carrier(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], last: Instant) -> EpisodeEnd:
@@ -79,8 +84,8 @@ def _end_of_lost_carrier(view: TimelineIndex, node: str, signs: Sequence[Network
     last_drops = {sign.card: sign.until or sign.at for sign in signs if sign.kind == "nic"}
     back = last_end([ups[card].after(at.us) if card in ups else None for card, at in last_drops.items()])
     if back is None or back.us - last.us > _NIC_RETURN_US:
-        return EpisodeEnd(last, "last_message")
-    return EpisodeEnd(max(back, last), "up")
+        return EpisodeEnd(last, ClosedBy.LAST_MESSAGE)
+    return EpisodeEnd(max(back, last), ClosedBy.UP)
 
 
 def _connections(sign: NetworkSign) -> Iterator[str]:
@@ -106,12 +111,12 @@ def _end_of_sign(sign: NetworkSign, returns: Mapping[str, SortedTimes]) -> Episo
     result is `stopped`: at the stop of the reporter's corosync, or with no time if it kept running.
     """
     if sign.kind not in _LASTING:
-        return EpisodeEnd(sign.until, "last_message")
+        return EpisodeEnd(sign.until, ClosedBy.LAST_MESSAGE)
     if sign.until is not None and not sign.is_interrupted:
-        return EpisodeEnd(sign.until, "up")
+        return EpisodeEnd(sign.until, ClosedBy.UP)
     later = (returns[name].after(sign.at.us) for name in (sign.link, *_connections(sign)) if name in returns)
     back = min(filter(None, later), default=None)
-    return EpisodeEnd(sign.until, "stopped") if back is None else EpisodeEnd(back, "up")
+    return EpisodeEnd(sign.until, ClosedBy.STOPPED) if back is None else EpisodeEnd(back, ClosedBy.UP)
 
 
 def sign_ends_us(signs: Sequence[NetworkSign]) -> list[float]:

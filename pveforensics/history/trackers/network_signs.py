@@ -15,7 +15,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers import links
 from pveforensics.history.trackers.membership import nodes_never_back
 from pveforensics.history.trackers.network_cards import HANGS, UNBOUND, explain_lost_link
-from pveforensics.model import Boot, Event, Evidence, Interval
+from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -97,12 +97,12 @@ class HarmlessCauses(Struct, frozen=True):
     def _why_powered_down(self, node: str, at: Instant) -> str:
         """Return `planned_stop` or `boot_end` if the node was shutting down or between two boots at that time."""
         for boot in self._possible_boots(node, at):
-            if boot.manner == "clean" and self._is_shutting_down(boot, at):
+            if boot.manner == BootManner.CLEAN and self._is_shutting_down(boot, at):
                 return "planned_stop"
             # After a fast reboot, the peers report the loss only when the node is already running again.
             is_noticed_late = boot.next_start and boot.end and 0 <= at.us - boot.end.us <= _LEAVE_US
-            if boot.manner != "open" and (is_noticed_late or _is_between(boot.end, at, boot.next_start)):
-                return "planned_stop" if boot.manner == "clean" else "boot_end"
+            if boot.has_ended and (is_noticed_late or _is_between(boot.end, at, boot.next_start)):
+                return "planned_stop" if boot.manner == BootManner.CLEAN else "boot_end"
         return ""
 
     def _possible_boots(self, node: str, at: Instant) -> Sequence[Boot]:

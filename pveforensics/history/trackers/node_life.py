@@ -24,7 +24,7 @@ from pveforensics.history.trackers.ha_daemons import read_watchdog_state, watchd
 from pveforensics.history.trackers.last_contact import LastContact, find_last_contact
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
-from pveforensics.model import Boot, Interval, join_names
+from pveforensics.model import Boot, BootManner, Interval, join_names
 from pveforensics.sources.logs.coverage import HOLE_US
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
@@ -202,7 +202,7 @@ def _add_crash_record(
     for index in possible:
         life, ending = lives[index]
         # An unknown end may also have been a shutdown that none of these logs would show.
-        if ending.manner == "unclean":
+        if ending.manner == BootManner.UNCLEAN:
             lines = (*panic.evidence[:1], *ending.evidence)[:5]
             lives[index] = life, replace(ending, unclean=(*ending.unclean, mark), evidence=lines)
     return tuple(lives)
@@ -215,7 +215,7 @@ def _may_end_in_panic(life: NodeLife, ending: BootEnd, signs: list[Instant], upt
     microseconds), it must match the length of the run to within 15 minutes. If the start of the run is unknown, the run
     is measured from the first of `signs`, the times at which the node is known to have run.
     """
-    if ending.manner not in ("unclean", "unknown") or life.next is None or life.end is None:
+    if ending.manner not in (BootManner.UNCLEAN, BootManner.UNKNOWN) or life.next is None or life.end is None:
         return False
     if uptime is None:
         return True
@@ -231,7 +231,7 @@ def _fence_by_lost_lock(view: TimelineIndex, life: NodeLife, ending: BootEnd) ->
 
     The watchdog of an armed LRM without its lock is about to expire.
     """
-    if ending.manner != "unknown" or life.next is None or life.next.by != "ha_daemons" or life.end is None:
+    if ending.manner != BootManner.UNKNOWN or life.next is None or life.next.by != "ha_daemons" or life.end is None:
         return ending
     changes = view.events_between(life.node, life.end.us - 2 * MINUTE, life.end.us, "lrm_status_changed")
     lost = [event for _, event in changes if event.fields.get("to") == "lost_agent_lock"]
@@ -239,7 +239,7 @@ def _fence_by_lost_lock(view: TimelineIndex, life: NodeLife, ending: BootEnd) ->
         return ending
     why = "the LRM lost its lock while HA was armed, the log ends, and both HA daemons started again without having been stopped"
     lines = (*lost[-1].evidence[:1], *life.next.evidence[:2])
-    return replace(ending, manner="unclean", why=why, unclean=("lrm_lost_agent_lock",), evidence=lines)
+    return replace(ending, manner=BootManner.UNCLEAN, why=why, unclean=("lrm_lost_agent_lock",), evidence=lines)
 
 
 def _contact_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> LastContact | None:
@@ -248,7 +248,7 @@ def _contact_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEn
     A contact is looked for only between the node's last line and its next boot. None is looked for if the node logged
     its own end: a clean shutdown, an expired watchdog, or a fatal message such as a panic.
     """
-    logged_its_end = ending.manner == "clean" or ending.expired or not _FATAL_MARKS.isdisjoint(ending.unclean)
+    logged_its_end = ending.manner == BootManner.CLEAN or ending.expired or not _FATAL_MARKS.isdisjoint(ending.unclean)
     if logged_its_end or life.end is None or life.next_at is None:
         return None
     return find_last_contact(view, life.node, life.end, life.next_at)
@@ -265,7 +265,7 @@ def _nodes_booted_with(view: TimelineIndex, life: NodeLife) -> str:
     back = life.next_at
     if back is None:
         return ""
-    others = (boot for boot in view.boots if boot.node != life.node and boot.manner != "clean")
+    others = (boot for boot in view.boots if boot.node != life.node and boot.manner != BootManner.CLEAN)
     names = {boot.node for boot in others if boot.next_start and abs(boot.next_start.us - back.us) <= _TOGETHER_US}
     return join_names(sort_names(names))
 
@@ -281,7 +281,9 @@ def _intervals_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> 
     end_of_all_logs = max((span.end for span in view.timeline.coverage), default=None)
     # Other logs continue for so long after this one that a running node would have logged something.
     ends_early = life.end is not None and end_of_all_logs is not None and end_of_all_logs.us - life.end.us > HOLE_US
-    running_end = None if ending.manner == "open" and not ends_early else _last_sign_of_life(view, life, ending)
+    running_end = (
+        None if ending.manner == BootManner.OPEN and not ends_early else _last_sign_of_life(view, life, ending)
+    )
     yield Interval(
         subject,
         "running",
@@ -347,7 +349,7 @@ def _fields_of_end(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapp
         "armed": {True: "yes", False: "no", None: "unknown"}[armed],
         "expired": "yes" if ending.expired else "no",
         "restarted_by": life.next.by if life.next is not None else "",
-        "booted_with": _nodes_booted_with(view, life) if ending.manner == "unclean" else "",
+        "booted_with": _nodes_booted_with(view, life) if ending.manner == BootManner.UNCLEAN else "",
         "followed": "yes" if life.next is not None else "no",
     }
 
@@ -359,13 +361,13 @@ def _trigger(life: NodeLife, ending: BootEnd) -> str:
     """
     if _outcome(life, ending) == "services_stopped":
         return "undecided"
-    is_inferred = ending.manner == "clean" and ending.has_only_service_stops
+    is_inferred = ending.manner == BootManner.CLEAN and ending.has_only_service_stops
     return _TRIGGERS.get(ending.who, "services" if is_inferred else "")
 
 
 def _is_carried_out(life: NodeLife, ending: BootEnd) -> bool:
     """Return whether a clean shutdown was not only requested, but also completed."""
-    return ending.manner == "clean" and not ending.is_only_requested and _is_shutdown_finished(life, ending)
+    return ending.manner == BootManner.CLEAN and not ending.is_only_requested and _is_shutdown_finished(life, ending)
 
 
 def _outcome(life: NodeLife, ending: BootEnd) -> str:
@@ -375,7 +377,7 @@ def _outcome(life: NodeLife, ending: BootEnd) -> str:
     suggests a shutdown. A reboot is complete only once the node is seen again. For other kinds, a final message or a
     wtmp record is enough.
     """
-    if ending.manner == "clean" and ending.has_only_service_stops and life.next is None:
+    if ending.manner == BootManner.CLEAN and ending.has_only_service_stops and life.next is None:
         return "services_stopped"  # A restart of these services logs the same lines.
     if ending.is_only_requested:
         return f"{ending.by}_requested"

@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from pveforensics.history.trackers.episodes import NodeEpisodes
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 
 
 class PoolRepairs:
@@ -27,12 +27,12 @@ class PoolRepairs:
         if name.endswith("statechange") and event.fields.get("vdev_state"):
             devices[event.fields.get("vdev", "")] = event.fields["vdev_state"] == "ONLINE"
             if all(devices.values()):
-                self._end(pool, event, "back")
+                self._end(pool, event, ClosedBy.BACK)
         elif name.endswith("resilver_finish") and list(devices.values()) == [False]:
             # The only failed device was replaced, or a spare took over. The line does not show the pool's new state.
-            self._end(pool, event, "resilvered")
+            self._end(pool, event, ClosedBy.RESILVERED)
 
-    def _end(self, pool: str, event: Event, closed_by: str) -> None:
+    def _end(self, pool: str, event: Event, closed_by: ClosedBy) -> None:
         """End the degraded episodes that zed reported for the pool, and cite the event that shows the repair."""
         del self._is_online[pool]
         for key, episode in list(self._episodes.going_on.items()):
@@ -45,4 +45,4 @@ class PoolRepairs:
 def is_repaired_pool(trouble: Interval) -> bool:
     """Return whether zed ended a degraded state. A `zpool status` that still shows one is then a separate fact."""
     is_degraded_pool = trouble.state == "degraded" and trouble.fields["source"] == "zed"
-    return is_degraded_pool and trouble.fields["closed_by"] in ("back", "resilvered")
+    return is_degraded_pool and trouble.fields["closed_by"] in (ClosedBy.BACK, ClosedBy.RESILVERED)

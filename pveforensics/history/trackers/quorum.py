@@ -15,7 +15,7 @@ from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.added_nodes import with_added_node
-from pveforensics.model import Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 LOST = ("corosync_quorum_lost", "pmxcfs_quorum_lost")
@@ -83,7 +83,7 @@ _OPENED_BY = {
 }
 """The changes after which a node has no quorum, each with the value of the window's `opened_by`."""
 
-_CLOSED_BY = {"clean": "stopped", "boot_end": "end_of_boot", "unit_started": "restarted"}
+_CLOSED_BY = {"clean": ClosedBy.STOPPED, "boot_end": ClosedBy.END_OF_BOOT, "unit_started": ClosedBy.RESTARTED}
 """The changes after which quorum is unknown, each with the value of the window's `closed_by`."""
 
 
@@ -161,7 +161,7 @@ class _QuorumReader(Struct):
         """
         if self._is_unknown() and not self.begun and change.what in GAINED and not self._is_start(change):
             self._open(change, "first_line")
-        self._close(change, "gained")
+        self._close(change, ClosedBy.GAINED)
         self.quorate = True
 
     def _opened_by(self, what: str) -> str:
@@ -184,7 +184,7 @@ class _QuorumReader(Struct):
             self.window = replace(self.window, fields={**self.window.fields, "members": members})
         self.quorate, self.begun = False, True
 
-    def _close(self, change: _QuorumChange, why: str) -> None:
+    def _close(self, change: _QuorumChange, why: ClosedBy) -> None:
         """End the open window, if there is one, and leave the state unknown."""
         if self.window is not None:
             evidence = tuple(dict.fromkeys(self.window.evidence + change.evidence[:2]))
@@ -250,7 +250,7 @@ def _from_boot_ends(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
     """Yield the end of each boot, dated by the watchdog reset if there was one."""
     for boot in view.boots_of(node):
         end = boot.end or boot.next_start
-        if boot.manner != "open" and end is not None:
+        if boot.has_ended and end is not None:
             reset = _reset_after(view, node, end, boot.next_start)
             yield _QuorumChange(reset or end, "boot_end", boot.evidence[:1], seq=_SORTS_LAST)
 
@@ -356,7 +356,7 @@ class _PmxcfsContext(Struct, frozen=True):
             return SortedTimes.build(at for at, _ in view.dated_events(node, *kinds))
 
         stops = (run.end for run in corosync_runs(view, node) if run.ended == "clean")
-        shutdowns = (boot.end for boot in view.boots_of(node) if boot.manner == "clean")
+        shutdowns = (boot.end for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN)
         return cls(
             corosync_is_logged=any(event.at is not None for event in corosync_of(view, node)),
             corosync_stops=SortedTimes.build(filter(None, stops)),
@@ -448,7 +448,7 @@ def _apply_dump(window: Interval, dump: Snapshot) -> Interval:
         return replace(window, evidence=window.evidence + dump.evidence[:1])
     if window.end is not None:
         return window
-    fields = {**window.fields, "closed_by": "dump"}
+    fields = {**window.fields, "closed_by": ClosedBy.DUMP}
     return replace(window, end=dump.at, fields=fields, evidence=window.evidence + dump.evidence[:1])
 
 
@@ -532,7 +532,7 @@ def forced_quorums(view: TimelineIndex, node: str) -> Iterator[tuple[Interval, t
     """
     rings = [ring for ring in ring_memberships(view, node) if ring.by_corosync]
     for window in windows_without_quorum(view, node):
-        is_regained = (window.fields["opened_by"], window.fields["closed_by"]) == ("lost", "gained")
+        is_regained = (window.fields["opened_by"], window.fields["closed_by"]) == ("lost", ClosedBy.GAINED)
         if window.end is None or window.start is None or not is_regained:
             continue
         earlier_rings = [ring for ring in rings if ring.at.us <= window.end.us + _LAG_US]
@@ -578,6 +578,9 @@ def _qdevice_outage(view: TimelineIndex, node: str, group: list[tuple[Instant, E
     # Only the retries repeat while the device is unreachable, so only their end shows that it is back.
     is_quiet = group[-1][1].kind == "qdevice_connect_failed" and view.covered(node, end, end.plus(120))
     is_stopped = stops.any_between(end.us, end.us + 2 * MINUTE)
-    fields = {"lines": str(len(group)), "closed_by": "quiet" if is_quiet and not is_stopped else "last_message"}
+    fields = {
+        "lines": str(len(group)),
+        "closed_by": ClosedBy.QUIET if is_quiet and not is_stopped else ClosedBy.LAST_MESSAGE,
+    }
     fields["repeated"] = str(outages) if outages > 1 else ""
     return Interval(f"qdevice:{node}", "lost", group[0][0], end, fields, lines)

@@ -11,7 +11,7 @@ from pveforensics.history.meanings import replication_cause
 from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.reasons import FailureReason, find_reason, is_specific, is_vague, ssh_target
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -93,7 +93,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         key = (f"job:{jobid}@{node}", "failed")
         if (earlier := episodes.going_on.get(key)) and _is_another_fault(earlier, at, reason["cause"]):
-            episodes.end(key, earlier.last, "last_message")
+            episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
         episode = episodes.add(at, event, *key, fields)
         if _is_more_informative(reason["cause"], episode.fields["cause"]):
             episode.fields.update(reason)
@@ -188,7 +188,7 @@ def _with_error_from_job_log(failed: Interval, reasons: Mapping[str, _RunError])
     known = reasons.get(failed.fields["jobid"])
     if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
         return failed
-    if failed.fields["closed_by"] == "last_message":
+    if failed.fields["closed_by"] == ClosedBy.LAST_MESSAGE:
         return failed  # The job's log belongs to the fault that followed.
     at, cause, reason, line = known
     if at.us < failed.start.us - _RUN_ENDS_US or (failed.end is not None and at.us > failed.end.us + QUIET_US):

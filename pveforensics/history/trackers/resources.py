@@ -10,7 +10,7 @@ from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.tasks import PURPOSES, tasks_of_node
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 PRESSURE_US = 15 * MINUTE
@@ -131,7 +131,7 @@ def _periods_of_pressure(
         stretches.close_if_over(key, at)
         if key in stretches.going_on and not event.fields.get("scope", "").startswith("Memory cgroup"):
             stretches.going_on[key].fields["killed"] = event.fields.get("comm", "")
-            stretches.end(key, at, "kill")
+            stretches.end(key, at, ClosedBy.KILL)
     return stretches.close()
 
 

@@ -6,10 +6,10 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest_listings import listed_as_stopped, undated_listings
 from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.model import Interval
+from pveforensics.model import BootManner, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _MOVING_STATES = ("migrate", "relocate")
@@ -39,19 +39,19 @@ class _Whereabouts(Struct):
     def take(self, word: GuestChange) -> None:
         """Update the guest's node, its migration and whether it is running from its next logged change."""
         is_here = word.node == self.arrival.node
-        if word.what == "started":
+        if word.what == GuestChangeKind.STARTED:
             self._take_start(word)
-        elif word.what == "state":
+        elif word.what == GuestChangeKind.STATE:
             self._take_state(word)
-        elif word.what == "seen":
+        elif word.what == GuestChangeKind.SEEN:
             self._take_sighting(word)
-        elif word.what == "order" and word.to == "move":
+        elif word.what == GuestChangeKind.ORDER and word.to == "move":
             self.migration = "pending"
-        elif word.what == "moved" and is_here:
+        elif word.what == GuestChangeKind.MOVED and is_here:
             self.migration = "done"
             if self.incoming is not None:
                 self.arrives(self.incoming)
-        elif word.what == "move_aborted" and is_here:
+        elif word.what == GuestChangeKind.MOVE_ABORTED and is_here:
             # The guest stays on its node, so this only clears the pending migration.
             self.arrives(self.arrival)
         elif self._is_end(word):
@@ -86,13 +86,13 @@ class _Whereabouts(Struct):
         A failure counts on any node, and the rest only on the guest's current node. The end of its process does not
         count during or after a migration, which always ends one of the guest's two processes.
         """
-        if word.what == "failed":
+        if word.what == GuestChangeKind.FAILED:
             return True
         if word.node != self.arrival.node:
             return False
-        if word.what in ("ended", "unit_ended"):
+        if word.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED):
             return not self.migration
-        return word.what == "order" and word.to == "stop"
+        return word.what == GuestChangeKind.ORDER and word.to == "stop"
 
 
 def running_at_end(
@@ -143,9 +143,9 @@ def _changes_after(start: GuestChange, changes: Sequence[GuestChange]) -> Sequen
 
 def _basis(arrival: GuestChange) -> str:
     """Return the kind of evidence which shows that the guest is running on its node."""
-    if arrival.what == "started":
+    if arrival.what == GuestChangeKind.STARTED:
         return "start_logged"
-    if arrival.what == "seen":
+    if arrival.what == GuestChangeKind.SEEN:
         return "seen_running"
     return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
 
@@ -161,7 +161,7 @@ def _has_node_ended(view: TimelineIndex, node: str, since: Instant) -> bool:
     """Return whether the node went down after that time, or left the cluster while no log shows that it stayed up."""
     if view.starts_of_boots(node).after(since.us) is not None:
         return True
-    if view.ends_of_boots(node, "clean", "unclean").after(since.us - 1) is not None:
+    if view.ends_of_boots(node, BootManner.CLEAN, BootManner.UNCLEAN).after(since.us - 1) is not None:
         return True
     last_sign = view.last_sign(node)
     losses = (gone for gone in unreachable_nodes(view) if gone.node == node and not _is_logged_leave(gone, last_sign))

@@ -9,13 +9,18 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import unproven_fence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running
-from pveforensics.history.trackers.guest_changes import GuestChange, guest_changes, start_after_recovery
+from pveforensics.history.trackers.guest_changes import (
+    GuestChange,
+    GuestChangeKind,
+    guest_changes,
+    start_after_recovery,
+)
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
 _FENCE_STATES = ("fence", "recovery")
-_ENDS = ("ended", "unit_ended", "stopped")
+_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.STOPPED)
 _SAME_END_US = 30 * SECOND
 """The LRM, systemd and qmeventd all report the end of one process within this time."""
 
@@ -109,7 +114,7 @@ def _order_of_ends(instance: _Instance, split: ForcedSplit) -> tuple[float, bool
 
 def _split_of_recovery(view: TimelineIndex, word: GuestChange) -> ForcedSplit | None:
     """Return the forced split across which HA recovered a guest, or None for any other change."""
-    return unproven_fence(view, word.node, word.was, word.at) if word.what == "recovered" else None
+    return unproven_fence(view, word.node, word.was, word.at) if word.what == GuestChangeKind.RECOVERED else None
 
 
 def _has_stopped(changes: Sequence[GuestChange], node: str, at: Instant) -> bool:
@@ -117,9 +122,11 @@ def _has_stopped(changes: Sequence[GuestChange], node: str, at: Instant) -> bool
     own = [
         word.what
         for word in changes
-        if word.node == node and word.at.us <= at.us and word.what in (*_ENDS, "moved", "started")
+        if word.node == node
+        and word.at.us <= at.us
+        and word.what in (*_ENDS, GuestChangeKind.MOVED, GuestChangeKind.STARTED)
     ]
-    return bool(own) and own[-1] != "started"
+    return bool(own) and own[-1] != GuestChangeKind.STARTED
 
 
 def _instance(view: TimelineIndex, changes: Sequence[GuestChange], node: str, since: Instant) -> _Instance:
@@ -134,7 +141,7 @@ def _ends_of_node(view: TimelineIndex, node: str) -> list[tuple[Instant, tuple[E
     if view.last_sign(node) is None:
         losses = (gone for gone in unreachable_nodes(view) if gone.node == node and gone.fields["manner"] == "vanished")
         return [(gone.start, gone.evidence[:1]) for gone in losses if gone.start is not None]
-    boots = (boot for boot in view.boots_of(node) if boot.manner in ("clean", "unclean") or boot.next_start)
+    boots = (boot for boot in view.boots_of(node) if boot.has_ended)
     return [(boot.end, tuple(line for line in boot.evidence if line.at == boot.end)[-1:]) for boot in boots if boot.end]
 
 
@@ -157,8 +164,8 @@ def without_second_copies(view: TimelineIndex, changes: Sequence[GuestChange]) -
 
 def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestChange, changes: Sequence[GuestChange]) -> bool:
     """Return whether a change is a step in the fencing of a node that is not known to have gone down."""
-    is_fence_step = word.what == "recovered" or (
-        word.what == "state" and (word.to in _FENCE_STATES or word.was == "recovery")
+    is_fence_step = word.what == GuestChangeKind.RECOVERED or (
+        word.what == GuestChangeKind.STATE and (word.to in _FENCE_STATES or word.was == "recovery")
     )
     if not is_fence_step or not word.evidence:
         return False
@@ -176,9 +183,13 @@ def _fenced_nodes(step: GuestChange, own: Sequence[GuestChange]) -> list[str]:
     `own` are all changes of that guest. The node is the one from which the same HA manager next recovered the guest or,
     without such a recovery, the one on which the guest was last started or placed.
     """
-    recoveries = (each for each in own if each.what == "recovered" and each.at.us >= step.at.us - SECOND)
+    recoveries = (each for each in own if each.what == GuestChangeKind.RECOVERED and each.at.us >= step.at.us - SECOND)
     sources = [each.was for each in recoveries if each.evidence[0].node == step.evidence[0].node]
-    homes = [each.node for each in own if each.at.us <= step.at.us and each.what in ("started", "placed")]
+    homes = [
+        each.node
+        for each in own
+        if each.at.us <= step.at.us and each.what in (GuestChangeKind.STARTED, GuestChangeKind.PLACED)
+    ]
     return sources[:1] or homes[-1:]
 
 
@@ -192,4 +203,8 @@ def _is_about_surplus(word: GuestChange, copy: _SecondCopy) -> bool:
 def remaining_starts(view: TimelineIndex, changes: Sequence[GuestChange]) -> dict[str, GuestChange]:
     """Return, for each guest that ran twice, the last start on the node of the instance that remained."""
     remaining = {copy.taken.guest: copy.remaining.node for copy in _second_copies(view)}
-    return {word.guest: word for word in changes if word.what == "started" and remaining.get(word.guest) == word.node}
+    return {
+        word.guest: word
+        for word in changes
+        if word.what == GuestChangeKind.STARTED and remaining.get(word.guest) == word.node
+    }

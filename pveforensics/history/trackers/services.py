@@ -22,7 +22,7 @@ from pveforensics.history.trackers.episodes import (
     is_stopping,
 )
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.reasons import find_last_error, find_reason_around
 from pveforensics.resources import read_table
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
@@ -188,7 +188,11 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
             outages[unit] = _new_outage(node, failure, at)
         _add_failure(view, node, outages[unit], failure, event)
     for unit, outage in outages.items():
-        yield outage.as_interval(restarts[unit], "started") if unit in restarts else _close_outage(view, node, outage)
+        yield (
+            outage.as_interval(restarts[unit], ClosedBy.STARTED)
+            if unit in restarts
+            else _close_outage(view, node, outage)
+        )
 
 
 def _stop_requests(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
@@ -274,7 +278,7 @@ def _close_if_over_before_failure(
     if back is not None:
         # A unit that fails again within a minute of its start never recovered, so this only counts as a restart.
         if at is None or at.us - back.us > MINUTE:
-            return outage.as_interval(back, "started")
+            return outage.as_interval(back, ClosedBy.STARTED)
         outage.fields["restarts"] = str(int(outage.fields["restarts"]) + 1)
         return None
     if _boot_ended_between(view, node, outage, at):
@@ -282,7 +286,7 @@ def _close_if_over_before_failure(
     main_process_ended = event.kind in ("service.exited", "process.segfault", "process.trap")
     # A main process that ends this long after the last failure was running meanwhile, even if no start was logged.
     if main_process_ended and at is not None and outage.last is not None and at.us - outage.last.us > 10 * MINUTE:
-        return outage.as_interval(outage.last, "again")
+        return outage.as_interval(outage.last, ClosedBy.AGAIN)
     return None
 
 
@@ -336,8 +340,8 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     alive = next((at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND), None)
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
-        return outage.as_interval(alive, "alive")
-    return outage.as_interval(end, "boot_end" if end is not None else "")
+        return outage.as_interval(alive, ClosedBy.ALIVE)
+    return outage.as_interval(end, ClosedBy.BOOT_END if end is not None else ClosedBy.NOTHING)
 
 
 def _failure_of_event(event: Event) -> _UnitFailure | None:
@@ -441,7 +445,7 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
         if event.kind in HEALED:
             # pmxcfs synchronizes its status data separately, which does not show that /etc/pve works again.
             if at is not None and event.fields.get("domain") != "status":
-                episodes.end((subject, "blocked", "stuck"), at, "synced")
+                episodes.end((subject, "blocked", "stuck"), at, ClosedBy.SYNCED)
         elif how := _how_it_fails(view, node, at, event):
             episode = episodes.add(
                 at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how
@@ -495,9 +499,9 @@ def _without_false_recovery(blocked: Interval) -> Interval:
     pmxcfs does not repeat the errors in `ALONE`, such as a database error, while the fault lasts. A quiet log after one
     of them therefore does not show a recovery.
     """
-    if blocked.fields["closed_by"] != "quiet" or blocked.fields["sign"] not in ALONE:
+    if blocked.fields["closed_by"] != ClosedBy.QUIET or blocked.fields["sign"] not in ALONE:
         return blocked
-    return replace(blocked, fields={**blocked.fields, "closed_by": "last_message"})
+    return replace(blocked, fields={**blocked.fields, "closed_by": ClosedBy.LAST_MESSAGE})
 
 
 def _is_ha_refused(event: Event) -> bool:

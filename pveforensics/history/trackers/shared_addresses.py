@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, group_neighbours
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import HOUR, Instant
 
 REFUSED, CHANGED = "net.duplicate_ip", "net.address_moved"
@@ -52,7 +52,7 @@ def _periods_of_conflict(view: TimelineIndex, node: str, address: str, signs: li
         other_mac = _full_address(first.fields.get("mac", "")) if is_new else ""
         end = last if logs_end - last.us > _QUIET_US else None
         fields = {"address": address, "other": other_mac, "how": "refused" if first.kind == REFUSED else "shared"}
-        fields["closed_by"] = "quiet" if end else ""
+        fields["closed_by"] = ClosedBy.QUIET if end else ClosedBy.NOTHING
         yield Interval(f"node:{node}", "address_shared", start, end, fields, first_lines(events, 6))
 
 

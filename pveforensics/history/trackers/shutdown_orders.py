@@ -6,7 +6,7 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import BootEnd, NodeLife
 from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.model import Event
+from pveforensics.model import BootManner, Event
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 UPDATES, SCHEDULE, CRON = (
@@ -24,7 +24,7 @@ def name_order(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> BootEnd:
     A requester that is already known is kept, except for logind, which only carries out requests.
     """
     began = ending.asked or life.end
-    if ending.manner != "clean" or began is None or not (ending.who == "" or ending.who.startswith("logind")):
+    if ending.manner != BootManner.CLEAN or began is None or not (ending.who == "" or ending.who.startswith("logind")):
         return ending
     # A shutdown begins within a minute of its request or its scheduled time.
     near = [order for order in _orders(view, life.node) if -SECOND <= began.us - order[0].us <= MINUTE]

@@ -8,7 +8,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import boot_end_after, is_stopping
 from pveforensics.history.trackers.services import HEALED, blocked_pmxcfs, unit_of
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _LONGEST_RESTART_S = 30
@@ -37,12 +37,14 @@ def _logged_stop(view: TimelineIndex, node: str, at: Instant, event: Event) -> I
     boot_end = boot_end_after(view, node, at)
     until_us = boot_end.us if boot_end else FOREVER_US
     starts = view.events_between(node, at.us + 1, until_us, *sorted(HEALED), "pmxcfs_start_failed")
-    end, closed_by = (starts[0][0], "started") if starts else (boot_end, "boot_end" if boot_end else "")
+    end, closed_by = (
+        (starts[0][0], ClosedBy.STARTED) if starts else (boot_end, ClosedBy.BOOT_END if boot_end else ClosedBy.NOTHING)
+    )
     last = end or view.last_sign(node)
     if last is None or last.seconds_since(at) < _LONGEST_RESTART_S:
         return None
     if starts and starts[0][1].kind == "pmxcfs_start_failed":
-        closed_by = "again"  # From here on, the failed start is the problem.
+        closed_by = ClosedBy.AGAIN  # From here on, the failed start is the problem.
     refusals = _refusals_between(view, node, at, last)
     if not refusals:
         return None

@@ -30,7 +30,7 @@ from pveforensics.history.trackers.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
-from pveforensics.model import Event, Evidence, Interval, join_names
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
@@ -160,7 +160,7 @@ def _end_outage_when_reported_full(episodes: NodeEpisodes, subject: str) -> None
     episode = episodes.going_on.get(key := (subject, "offline", "dated"))
     # Only an outage that a service reported without a reason ends here. One with a known fault needs its own recovery.
     if episode is not None and episode.fields["source"] == "daemon" and not episode.fields["how"]:
-        episodes.end(key, episode.last, "last_message")
+        episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
 
 
 def _note_lapsed_shares(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:

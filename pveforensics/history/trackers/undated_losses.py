@@ -9,7 +9,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_ends import FINAL
 from pveforensics.history.trackers.network_cards import network_trouble
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
-from pveforensics.model import Event, Interval, join_names
+from pveforensics.model import ClosedBy, Event, Interval, join_names
 
 _LOSSES = ("totem_token_lost", "totem_leave_not_received", "knet_link_down")
 _EXPIRED = frozenset({"watchdog_expired", "watchdog_client_died"})
@@ -80,7 +80,7 @@ def _undated_quorum_loss(node: str, quoted: list[Event]) -> Iterator[Interval]:
     back = [event for event in quoted if event.kind in GAINED and event.seq > losses[-1].seq]
     fields = {
         "opened_by": "quote",
-        "closed_by": "gained" if back else "",
+        "closed_by": ClosedBy.GAINED if back else ClosedBy.NOTHING,
         "members": "",
         "votes": "",
         "expected": "",
@@ -106,7 +106,7 @@ def _undated_network_trouble(view: TimelineIndex, node: str, quoted: list[Event]
     details = {"reporters": node, **counted, "shape": "unknown" if losses else "storm"}
     rejoins = _rejoins(view, quoted, losses, peers)
     if rejoins:
-        details |= {"closed_by": "up", "rejoined": join_names(peers, most=None)}
+        details |= {"closed_by": ClosedBy.UP, "rejoined": join_names(peers, most=None)}
         signs = [*signs[:4], *rejoins]
     lines = first_lines(signs, 6)
     names = {"peers": " ".join(peers), "peer_names": join_names(peers, most=None)}

@@ -6,7 +6,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, remembered, sort_times_by_name
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_starting, is_stopping
-from pveforensics.model import Event, Interval, join_names
+from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
 GONE, BACK = "hardware.usb_gone", "hardware.usb_back"
@@ -25,7 +25,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for hub, losses in losses_by_hub(view, node).items():
         ports = sorted({event.fields["port"] for _, event in losses})
         fields = {"hub": hub, "ports": join_names(ports, 8), "number": str(len(ports)), "count": str(len(losses))}
-        fields["closed_by"] = "last_message"
+        fields["closed_by"] = ClosedBy.LAST_MESSAGE
         yield Interval(
             f"hub:{hub}@{node}",
             "suspect",

@@ -12,7 +12,7 @@ from pveforensics.fleet_schema import (
     VersionCorrelation,
 )
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality, WallClock
+from pveforensics.model import LIKELY, Criticality, WallClock
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import label_of
 from pveforensics.report.phrases import as_sentence, time_us
@@ -23,7 +23,6 @@ from pveforensics.wording import count_words, list_nodes
 
 _LONGEST_NAME = 32
 _LONGEST_SENTENCE = 160
-_LIKELY_FROM = 0.75  # A fault with a lower confidence is called possible.
 _RANKS = {each.value: each.rank for each in Criticality}
 _COMPONENTS = {
     "kernel": "kernel",
@@ -91,7 +90,7 @@ class FleetContent:
     def describe_fault(self, fault: FleetFault) -> str:
         """Return the title of a fault as a sentence, which says so if the fault is only possible."""
         title = fault.title or self.rule_title(fault.rule)
-        return self.sentence(title + mark_possible(is_possible=fault.confidence < _LIKELY_FROM), fault.start)
+        return self.sentence(title + mark_possible(is_possible=fault.confidence < LIKELY), fault.start)
 
 
 def is_within(time: str | None, days: int, end: str | None) -> bool:

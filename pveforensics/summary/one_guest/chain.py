@@ -107,7 +107,7 @@ def _guest_ends(index: CaseIndex, hit: GuestImpact, down: Interval) -> list[Find
 
 def has_ended_boot(index: CaseIndex, node: str) -> bool:
     """Return whether a node's own log shows it going down. A planned stop of corosync alone stops no guest."""
-    return node in index.nodes and any(boot.manner != "open" for boot in index.nodes[node].boots)
+    return node in index.nodes and any(boot.has_ended for boot in index.nodes[node].boots)
 
 
 def find_story_findings(index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> tuple[str, ...]:
