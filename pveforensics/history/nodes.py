@@ -7,6 +7,7 @@ proves nothing, so without evidence the answer is unknown.
 from __future__ import annotations
 
 import enum
+import math
 from bisect import bisect_right
 from collections.abc import Sequence
 
@@ -41,6 +42,14 @@ _LOSS_NOTICED_US = 30 * SECOND
 """Corosync forms a membership without a dead node within this time, unless its token timeout is unusually long."""
 _RETRY_US = 10 * SECOND
 """While corosync is not running, pmxcfs fails to connect to it at least this often."""
+_SECONDS_UNTIL_RESET = {
+    "watchdog_expired": 10,
+    "watchdog_client_died": 10,
+    "softdog_reboot": 0,
+    "sysrq_reboot": 0,
+    "kernel_panic": 0,
+}
+"""The events after which a node cannot keep running, with the longest time that it has left."""
 
 
 class NodeCondition(enum.StrEnum):
@@ -211,7 +220,28 @@ def _end_of_boot(view: TimelineIndex, boot: Boot) -> NodeStatus | None:
         return NodeStatus(NodeCondition.DOWN, boot.end, boot.evidence[::-1], is_planned=True)
     if boot.manner == "unclean" or boot.next_start is not None:
         return NodeStatus(NodeCondition.DOWN, boot.end, _line_of_end(view, boot, boot.end))
-    return None
+    death = _death_by_fatal_line(view, boot)
+    return None if death is None else NodeStatus(NodeCondition.DOWN, death.at, death.evidence)
+
+
+def _death_by_fatal_line(view: TimelineIndex, boot: Boot) -> NodeDeath | None:
+    """Return the end of a boot whose last minute has a watchdog expiry or a panic, if no later line shows that end.
+
+    A watchdog may fail to reset its node, so the result is None if the peers still had the node as a member.
+    """
+    if boot.end is None or boot.manner in ("clean", "unclean"):
+        return None
+    first_us = max(boot.end.us - MINUTE, boot.start.us if boot.start else 0)
+    fatal_lines = view.events_between(boot.node, first_us, boot.end.us, *_SECONDS_UNTIL_RESET)
+    if not fatal_lines:
+        return None
+    at, event = fatal_lines[-1]
+    lag_s = max(0, math.ceil(_SECONDS_UNTIL_RESET[event.kind] - boot.end.seconds_since(at)))
+    rejoined = min((back for back in _rejoins(view, boot.node) if back.us > boot.end.us), default=None)
+    back = boot.next_start or rejoined
+    if back is None and _member_for_peers(view, boot.node, boot.end.plus(WATCHDOG_S)) is not None:
+        return None
+    return NodeDeath(boot.end, boot.node, back, event.evidence[:1], lag_s=lag_s)
 
 
 @remembered
@@ -371,8 +401,8 @@ def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
 def find_node_deaths(view: TimelineIndex) -> Sequence[NodeDeath]:
     """Return the times when nodes went down without a shutdown, sorted by time.
 
-    A node's own log is used if it shows an unclean end. Otherwise the end is inferred from the peers that lost the
-    node. If a node flapped before it was fenced, its end is dated from the first of those losses.
+    A node's own log is used if it shows an unclean end, or ends with a fatal line. Otherwise the end is inferred from
+    the peers that lost the node. If a node flapped before it was fenced, its end is dated from the first loss.
     """
     own = [
         NodeDeath(boot.end, boot.node, boot.next_start, _line_of_end(view, boot, boot.end))
@@ -380,10 +410,17 @@ def find_node_deaths(view: TimelineIndex) -> Sequence[NodeDeath]:
         if boot.manner == "unclean" and boot.end is not None
     ]
     deaths = list(filter(None, (_death_seen_by_peers(view, gone, own) for gone in unreachable_nodes(view))))
+    for logged in filter(None, (_death_by_fatal_line(view, boot) for boot in view.boots)):
+        deaths = [death for death in deaths if not _is_same_death(death, logged)]
+        own.append(logged)
     missed = nodes_missed_by_crm(view)
     for fenced in [death for death in deaths if death.sure]:
         deaths = _from_first_loss(deaths, fenced, missed)
     return sorted((*own, *deaths), key=lambda death: (death.at.us, death.node))
+
+
+def _is_same_death(death: NodeDeath, other: NodeDeath) -> bool:
+    return death.node == other.node and abs(death.at.us - other.at.us) <= _BEFORE_RING_US
 
 
 def _from_first_loss(deaths: list[NodeDeath], fenced: NodeDeath, missed: Sequence[NodeDeath]) -> list[NodeDeath]:

@@ -6,6 +6,7 @@ from nodelog import event
 
 from pveforensics.history.nodes import corosync_at, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
+from pveforensics.history.trackers import guests
 from pveforensics.history.trackers.node_life import find_boots
 from pveforensics.model import Cluster, Coverage, Member, Timeline
 
@@ -15,6 +16,9 @@ UNCLEAN = "systemd-journald: File /var/log/journal/aa/system.journal corrupted o
 STARTED = "corosync:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
 TOKEN_LOST = "corosync:   [TOTEM ] A processor failed, forming new configuration."
 NO_COROSYNC = "pmxcfs: [quorum] crit: quorum_initialize failed: 2"
+EXPIRED = "watchdog-mux: client (PID 1900) watchdog expired - disable watchdog updates"
+PANIC = "kernel: Kernel panic - not syncing: Fatal exception in interrupt"
+GUEST_STARTED = "pve-ha-lrm: service status vm:140 started"
 FENCED = "pve-ha-crm: fencing: acknowledged - got agent lock for node 'alpha'"
 
 
@@ -99,3 +103,22 @@ def test_went_down_looks_only_at_the_period_asked_for():
 def test_pmxcfs_shows_that_corosync_was_not_running(second, is_running):
     view = view_of(alpha=(0, 1000, (300, NO_COROSYNC), (396, NO_COROSYNC), (400, STARTED)))
     assert corosync_at(view, "alpha", at(second)).is_running is is_running
+
+
+def downtimes(view):
+    return [(down.subject, down.start, down.end) for down in guests.track(view) if down.state == "down"]
+
+
+@pytest.mark.parametrize("fatal", [EXPIRED, PANIC, "kernel: softdog: Initiating system reboot"])
+@pytest.mark.parametrize("peers", [{}, {"beta": (0, 540, *joins(100), *vanishes(450))}])
+def test_guests_go_down_with_a_node_whose_log_ends_in_a_fatal_line(fatal, peers):
+    view = view_of(alpha=(0, 505, (200, GUEST_STARTED), (500, fatal)), **peers)
+    assert state_at(view, "alpha", at(530)).condition == "down"
+    assert downtimes(view) == [("guest:vm:140", at(505), None)]
+
+
+@pytest.mark.parametrize(("log_end", "peers"), [(900, {}), (505, {"beta": (0, 900, *joins(100))})])
+def test_a_node_that_outlives_its_watchdog_keeps_its_guests(log_end, peers):
+    view = view_of(alpha=(0, log_end, (200, GUEST_STARTED), (500, EXPIRED)), **peers)
+    assert state_at(view, "alpha", at(600)).is_alive
+    assert downtimes(view) == []
