@@ -3,10 +3,16 @@
 from __future__ import annotations
 
 import functools
+import os
+from unittest import mock
+
+from invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import MemoryBundle
+from pveforensics.case.document import make_document
 from pveforensics.model import Options
-from pveforensics.pipeline import make_case
+from pveforensics.pipeline import analyze, make_case
+from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import read_sources
 
@@ -118,10 +124,45 @@ def pack():
     return load_pack()
 
 
+@mock.patch.dict(os.environ, PVEFORENSICS_STRICT="1")
 def case(files, *, rules=True):
+    """Analyze the files in memory. An error in a tracker or rule fails the test."""
     whole = pack()
     used = whole if rules else RulePack(whole.signatures, (), (), (), {}, whole.sha256)
     return make_case(read_sources(MemoryBundle(files), used.signatures), used, Options(timezone="UTC", year=2026))
+
+
+def case_of_paste(folder, text, name="alpha/pasted.txt"):
+    """Analyze one file without naming its time zone, and check that the result does not contradict itself."""
+    path = folder / "bundle" / name
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    result = analyze([str(folder / "bundle")], pack(), Options(year=2026))
+    assert find_contradictions(result) == []
+    return result
+
+
+def excerpt(*lines):
+    """Return the files of a bundle with a short log of alpha. Each line begins with its time of day."""
+    return {"alpha/syslog": "".join(f"Mar 14 {line[:8]} alpha {line[9:]}\n" for line in lines)}
+
+
+def findings_of(rule, files):
+    return [finding for finding in case(files).findings if finding.rule == rule]
+
+
+def findings_by_rule(*lines):
+    """Return the last finding of each rule for an excerpt with these lines."""
+    return {finding.rule: finding for finding in case(excerpt(*lines)).findings}
+
+
+def commands_of(finding):
+    return [remedy.command for remedy in finding.remedies if remedy.command]
+
+
+def words_of(result):
+    """Return the terminal summary as one line."""
+    return " ".join(terminal_summary(make_document(result)).split())
 
 
 def placed(files):
