@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, fired, tree
+from pve import case, findings_of, fired, tree
 from test_storage_kinds import Kind, logged
 
 KINDS = {
@@ -183,3 +183,19 @@ def test_the_zfs_name_of_a_disk_does_not_create_a_second_disk():
     lines = [line for disk in ("sdb", "sdc") for line in (*failed(disk), zio.format(disk))]
     found = fired({**tree(), **logged(lines, every=1)})
     assert "several-disks-fail" not in found
+
+
+@pytest.mark.parametrize(
+    ("status", "sign"),
+    [("read failure", "unreadable sectors"), ("electrical failure", "a failed self-test")],
+)
+def test_only_a_read_failure_in_a_self_test_means_unreadable_sectors(status, sign):
+    report = (
+        "root@alpha:~# smartctl -a /dev/sdb\n"
+        "smartctl 7.3 2022-02-28 r5338 [x86_64-linux-6.8.12-4-pve] (local build)\n"
+        "=== START OF READ SMART DATA SECTION ===\n"
+        "SMART overall-health self-assessment test result: PASSED\n"
+        f"# 1  Short offline       Completed: {status}       90%     1200         -\n"
+    )
+    (finding,) = findings_of("disk-unhealthy", {"alpha/smart.txt": report})
+    assert finding.title.endswith(sign)

@@ -1,6 +1,7 @@
 import pytest
 from factory import NAMES, boot, isolation, quiet_start, spans, view
 from nodelog import dump, log
+from pve import findings_of
 
 from pveforensics.history.trackers import network
 
@@ -286,3 +287,11 @@ def test_a_link_that_failed_earlier_is_not_part_of_the_isolation():
 def test_peers_alone_do_not_show_that_the_lost_node_ran():
     assert outages({"alpha": isolation(3)["alpha"]}, "own_log", "peer_names")[0][2:] == ("no", "alpha and beta")
     assert outages(isolation(3), "own_log")[0][2:] == ("yes",)
+
+
+def test_the_caution_about_retransmits_does_not_claim_that_they_continue():
+    storm = "".join(f"Mar 14 02:13:{n} alpha corosync[7]:   [TOTEM ] Retransmit List: {n}\n" for n in range(10, 30))
+    log = f"{storm}Mar 15 02:13:30 alpha CRON[9]: (root) CMD (true)\n"
+    (finding,) = findings_of("retransmit-storm", {"alpha/var/log/syslog": log})
+    (caution,) = (each.text for each in finding.remedies if each.step == "hold")
+    assert caution.endswith("if corosync is still logging retransmits")

@@ -3,10 +3,11 @@
 import pytest
 from factory import event, quiet_start, spans, view
 from msgspec.structs import replace
-from pve import case
+from pve import case, findings_of
 
 from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers import undated_losses
+from pveforensics.model import Ending
 
 
 def told(*words, **more):
@@ -88,3 +89,16 @@ def test_one_lost_link_is_news_in_a_few_picked_lines_but_not_in_the_whole_buffer
     lines += [f"[{2000100 + number}.1] device tap101i0 entered promiscuous mode" for number in range(more)]
     told = case({"alpha/dmesg.txt": "\n".join(lines)}).findings
     assert len([each for each in told if each.rule == "nic-trouble"]) == found
+
+
+PEER_LOST = (
+    "[KNET  ] link: host: 2 link: 0 is down\n"
+    "[TOTEM ] A new membership (1.a) was formed. Members left: 2\n"
+    "[TOTEM ] Failed to receive the leave message. failed: 2\n"
+)
+
+
+@pytest.mark.parametrize(("joined", "ending"), [("2", Ending.RECOVERY), ("3", Ending.OPEN)])
+def test_undated_lines_show_that_the_lost_peer_rejoined(joined, ending):
+    lines = f"{PEER_LOST}[TOTEM ] A new membership (1.e) was formed. Members joined: {joined}\n"
+    assert {each.ending for each in findings_of("one-end-unknown", {"alpha/corosync.txt": lines})} == {ending}
