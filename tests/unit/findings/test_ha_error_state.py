@@ -2,6 +2,7 @@
 
 import pytest
 from collected_state import case_of, log, manifest, output
+from pve import case, findings_of
 
 from pveforensics.case.document import make_document
 from pveforensics.compare.document import make_comparison
@@ -91,3 +92,23 @@ def test_a_comparison_calls_the_failure_resolved_only_after_the_repair(tmp_path)
     assert resolved(broken, repaired) >= {"service-in-error", "start-fails", "ha-start-without-disk"}
     assert not resolved(broken, broken)
     assert not resolved(repaired, repaired)
+
+
+STOP_FAILED = """\
+Mar 14 02:14:00 alpha pve-ha-crm[2061]: service 'ct:300': state changed from 'started' to 'request_stop'
+Mar 14 02:15:20 alpha pve-ha-crm[2061]: service 'ct:300': state changed from 'request_stop' to 'error'
+Mar 14 02:15:26 alpha pve-ha-lrm[4490]: service ct:300 is in an error state and needs manual intervention.
+"""
+
+
+def test_a_running_guest_leaves_the_error_state_by_its_removal_from_ha():
+    (finding,) = findings_of("service-in-error", {"alpha/syslog": STOP_FAILED})
+    checks = {remedy.requires.withheld: remedy.expect for remedy in finding.remedies if remedy.requires}
+    assert set(checks) == {"ha-manager remove ct:300", "ha-manager set ct:300 --state disabled"}
+    assert checks["ha-manager remove ct:300"].startswith("each affected guest is `running`")
+    assert "--purge 0" in checks["ha-manager remove ct:300"]
+
+
+def test_a_guest_whose_stop_failed_is_not_down():
+    intervals = case({"alpha/syslog": STOP_FAILED}, rules=False).history.intervals
+    assert [each for each in intervals if (each.subject, each.state) == ("guest:ct:300", "down")] == []

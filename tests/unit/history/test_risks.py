@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, corosync, fired, pack, tree, vm
+from pve import case, corosync, findings_of, fired, pack, tree, vm
 
 from pveforensics.authoring.remedy_lint import why_dangerous
 from pveforensics.model import Criticality
@@ -131,3 +131,29 @@ HEALTHY = {
 
 def test_a_healthy_cluster_has_none():
     assert fired(HEALTHY) == {"node-without-log"}
+
+
+def cluster_with_totem(size, *settings):
+    text = corosync(tuple(f"n{number}" for number in range(size)))
+    return {"n0/etc/pve/corosync.conf": text.replace("totem {", "\n  ".join(("totem {", *settings)))}
+
+
+@pytest.mark.parametrize(
+    ("size", "settings", "seconds", "advised"),
+    [
+        (32, (), 50, ["`token_coefficient: 125`"]),
+        (3, ("token: 25000",), 56, ["`token`"]),
+        (30, ("token: 5000",), 51, ["`token`", "`token_coefficient: 125`"]),
+        (3, ("consensus: 55000",), 59, ["`consensus`"]),
+        (3, ("token: 30000", "consensus: 36000"), 67, ["`token`", "`consensus`"]),
+    ],
+)
+def test_only_the_timeouts_that_are_too_high_are_to_be_lowered(size, settings, seconds, advised):
+    (finding,) = findings_of("token-near-fence-time", cluster_with_totem(size, *settings))
+    steps = " ".join(each.text for each in finding.remedies if each.step == "later")
+    assert f"about {seconds} s" in finding.summary
+    assert [each for each in ("`token`", "`token_coefficient: 125`", "`consensus`") if each in steps] == advised
+
+
+def test_a_short_consensus_keeps_a_long_token_below_the_limit():
+    assert findings_of("token-near-fence-time", cluster_with_totem(3, "token: 21000", "consensus: 10000")) == []
