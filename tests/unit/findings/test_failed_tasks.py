@@ -1,7 +1,7 @@
 """A failed task is reported under its name, with its reason, as a logged fact."""
 
 import pytest
-from pve import case
+from pve import case, findings_of
 
 from pveforensics import analyze
 from pveforensics.errors import RulePackError
@@ -113,3 +113,26 @@ def test_a_refused_file_system_explains_a_container_start_only_with_the_status_o
     result = case({"alpha/syslog": "".join(f"Mar 14 02:13:07 alpha {line}\n" for line in lines)})
     (finding,) = (each for each in result.findings if each.rule == "container-start-failed")
     assert ("dm-3 could not be mounted" in finding.headline.because) == is_cause
+
+
+TASK_LOG_PATH = "alpha/tasks/UPID:alpha:0000100{n}:00002000:{start:X}:{type}:{vmid}:root@pam:"
+NO_VOLUME = "TASK ERROR: no such logical volume pve/vm-201-disk-0\n"
+
+
+def failed_starts(seconds_apart):
+    first = TASK_LOG_PATH.format(n=1, start=0x69B4C2A8, type="vzstart", vmid=201)
+    second = TASK_LOG_PATH.format(n=2, start=0x69B4C2A8 + seconds_apart, type="vzstart", vmid=202)
+    return findings_of("guest-start-failed", {first: NO_VOLUME, second: "TASK ERROR: bridge 'vmbr9' does not exist\n"})
+
+
+def test_starts_of_two_containers_minutes_apart_are_two_findings():
+    assert [each.guests for each in failed_starts(600)] == [("ct:201",), ("ct:202",)]
+
+
+def test_a_merged_finding_gives_each_guest_its_own_error():
+    (finding,) = failed_starts(20)
+    assert finding.staggered
+    assert not finding.headline.detail
+    first, second = finding.summary.split("CT 202")
+    assert "vm-201-disk-0" in first
+    assert "vmbr9" in second

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
+from pve import case
 from whatif_clusters import NOW, STORAGE_CFG, SampleCluster, SampleGuest, reconstruct_bundle
 
 GIB = 1024**3
@@ -157,3 +158,25 @@ def test_without_logs_a_replica_is_never_aged_from_its_own_last_run(tmp_path, is
     history = reconstruct_bundle(cluster.write(tmp_path)).history
     assert [each.age_s for each in history.placement if each.node == "pve1"] == [age_s]
     assert any(each.state == "stale" for each in history.intervals) == is_dated
+
+
+NOT_QUORATE = """Quorum information
+------------------
+Date:             Sat Mar 14 02:14:20 2026
+Quorum provider:  corosync_votequorum
+Nodes:            1
+Node ID:          0x00000001
+Quorate:          No
+"""
+
+
+def test_listed_guests_are_not_counted_as_a_node():
+    status = "quorum OK\nmaster beta (active, Sat Mar 14 02:14:20 2026)\n"
+    status += "".join(f"lrm {node} (idle, Sat Mar 14 02:14:18 2026)\n" for node in ("alpha", "beta"))
+    guests = "VMID       Status     Lock         Name\n201        stopped                 web\n"
+    result = case({"alpha/out.txt": f"root@alpha:~# pct list\n{guests}root@alpha:~# ha-manager status\n{status}"})
+    assert result.summary.node_count == 2
+
+
+def test_a_status_output_dates_a_case_without_logs():
+    assert case({"alpha/pvecm-status.txt": NOT_QUORATE}).summary.at is not None

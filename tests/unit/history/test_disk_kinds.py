@@ -199,3 +199,10 @@ def test_only_a_read_failure_in_a_self_test_means_unreadable_sectors(status, sig
     )
     (finding,) = findings_of("disk-unhealthy", {"alpha/smart.txt": report})
     assert finding.title.endswith(sign)
+
+
+def test_each_sector_count_has_its_own_name():
+    line = "Mar 14 02:10:00 alpha smartd[900]: Device: /dev/sdb [SAT], {} sectors\n"
+    log = line.format("16 Currently unreadable (pending)") + line.format("3 Offline uncorrectable")
+    (finding,) = findings_of("disk-unhealthy", {"alpha/var/log/syslog": log})
+    assert "16 pending sectors and 3 offline uncorrectable sectors" in finding.summary

@@ -5,6 +5,7 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from pve import findings_of
 
 from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers import end_records, ha_dumps
@@ -228,3 +229,13 @@ def test_no_state_file_makes_the_tracker_stumble(value):
     }
     known = {path: text for path, text in files.items() if read_document(path, text.encode(), None) is not None}
     ha_dumps.track(view(known))
+
+
+def test_a_newer_status_ends_a_dead_lrm():
+    head = "quorum OK\nmaster beta (active, Sat Mar 14 02:{0}:20 2026)\nlrm beta (active, Sat Mar 14 02:{0}:18 2026)\n"
+    files = {
+        "alpha/b.txt": head.format(14) + "lrm alpha (old timestamp - dead?, Sat Mar 14 01:50:00 2026)\n",
+        "alpha/a.txt": head.format(30) + "lrm alpha (idle, Sat Mar 14 02:30:19 2026)\n",
+    }
+    (finding,) = findings_of("lrm-dead", files)
+    assert finding.end is not None
