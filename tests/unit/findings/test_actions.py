@@ -1,6 +1,8 @@
 """The recommended actions: each one once, the immediate ones first."""
 
+import pytest
 from facts import at
+from pve import case, excerpt
 
 from pveforensics.findings.actions import order_actions
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Precondition, Remedy
@@ -138,3 +140,16 @@ def test_the_immediate_actions_protect_the_data_of_every_guest_before_anything_e
     assert sorted(first.remedy.command.split("; ")) == [f"pvesr disable {vmid}-0" for vmid in range(101, 106)]
     assert first.remedy.text.count("VM 10") == 5
     assert (second.remedy, second.immediate) == (failback, True)
+
+
+@pytest.mark.parametrize(("daemon", "is_proxmox"), [("crmd", False), ("pmxcfs", True)])
+def test_a_pacemaker_cluster_gets_no_proxmox_commands(daemon, is_proxmox):
+    result = case(
+        excerpt(
+            "01:00:00 pacemakerd[800]: notice: Quorum acquired",
+            f"01:00:01 {daemon}[801]: notice: ready",
+            "01:05:00 corosync[700]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.",
+        )
+    )
+    assert any("pvecm" in step.remedy.command for step in result.steps) == is_proxmox
+    assert ("not Proxmox VE" in repr(result.summary.facts)) != is_proxmox

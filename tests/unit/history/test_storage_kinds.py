@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 import pytest
-from pve import case, fired, tree, vm
+from pve import case, excerpt, findings_of, fired, tree, vm
 
 STORES = """\
 nfs: nas
@@ -277,3 +277,18 @@ def test_guests_of_a_file_system_that_failed(mounts, guests):
     }
     (found,) = [each for each in case(files).findings if each.rule == "filesystem-damaged"]
     assert found.guests == guests
+
+
+def test_an_unmounted_storage_was_offline_for_the_stated_reason():
+    error = (
+        "unable to activate storage 'spare' - directory is expected to be a mount point but is not mounted: '/srv/a'"
+    )
+    result = case(excerpt(*(f"01:00:{second}0 pvestatd[900]: {error}" for second in range(4))))
+    offline = next(finding for finding in result.findings if finding.rule == "storage-offline")
+    assert "/srv/a was not mounted" in result.summary.headline
+    assert "went" not in offline.headline.says
+
+
+def test_the_type_of_a_storage_is_not_its_name():
+    files = excerpt("01:00:00 kernel: INFO: task txg_sync:700 blocked for more than 120 seconds.")
+    assert findings_of("slow-storage", files)[0].storages == ()

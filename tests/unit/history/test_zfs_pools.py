@@ -1,7 +1,7 @@
 """Errors and states of ZFS pools: which device is at fault, how to check it, and when the pool is repaired."""
 
 import pytest
-from pve import findings_of
+from pve import case, excerpt, findings_of
 
 from pveforensics.model import Ending
 
@@ -50,3 +50,9 @@ def test_only_the_state_of_the_pool_shows_that_it_is_degraded(pool, state, words
         f"\t{pool} {state} 0 0 0\n\nerrors: No known data errors\n",
     }
     assert f"ZFS pool tank on alpha was {words}" in [each.title for each in findings_of("pool-degraded", files)]
+
+
+@pytest.mark.parametrize(("error", "rule"), [(52, "pool-found-errors"), (5, "disk-errors")])
+def test_a_checksum_error_is_not_a_failing_disk(error, rule):
+    line = f"01:00:00 kernel: zio pool=tank vdev=/dev/sdb1 error={error} type=1 offset=8192 size=8192 flags=1"
+    assert [each.rule for each in case(excerpt(line)).findings] == [rule]
