@@ -1,6 +1,7 @@
 """How nodes are named and counted, and how their boots and state are reported, when the logs are excerpts."""
 
 import pytest
+from pve import case
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
@@ -190,3 +191,12 @@ def test_the_first_line_of_a_unit_long_after_a_boot_is_not_another_boot(report, 
     document = report(logs, {"agent.txt": f"-- Boot {'a' * 32} --\n".join(lines), **files})
     assert document.summary.status == "no_failure"
     assert [finding.rule for finding in document.findings if finding.class_ == "evidence_gap"] == []
+
+
+@pytest.mark.parametrize("level", ["ERROR", "Warning", "info"])
+def test_a_log_level_is_not_a_node(level):
+    files = {
+        "alpha/job.log": f"2026-03-14 02:00:00 {level} tar: short read\n",
+        "alpha/status.txt": "pvestatd[9]: storage 'nas' is not online\n",
+    }
+    assert {node for each in case(files).findings for node in each.nodes} == {"alpha"}

@@ -1,6 +1,6 @@
 """The health checks and the status of Ceph: what is down, how much of it, and what is only a warning."""
 
-from pve import findings_of
+from pve import findings_by_rule, findings_of
 
 
 def test_a_timeout_of_ceph_status_does_not_show_a_lost_monitor_quorum():
@@ -15,3 +15,21 @@ def test_the_bluestore_warning_does_not_make_ceph_slow():
         findings_of("ceph-unhealthy", {"alpha/syslog": f"Mar 14 02:05:10 alpha ceph-mon[13]: cluster [WRN] {line}\n"})
         == []
     )
+
+
+HEALTH = "ceph-mon[70]: cluster [WRN] Health check failed: {}"
+
+
+def test_ceph_reports_how_much_is_down():
+    checks = (
+        "2/5 mons down, quorum a,b,c (MON_DOWN)",
+        "6 osds down (OSD_DOWN)",
+        "2 hosts (6 osds) down (OSD_HOST_DOWN)",
+    )
+    found = findings_by_rule(*(f"02:13:0{second} {HEALTH.format(check)}" for second, check in enumerate(checks)))[
+        "ceph-unhealthy"
+    ]
+    assert found.headline.because == "6 OSDs were down"
+    assert "2 hosts" in found.headline.consequence
+    assert "2 of its 5 monitors" in found.headline.consequence
+    assert found.criticality.value == "medium"

@@ -1,7 +1,7 @@
 """Errors and states of ZFS pools: which device is at fault, how to check it, and when the pool is repaired."""
 
 import pytest
-from pve import case, excerpt, findings_of
+from pve import case, commands_of, excerpt, findings_by_rule, findings_of
 
 from pveforensics.model import Ending
 
@@ -56,3 +56,25 @@ def test_only_the_state_of_the_pool_shows_that_it_is_degraded(pool, state, words
 def test_a_checksum_error_is_not_a_failing_disk(error, rule):
     line = f"01:00:00 kernel: zio pool=tank vdev=/dev/sdb1 error={error} type=1 offset=8192 size=8192 flags=1"
     assert [each.rule for each in case(excerpt(line)).findings] == [rule]
+
+
+ZED = "zed[50]: eid=3 class={} pool='tank' vdev={} size=4096 offset=8192 priority=0 err={} flags=0x180880"
+
+
+def test_checksum_errors_alone_do_not_blame_the_disk():
+    found = findings_by_rule(f"02:13:01 {ZED.format('checksum', 'sdb1', 52)}")
+    assert "disk-errors" not in found
+    assert "sdb1" in found["pool-found-errors"].summary
+
+
+@pytest.mark.parametrize(
+    ("vdev", "command"),
+    [
+        ("sdb1", "smartctl -x /dev/sdb"),
+        ("ata-SAMPLE_7-part3", "smartctl -x /dev/disk/by-id/ata-SAMPLE_7"),
+        ("wwn-0x5000000000000007", "smartctl -x /dev/disk/by-id/wwn-0x5000000000000007"),
+        ("bay7", "timeout -k 5 20 zpool status -LP tank"),
+    ],
+)
+def test_a_pool_member_is_checked_by_a_path_that_exists(vdev, command):
+    assert commands_of(findings_by_rule(f"02:13:01 {ZED.format('io', vdev, 5)}")["disk-errors"]) == [command]
