@@ -43,6 +43,8 @@ class Meaning(enum.StrEnum):
     """The time at which it happened."""
     LAST_LINE = "last_line"
     """The last line before a log stops. It happened then or later."""
+    LAST_LINE_BEFORE_LOSS = "last_line_before_loss"
+    """A last line after which peers or the watchdog show the node going down within about a minute."""
     TASK_START = "task_start"
     """The start of the task in which it happened, then or later."""
     PEER_REPORT = "peer_report"
@@ -59,12 +61,21 @@ class Meaning(enum.StrEnum):
     @property
     def is_earliest(self) -> bool:
         """Whether the true time is this one or later."""
-        return self in (Meaning.LAST_LINE, Meaning.TASK_START)
+        return self in (Meaning.LAST_LINE, Meaning.LAST_LINE_BEFORE_LOSS, Meaning.TASK_START)
 
     @property
     def is_latest(self) -> bool:
         """Whether the true time is this one or earlier, by an unknown amount."""
         return self in (Meaning.DETECTED, Meaning.FENCE_ORDER, Meaning.LOG_START, Meaning.OUTPUT)
+
+    @property
+    def preposition(self) -> str:
+        """The words before such a time in a sentence that says when something happened."""
+        if self.is_earliest:
+            return "at or after"
+        if self.is_latest:
+            return "by"
+        return "at about" if self is Meaning.PEER_REPORT else "at"
 
 
 class Instant(Struct, frozen=True):

@@ -64,12 +64,13 @@ files:  # Display names of files, keyed by the type of command output or configu
 # In a `config` state, `what` names the condition and `present` is yes or unknown. If it is unknown, `why` gives the reason.
 #
 # seen_by: any    The log of any node can show the state. By default, only the log of the affected node can.
+# start_is_bound  Marks a state whose start can be a bound or an estimate. Sentences date it with `{x.when}`.
 # shown_by        Lists the `files` that show a configuration state. If the bundle contains one of them,
 #                 the absence of the state can be confirmed regardless of the period that the logs cover.
 states:
   node:
     running: {fields: boot_id kernel kernel_package}
-    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with}
+    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with, start_is_bound: true}
     ended_unarmed: {}
     left_watchdog_running: {}
     outlived_log: {}
@@ -106,7 +107,7 @@ states:
     cut_off_alive: {}
     last_word: {fields: source lrm mode entry, seen_by: any}
     quorum_contradiction: {fields: shown computed by members votes needed}
-    fence_claimed: {fields: acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any}
+    fence_claimed: {fields: acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any, start_is_bound: true}
     lock_renewal: {fields: mechanism daemon network witnessed quorate unarmed}
     votes_lost: {fields: lost how away absent qdevice rebooted faults}
     watchdog_expiring: {fields: outcome client why}
@@ -152,7 +153,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to unseen_on, seen_by: any}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to unseen_on, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     listed: {fields: node status, seen_by: any}
     error: {fields: sid node source, seen_by: any}
@@ -218,7 +219,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part}
+    failed: {fields: type how guest error reason further_reason told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

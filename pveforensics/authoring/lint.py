@@ -39,6 +39,9 @@ from pveforensics.rulepack.unknown_names import (
     texts_of_rule,
 )
 from pveforensics.rulepack.verdicts import LookEntry, VerdictEntry, load_looks, load_verdicts
+from pveforensics.rulepack.vocabulary import vocabulary
+
+_AT_START = re.compile(r"\b[Aa]t \{(\w+)\.start\}")
 
 
 class LintProblem(Struct, frozen=True):
@@ -233,6 +236,33 @@ def _check_placeholders(pack: LintedPack) -> Iterator[LintProblem]:
             yield LintProblem(rule.path, rule.line, message, advice=message not in errors)
 
 
+def _check_times(pack: LintedPack) -> Iterator[LintProblem]:
+    """Check that no sentence says that something happened `at` a time that can be a bound."""
+    for rule in pack.rules:
+        dated_steps = {name for text in texts_of_rule(rule) for name in _AT_START.findall(text)}
+        for step in rule.find:
+            if step.name in dated_steps and _can_start_be_bound(step.clause, pack.questions):
+                name = step.name
+                message = (
+                    f"the start of '{name}' can be a bound: replace 'at {{{name}.start}}' with '{{{name}.when}}', "
+                    f"or with 'at {{{name}.at}}' if the sentence is about the log line itself"
+                )
+                yield LintProblem(rule.path, rule.line, message, advice=True)
+
+
+def _can_start_be_bound(clause: Clause, questions: Mapping[str, Question]) -> bool:
+    """Return whether a clause can match a state whose start is a bound or an estimate."""
+    match clause:
+        case clauses.StateClause():
+            return any(state.start_is_bound for state in vocabulary().find_states(clause.states))
+        case clauses.VerdictClause() if clause.question in questions:
+            return _can_start_be_bound(questions[clause.question].about.clause, {})
+        case clauses.AnyClause():
+            return any(_can_start_be_bound(part, questions) for part in clause.parts)
+        case _:
+            return False
+
+
 def _check_names(pack: LintedPack) -> Iterator[LintProblem]:
     """Check that the name of a check has no placeholder, because it is shown when the rule matched nothing."""
     for rule in pack.rules:
@@ -369,6 +399,7 @@ CHECKS: tuple[Check, ...] = (
     _check_bases,
     _check_clauses,
     _check_placeholders,
+    _check_times,
     _check_names,
     _check_remedies,
     _check_todo,

@@ -300,6 +300,8 @@ def _readable(template: str) -> str:
     def word(found: re.Match[str]) -> str:
         name, _, part = found[1].partition(".")
         key = part.removeprefix("fields.") or name
+        if part == "when":
+            return "at <time>"
         return f"<{_PLACEHOLDER_NAMES.get(key, key.replace('_', ' '))}>"
 
     return re.sub(r"\{([a-z_][A-Za-z0-9_.]*)\}", word, template.replace("[[", "").replace("]]", "")).strip()

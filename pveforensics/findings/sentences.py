@@ -48,6 +48,12 @@ def clock_time(moment: Instant | None, *, dated: bool) -> str:
     return f"about {text}" if moment.is_approximate else text
 
 
+def when_words(moment: Instant | None, *, dated: bool) -> str:
+    """Return a time with the preposition that its meaning allows, such as `at or after 02:14:31 UTC`."""
+    preposition = moment.meaning.preposition if moment else "at"
+    return f"{preposition} {clock_time(moment, dated=dated)}"
+
+
 def quote_line(line: Evidence) -> str:
     """Return the part of a line that its signature matched, or all of it if it has no match."""
     quoted = " ".join((line.text[slice(*line.match)] if line.match else line.text).split())
@@ -168,6 +174,9 @@ class SentenceWords:
         if part in ("start", "at", "end"):
             moment = self.moment(name, part)
             return clock_time(moment, dated=self._dated), moment is not None
+        if part == "when":
+            moment = self.moment(name, "start")
+            return when_words(moment, dated=self._dated), moment is not None
         if part == "duration":
             if match is None or match.start is None or match.end is None:
                 return UNKNOWN_TIME, False

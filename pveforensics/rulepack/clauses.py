@@ -13,7 +13,7 @@ WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewher
 """Every sentence can use these placeholders. For a single guest, `vmid` is its number and `tool` is `qm` or `pct`."""
 
 PLACEHOLDER = re.compile(
-    r"\{([a-z_][a-z0-9_]*)(?:\.(start|end|at|duration|node|count|state|quote|fields\.[A-Za-z0-9_]+))?\}"
+    r"\{([a-z_][a-z0-9_]*)(?:\.(start|end|at|when|duration|node|count|state|quote|fields\.[A-Za-z0-9_]+))?\}"
 )
 
 

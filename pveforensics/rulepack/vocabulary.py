@@ -37,11 +37,15 @@ COMPONENTS = (
 
 
 class KnownState(Struct, frozen=True):
-    """A state that a tracker produces: its fields, whose log shows it, and the other files that show it."""
+    """A state that a tracker produces: its fields, whose log shows it, and the other files that show it.
+
+    `start_is_bound` is set if its start can be a bound or an estimate, such as the last line of a log.
+    """
 
     fields: str = ""
     seen_by: str = "self"
     shown_by: str = ""
+    start_is_bound: bool = False
 
 
 class Vocabulary(Struct, frozen=True):

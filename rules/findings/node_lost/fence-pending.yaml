@@ -3,7 +3,7 @@ class: node_lost
 check: "Pending fencing"
 component: ha
 title: "HA lost {node} and marked it for fencing"
-summary: "The HA manager lost contact with {node} and marked it for fencing.[[ The first state change was logged at {claim.start}.]] No completion of the fencing was detected. HA recovers the node's guests only after fencing completes."
+summary: "The HA manager lost contact with {node} and marked it for fencing.[[ The first state change was logged at {claim.at}.]] No completion of the fencing was detected. HA recovers the node's guests only after fencing completes."
 headline:
   says: "was reported as lost by the HA manager"
   many: "were reported as lost by the HA manager"

@@ -3,7 +3,7 @@ class: node_lost
 check: "Nodes that went silent and were fenced"
 component: ha
 title: "HA lost contact with {node} and fenced it"
-summary: "The HA manager reported {node} as lost[[ at {claim.start}]] and acquired its lock[[ by {claim.end}]]. The log of {node} ends[[ at {end.start}]], and no lost lock, watchdog message or shutdown was detected before that. A power loss or a freeze is possible, but neither is confirmed."
+summary: "The HA manager reported {node} as lost[[ {claim.when}]] and acquired its lock[[ by {claim.end}]]. The log of {node} ends[[ at {end.at}]], and no lost lock, watchdog message or shutdown was detected before that. A power loss or a freeze is possible, but neither is confirmed."
 headline:
   says: "was reported as lost by the HA manager"
   many: "were reported as lost by the HA manager"

@@ -33,6 +33,21 @@ def test_a_good_rule_passes(tmp_path):
 
 
 @pytest.mark.parametrize(
+    ("state", "words", "is_reported"),
+    [
+        ("node.ended", "at {x.start}", True),
+        ("node.ended", "{x.when}", False),
+        ("node.ended", "at {x.at}", False),
+        ("node.inquorate", "at {x.start}", False),
+    ],
+)
+def test_a_time_that_can_be_a_bound_needs_its_qualifier(tmp_path, state, words, is_reported):
+    text = GOOD.replace("node.inquorate", state).replace("{x.start}", "{node}")
+    text = text.replace("why:", f'severity_reason: "it happened {words}"\nwhy:')
+    assert any("can be a bound" in message for message in problems(tmp_path, text)) is is_reported
+
+
+@pytest.mark.parametrize(
     ("old", "new", "message"),
     [
         ("expect: {fires: true}", "expect: {fires: false}", "add an example that fires"),
