@@ -24,7 +24,7 @@ from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_spli
 from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Boot, Evidence, Interval
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 WATCHDOG_S = 60
 """An isolated node keeps running its guests for this long after it lost quorum."""
@@ -241,7 +241,8 @@ def _death_by_fatal_line(view: TimelineIndex, boot: Boot) -> NodeDeath | None:
     back = boot.next_start or rejoined
     if back is None and _member_for_peers(view, boot.node, boot.end.plus(WATCHDOG_S)) is not None:
         return None
-    return NodeDeath(boot.end, boot.node, back, event.evidence[:1], lag_s=lag_s)
+    end = boot.end.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if lag_s else boot.end
+    return NodeDeath(end, boot.node, back, event.evidence[:1], lag_s=lag_s)
 
 
 @remembered
@@ -450,7 +451,7 @@ def nodes_missed_by_crm(view: TimelineIndex) -> list[NodeDeath]:
     """
     return [
         NodeDeath(
-            at=at,
+            at=at.meant_as(Meaning.DETECTED),
             node=view.resolve(event.fields.get("node", "")),
             back=at,
             evidence=event.evidence[:1],
@@ -509,7 +510,10 @@ def _death_seen_by_peers(view: TimelineIndex, gone: Interval, own: list[NodeDeat
     if any(at.us > start.us + 3 * MINUTE for at in own_line_times) or _kept_running_while_absent(view, gone, start):
         return None
     last_contact, evidence = _last_contact(view, gone, start)
-    last_sign = max((last_contact, *own_line_times, *_log_ends_during(view, gone, start)), key=lambda at: at.us)
+    last_sign = last_contact.meant_as(Meaning.PEER_REPORT)
+    last_line = max((*own_line_times, *_log_ends_during(view, gone, start)), key=lambda at: at.us, default=None)
+    if last_line is not None and last_line.us > last_contact.us:
+        last_sign = last_line.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
     lag_s = max(0, round(start.seconds_since(last_sign)) + WATCHDOG_S)
     return NodeDeath(last_sign, node, end, evidence, sure=_was_fenced_during(view, gone, start), lag_s=lag_s)
 

@@ -36,7 +36,7 @@ from pveforensics.summary.root_cause import explain, find_root
 from pveforensics.summary.status import overall_status, status_of_incident
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.story import write_story
-from pveforensics.summary.times import TimePhrases, find_wall_clock
+from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
 from pveforensics.timebase import Instant
 from pveforensics.wording import name_guests
@@ -65,7 +65,7 @@ def add_summary(case: Case) -> Case:
 def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
     """Return a case whose causes are settled with its account, led by the opening that `choose_opening` returns."""
     index = CaseIndex(without_accepted(case))
-    times = TimePhrases(find_wall_clock(case.nodes), index.start, index.end)
+    times = TimePhrases(index.clock, index.start, index.end)
     accounts = {view: IncidentAccount(index, view) for view in view_incidents(index)}
     opening = choose_opening(index, times, accounts)
     if accepted_failures(case):

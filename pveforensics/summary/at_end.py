@@ -9,7 +9,8 @@ from pveforensics.summary.case_index import CURRENT_US, CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.summary.guests_at_end import find_guests_at_end
 from pveforensics.summary.nodes_at_end import find_nodes_at_end
-from pveforensics.timebase import Instant
+from pveforensics.summary.start_times import first_seen, mark_starts
+from pveforensics.timebase import Instant, Meaning
 
 _NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
 
@@ -19,6 +20,7 @@ def add_state_at_end(case: Case) -> Case:
 
     An event that left a node or guest down is not over, so that finding loses its end and counts as ongoing.
     """
+    case = mark_starts(case)
     index = CaseIndex(case)
     nodes = find_nodes_at_end(index)
     by_name = {node.name: node for node in nodes}
@@ -40,7 +42,8 @@ def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | N
     """Return the end of the logs, or a later time that only command output or a list of boots shows."""
     if index.end is None:
         return None
-    outputs = (index.time_of_output(each) for each in index.case.findings if is_failure(each))
+    seen = (first_seen(index, finding) for finding in index.case.findings if is_failure(finding))
+    outputs = (moment for moment in seen if moment and moment.meaning is Meaning.OUTPUT)
     boot_ends = (boot.end for node in index.nodes.values() for boot in node.boots)
     return max((index.end, *filter(None, (*boot_ends, *outputs, *(node.since for node in nodes)))))
 

@@ -5,23 +5,19 @@ from functools import cached_property
 from operator import itemgetter
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import BootManner, Case, ClosedBy, Course, Event, Evidence, Finding, Interval, working_things
+from pveforensics.model import Case, ClosedBy, Event, Evidence, Finding, Interval, working_things
 from pveforensics.summary.cluster_size import find_cluster_size
-from pveforensics.summary.failures import DETECTED_LATE, NODE_ENDING_CLASSES
+from pveforensics.summary.failures import NODE_ENDING_CLASSES
+from pveforensics.summary.times import find_wall_clock
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 CURRENT_US = 15 * MINUTE
 """A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
 
-_POLL_US = 15 * SECOND
-"""The status daemon has checked every storage within this time."""
 
 _SAME_TIME_US = 3 * SECOND // 2
 
 _TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
-
-FINAL_EVENTS = ("kernel_panic", "softdog_reboot", "sysrq_reboot")
-"""The events that end a boot. A watchdog expiry does not, because its unlogged reset follows up to 10 s later."""
 
 
 class CaseIndex:
@@ -31,6 +27,7 @@ class CaseIndex:
         self.case = case
         self.findings = {finding.id: finding for finding in case.findings}
         self.nodes = {node.name: node for node in case.nodes}
+        self.clock = find_wall_clock(case.nodes)
         self.size = find_cluster_size(case)
         self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
         self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
@@ -72,12 +69,6 @@ class CaseIndex:
         joins = (ring for ring in rings if number in ring.fields.get("joined", "").split())
         return sorted(((ring.at, ring.evidence[0]) for ring in joins if ring.at and ring.evidence), key=itemgetter(0))
 
-    def is_dated_by_fence_order(self, node: str, at: Instant) -> bool:
-        """Return whether a time is that of HA's order to fence a node. The node was lost a minute or more before."""
-        changes = (change for peer in self.nodes for change in self.events(peer, "crm_node_state_changed"))
-        orders = (each for each in changes if (each.fields.get("node"), each.fields.get("to")) == (node, "fence"))
-        return any(order.at and abs(order.at.us - at.us) <= _SAME_TIME_US for order in orders)
-
     def has_current_log(self, node: str) -> bool:
         """Return whether the node's log reaches the end of the logs."""
         return self.end is not None and node in self.log_ends and self.end.us - self.log_ends[node].us < CURRENT_US
@@ -103,26 +94,6 @@ class CaseIndex:
         dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
         return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
 
-    def is_at_log_start(self, finding: Finding) -> bool:
-        """Return whether a failure that is logged repeatedly already shows at the very start of its node's log."""
-        if finding.start is None or finding.course is not Course.OUTAGE or finding.class_ not in DETECTED_LATE:
-            return False
-        spans = (self.nodes[name].coverage for name in finding.nodes if name in self.nodes)
-        return any(each and finding.start.us - min(start for start, _ in each).us < _POLL_US for each in spans)
-
-    def time_of_output(self, finding: Finding) -> Instant | None:
-        """Return when the command output that shows a finding was taken, or None if that is unknown.
-
-        This applies only to a state that has no end and cites no log, such as a degraded pool in `zpool status`. If the
-        finding has a start, that counts only if a cited line has the same time. Otherwise, the latest proof line
-        decides.
-        """
-        if self.is_from_logs(finding) or finding.course is Course.EVENT or finding.end is not None:
-            return None
-        if finding.start is not None:
-            return finding.start if self.lines_at(finding.start, finding.evidence) else None
-        return max(filter(None, map(self.time_of, finding.proof)), default=None)
-
     def time_of_node_end(self, finding: Finding) -> Instant | None:
         """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""
         incidents = (each for each in self.case.incidents if finding.id in each.findings)
@@ -137,19 +108,6 @@ class CaseIndex:
         own = (event for event in self.case.events if event.node == name and event.at and event.evidence)
         last = max(own, key=lambda event: event.at.us if event.at else 0, default=None)
         return last.evidence[:1] if last else ()
-
-    def is_end_unseen(self, finding: Finding) -> bool:
-        """Return whether a finding spans the gap between two boots, and no line shows when the node went down."""
-        start, end = finding.start, finding.end
-        if finding.class_ not in ("fencing", "unclean_boot", "evidence_gap") or start is None or end is None:
-            return False
-        boots = (boot for name in finding.nodes if name in self.nodes for boot in self.nodes[name].boots)
-        boot = next((each for each in boots if each.manner != BootManner.CLEAN and each.next_start == end), None)
-        if boot is None:
-            return False
-        final_times = [event.at.us for event in self.events(boot.node, *FINAL_EVENTS) if event.at]
-        # A panic or reboot message in the gap, or up to 10 s before it, shows when the node went down.
-        return not any(start.us - 10 * SECOND <= at < end.us for at in final_times)
 
     def count_nodes(self) -> int:
         """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""

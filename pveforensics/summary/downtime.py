@@ -8,12 +8,10 @@ from pveforensics.model import Finding, GuestImpact, GuestState, ImpactRow, Inte
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import Meaning
 from pveforensics.wording import list_nodes
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
-_DETECTION_S = 15.0
-"""Peers form a new membership within this time after a node has gone down."""
 
 _SAME_START_S = 900.0
 """An LRM starts a guest within this time after the CRM's order."""
@@ -54,7 +52,7 @@ def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[Gu
     row = _with_end(index, row, downs[-1])
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
-    row = _with_bound(_with_start(index, findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    row = _with_bound(_with_start(findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(downs[-1]))
     return replace(row, text=_describe_effect(row, hits, first, findings))
@@ -105,61 +103,33 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
     return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
 
 
-def _with_start(
-    index: CaseIndex, findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool
-) -> ImpactRow:
-    """Return the impact row with the start of the downtime, and with how exact that start is (`start_bound`).
+def _with_start(findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
+    """Return the impact row with the start of the downtime, and with the `start_bound` that follows from its meaning.
 
-    The start is exact if a line shows the guest itself stopping. Otherwise, `start_basis` is `node_end` (the time at
-    which its node went down) or `ha_state` (the time at which HA noticed the loss), and the start is approximate or a
-    bound. `lag_s` is how much longer the guest may have kept running. `has_gaps` means that the row joins several
-    downtimes.
+    `lag_s` is how much longer the guest may have kept running. `has_gaps` means that the row joins several downtimes.
     """
-    if down.start is None:
+    start = down.start
+    if start is None:
         return row
-    basis, lag_s = down.fields.get("start_basis", ""), int(down.fields.get("lag_s") or 0)
-    if basis not in ("ha_state", "node_end"):
-        return replace(row, start=down.start)
-    is_loss_unseen = basis == "ha_state" and index.is_dated_by_fence_order(
-        down.fields.get("node_before", ""), down.start
-    )
-    if lag_s and row.end is None and not is_loss_unseen:
-        return replace(row, start=down.start, start_bound="about")
-    if basis == "ha_state" or (lag_s and row.end_bound == "earliest"):
+    lag_s = int(down.fields.get("lag_s") or 0)
+    is_presumed = down.fields.get("presumed") == "yes"
+    if start.meaning is Meaning.ITSELF and not is_presumed:
+        return replace(row, start=start)
+    if lag_s and row.end is None and start.meaning is not Meaning.FENCE_ORDER:
+        return replace(row, start=start, start_bound="about")
+    if start.meaning.is_latest or (lag_s and row.end_bound == "earliest"):
         # An isolated node keeps running its guests until its watchdog fires.
-        return replace(row, start=Instant(down.start.us + lag_s * SECOND, down.start.error_us), start_bound="latest")
+        return replace(row, start=start.plus(lag_s).meant_as(Meaning.DETECTED), start_bound="latest")
     if row.ongoing:
-        return replace(row, start=down.start, start_bound="about")
-    if not has_gaps and _went_down_with_fenced_node(findings, down):
-        # The watchdog may have fired up to a minute after the last line of the log.
-        start_bound = "detected" if _is_dated_by_peers(index, down) else "about"
-        return replace(row, start=down.start, start_bound=start_bound, bound="at_most")
-    return _with_earliest_start(index, row, down)
-
-
-def _with_earliest_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
-    """Return the row with a start that is the last time at which the node of the guest is known to have run.
-
-    That is the earliest possible start. If the time is instead when the other nodes noticed the loss, it is marked as
-    `detected`, and the duration as an upper bound.
-    """
-    if _is_dated_by_peers(index, down):
-        return replace(row, start=down.start, start_bound="detected", bound="at_most")
-    return replace(row, start=down.start, start_bound="earliest")
-
-
-def _is_dated_by_peers(index: CaseIndex, down: Interval) -> bool:
-    """Return whether the peers missed the guest's node at the start of the downtime, seconds after it went down."""
-    losses = index.intervals(f"node:{down.fields.get('node_before', '')}", "unreachable")
-    return any(
-        each.start and down.start and abs(each.start.seconds_since(down.start)) <= _DETECTION_S for each in losses
-    )
-
-
-def _went_down_with_fenced_node(findings: Sequence[Finding], down: Interval) -> bool:
-    """Return whether a running guest went down with a fenced node. Any other end may have come much later."""
+        return replace(row, start=start, start_bound="about")
+    if start.meaning is Meaning.PEER_REPORT:
+        # The gaps between several downtimes outweigh the seconds that peers need to notice a loss.
+        return replace(row, start=start, start_bound="about" if has_gaps else "detected", bound="at_most")
     is_fenced = any(finding.class_ == "fencing" for finding in findings)
-    return is_fenced and down.fields.get("presumed") != "yes"
+    is_end_near = is_fenced or start.meaning is Meaning.LAST_LINE_BEFORE_LOSS
+    if is_end_near and not is_presumed:
+        return replace(row, start=start, start_bound="about", bound="at_most")
+    return replace(row, start=start, start_bound="earliest")
 
 
 def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:

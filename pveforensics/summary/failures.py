@@ -5,8 +5,6 @@ from pveforensics.timebase import Instant
 
 NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
 
-DETECTED_LATE = frozenset({"storage_failure", "hardware_error", "replication_divergence", "stuck_lock"})
-"""These failures are logged only after a timeout or a later check, so they can be older than their first line."""
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
 
@@ -34,12 +32,6 @@ def failure_time(finding: Finding) -> Instant | None:
     if finding.class_ == "task_failure" and not finding.intermittent:
         return finding.end or finding.start
     return finding.start
-
-
-def has_only_task_start(finding: Finding) -> bool:
-    """Return whether the time of a failed task is only that of its start."""
-    is_task = finding.class_ == "task_failure" and finding.course is Course.EVENT
-    return is_task and finding.start is not None and finding.end is None
 
 
 def confidence_word(confidence: float) -> str:

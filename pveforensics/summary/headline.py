@@ -6,13 +6,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Finding, ImpactRow, Phrase
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.summary.failures import DETECTED_LATE, NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, is_failure
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.summary.milestones import find_fence_by_peers
 from pveforensics.summary.root_cause import Explanation
-from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import MINUTE, SECOND, Instant, duration_words, lower_bound_words
+from pveforensics.summary.start_times import first_seen
+from pveforensics.summary.times import Sentence, TimePhrases, duration_between
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import list_nodes, name_guests
 
 MOST_WORDS = 30
@@ -71,13 +72,13 @@ def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimeP
         return ()
     if index.end is not None and abs(index.end.seconds_since(start)) < 1:
         return ()  # The logs end with the failure, so they show nothing about the time after it.
-    return (Phrase(clause, strong=True), *times.since(start, is_latest=group[0].class_ in DETECTED_LATE))
+    return (Phrase(clause, strong=True), *times.since(start))
 
 
 def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return when command output showed a state, if the output has a time."""
-    seen = index.time_of_output(group[0]) if is_failure(group[0]) else None
-    return times.as_of(seen) if seen else ()
+    seen = first_seen(index, group[0]) if is_failure(group[0]) else None
+    return times.as_of(seen) if seen and seen.meaning is Meaning.OUTPUT else ()
 
 
 def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
@@ -92,7 +93,7 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
         return times.before(ends[0]) if ends and is_node_end else ()
     if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
         return _when_node_ended(index, group, starts, times)
-    if group[0].class_ == "task_failure" and group[0].course is Course.EVENT and not ends:
+    if starts[0].meaning is Meaning.TASK_START and not ends:
         return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
     return _when_it_lasted(index, group, starts, ends, times)
 
@@ -101,15 +102,10 @@ def _when_it_lasted(
     index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], ends: Sequence[Instant], times: TimePhrases
 ) -> Sentence:
     """Return the start and the duration of one outage, or the span of several occurrences."""
-    is_start_unseen = index.is_at_log_start(group[0])
-    start = times.at("at or before" if is_start_unseen else "at", starts[0])
+    start = times.when(starts[0])
     if _is_one_outage(group):
-        seconds = ends[-1].seconds_since(starts[0])
-        # A storage failure is first logged when a request times out, so it began earlier.
-        is_lower_bound = group[0].class_ == "storage_failure"
-        length = f"at least {lower_bound_words(seconds)}" if is_lower_bound else duration_words(seconds)
-        return (*start, Phrase(f" for {length}", strong=True))
-    if is_start_unseen:
+        return (*start, Phrase(f" for {duration_between(starts[0], ends[-1])}", strong=True))
+    if starts[0].meaning is Meaning.LOG_START:
         return start
     if all(_has_rejoined_at_once(index, each) for each in group) and starts[0].us == starts[-1].us:
         return (*start, Phrase(" and rejoined within a second", strong=True))
@@ -137,13 +133,12 @@ def _when_node_ended(
     """
     if stages := _when_peers_fenced(index, group, starts[0], times):
         return stages
-    unseen = [each for each in group if index.is_end_unseen(each)]
-    # A watchdog resets its node within seconds, and peers notice a missing node within seconds.
-    vague = [each for each in unseen if each.class_ != "fencing" and not was_seen_by_peers(index, each)]
-    last = max([*starts, *filter(None, (each.end for each in vague))])
+    vague = [finding for finding in group if finding.start and finding.start.meaning is Meaning.LAST_LINE]
+    last = max([*starts, *filter(None, (finding.end for finding in vague))])
     if last.us - starts[0].us >= MINUTE:
         return times.between(starts[0], last)
-    return times.at("at about" if unseen or group[0].class_ == "fencing" else "at", starts[0])
+    is_back_within_a_minute = any(finding.end for finding in vague)
+    return times.at("at about", starts[0]) if is_back_within_a_minute else times.when(starts[0])
 
 
 def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant, times: TimePhrases) -> Sentence:
@@ -156,16 +151,9 @@ def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant
     if len(confirmations) < len(group):
         return ()
     # The start is only HA's order to fence, which came after the loss, so it is no lower bound.
-    if any(index.is_dated_by_fence_order(node, lost) for node in nodes_of(group)):
+    if lost.meaning is Meaning.FENCE_ORDER:
         return times.at("by", max(confirmations))
     return times.between(lost, max(confirmations))
-
-
-def was_seen_by_peers(index: CaseIndex, finding: Finding) -> bool:
-    """Return whether peers lost the node right after its last sign of life, which dates its end."""
-    losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
-    gaps = (loss.start.us - finding.start.us for loss in losses if loss.start and finding.start)
-    return any(abs(gap) < MINUTE for gap in gaps)
 
 
 def _is_one_outage(group: Sequence[Finding]) -> bool:

@@ -11,10 +11,22 @@ from pveforensics.case.document import replace_summary
 from pveforensics.case.restore import restore_case
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.model import AdvisedStep, Case, ClosedBy, Course, Ending, Finding, Headline, Interval, Remedy
+from pveforensics.model import (
+    AdvisedStep,
+    Boot,
+    BootManner,
+    Case,
+    ClosedBy,
+    Course,
+    Ending,
+    Finding,
+    Headline,
+    Interval,
+    Remedy,
+)
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import SECOND, Meaning
 
 _FIRST_RELEASE_HEADLINES = {
     "self-fence": Headline(says="was reset by its watchdog (fenced)", many="were reset by their watchdogs (fenced)"),
@@ -24,6 +36,8 @@ _FIRST_RELEASE_HEADLINES = {
 
 _NODE_STATES = {"lost-quorum": "no_quorum", "start-without-quorum": "no_quorum", "corosync-crashed": "cluster_stopped"}
 """The `node_state` that the headlines of these rules have today."""
+
+_MEANING_OF_BASIS = {"ha_state": Meaning.DETECTED, "node_end": Meaning.LAST_LINE}
 
 _EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
 _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
@@ -36,7 +50,8 @@ def complete_document(document: schema.Document) -> schema.Document:
     case = restore_case(document)
     with_course = {finding.id for finding in document.findings if finding.course}
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
-    intervals = _mark_stopped_observers(case.history.intervals)
+    findings = tuple(_mark_last_line(finding, case.history.boots) for finding in findings)
+    intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
     history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
     return replace_summary(document, add_summary(add_state_at_end(case)))
@@ -68,6 +83,24 @@ def _find_ending(finding: Finding, intervals: Sequence[Interval]) -> Ending:
         if interval.end == finding.end and not set(interval.evidence).isdisjoint(finding.evidence):
             return ending_of_state(interval.fields.get("closed_by", ""), has_length=interval.start != interval.end)
     return Ending.LAST_MESSAGE
+
+
+def _mark_last_line(finding: Finding, boots: Sequence[Boot]) -> Finding:
+    """Return a finding that spans the gap between two boots with its start marked as the last line before that gap."""
+    if finding.start is None or finding.end is None or finding.start.meaning is not Meaning.ITSELF:
+        return finding
+    unclean = (boot for boot in boots if boot.node in finding.nodes and boot.manner != BootManner.CLEAN)
+    if any((boot.end, boot.next_start) == (finding.start, finding.end) for boot in unclean):
+        return replace(finding, start=finding.start.meant_as(Meaning.LAST_LINE))
+    return finding
+
+
+def _mark_downtime(interval: Interval) -> Interval:
+    """Return a guest's downtime with the meaning of its start, which a stored report has in the field `start_basis`."""
+    meaning = _MEANING_OF_BASIS.get(interval.fields.get("start_basis", ""))
+    if interval.start is None or meaning is None:
+        return interval
+    return replace(interval, start=interval.start.meant_as(meaning))
 
 
 def _mark_stopped_observers(intervals: Sequence[Interval]) -> list[Interval]:

@@ -1,8 +1,9 @@
 """The state of each node at the end of the logs, from its own log and from what its peers saw."""
 
 from pveforensics.findings.later_output import is_ended_by_output
+from pveforensics.history.trackers.node_life import FINAL_EVENTS
 from pveforensics.model import Boot, BootManner, ClosedBy, Evidence, Finding, Interval, NodeAtEnd, NodeState
-from pveforensics.summary.case_index import CURRENT_US, FINAL_EVENTS, CaseIndex
+from pveforensics.summary.case_index import CURRENT_US, CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.timebase import MINUTE, Instant
 from pveforensics.wording import sort_names

@@ -7,17 +7,27 @@ from msgspec import Struct
 from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import describe, nodes_of, write_clause
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, has_only_task_start, is_risk
+from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, is_risk
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.summary.last_messages import is_logged_again
 from pveforensics.summary.milestones import Milestone, find_fence_by_peers, find_milestones
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.summary.start_times import first_seen
+from pveforensics.summary.times import timeline_time
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import list_guests, list_nodes, start_with_nodes
 
 KEY_ROWS = 10
 _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
 _APPROXIMATE = "The time is approximate."
+_LAST_RECORD = "This is the last record of the node before it went down."
+_WHY_INFERRED = {
+    Meaning.LAST_LINE: _LAST_RECORD,
+    Meaning.LAST_LINE_BEFORE_LOSS: _LAST_RECORD,
+    Meaning.PEER_REPORT: "The time is approximate. It is taken from another node's message.",
+    Meaning.LOG_START: "The log begins at about this time, so this may have begun earlier.",
+    Meaning.OUTPUT: "This is when the state was recorded. It may have begun earlier.",
+}
 
 _ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED = range(4)
 
@@ -69,7 +79,7 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
     findings = [each for each in view.findings if _has_own_time(index, each)]
     findings = _without_mirrors(findings, (root.id, view.head.id))
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
-    starts = [(at, each) for each in findings if (at := failure_time(each) or index.time_of_output(each))]
+    starts = [(at, each) for each in findings if (at := first_seen(index, each))]
     for at, group in _group_simultaneous(starts):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
@@ -108,7 +118,8 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for command output that shows a failure to be over."""
     recovery = write_clause(group, "recovered", index.count_nodes())
-    text = f"{recovery} by this time" if recovery else f"Resolved by this time: {describe(group, index.count_nodes())}"
+    when = timeline_time(at.meant_as(Meaning.OUTPUT), index.clock)
+    text = f"{recovery}{when}" if recovery else f"Resolved{when}: {describe(group, index.count_nodes())}"
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     why = "This is when the state was recorded. The problem may have ended earlier."
     return _Entry(at, text, group[0], lines, priority, tuple(nodes_of(group)), why=why)
@@ -142,21 +153,17 @@ def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
 def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for the start of a group of equal findings.
 
-    A reset, or a crash that left no line, is dated by the node's last line or by its peers, and `why` says so. An entry
-    whose time is inferred cites all lines of the group, and any other only the lines written at that time.
+    An entry whose time is inferred cites all lines of the group, and any other only the lines written at that time.
     """
     first = group[0]
     if find_fence_by_peers(index, first):
         return _loss_entry(index, at, group, priority)
     lines = index.lines_at(at, _lines_of(group))
     is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
-    is_reset = is_node_end and first.class_ == "fencing"
-    if at != index.time_of_output(first) and (is_reset or (is_node_end and index.is_end_unseen(first))):
+    if is_node_end and at.meaning is not Meaning.ITSELF:
         lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
-        text, why = describe(group, index.count_nodes()), _why_node_end_is_inferred(first, lines)
-    else:
-        text, why = _describe_start(index, at, group, has_line=bool(lines))
-    text += _reset_time_words(group, lines) if is_reset else _spread_words(filter(None, map(failure_time, group)))
+    text = _describe_start(index, at, group)
+    why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why or not lines else lines
     return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
 
@@ -169,47 +176,46 @@ def _last_line_first(index: CaseIndex, group: Sequence[Finding], lines: Sequence
     return tuple(dict.fromkeys((*latest, *lines)))
 
 
-def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding], *, has_line: bool) -> tuple[str, str]:
-    """Return the timeline text for the start of a group of findings, and a note on how exact its time is.
-
-    The note is empty if the time needs no caveat or the text already has one. `has_line` means that a cited line was
-    written at the time `at`.
-    """
-    first = group[0]
+def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> str:
+    """Return the timeline text for the start of a group of findings. A time that is not exact is qualified in it."""
     text = describe(group, index.count_nodes())
-    if at == index.time_of_output(first):
-        state = write_clause(group, "present", index.count_nodes())
-        return state or text, "This is when the state was recorded. It may have begun earlier."
-    if first.staggered:
-        return f"{text}, the first of them at about this time", ""
-    if has_only_task_start(first):
-        return f"{text} in a task that began at this time", ""
+    if at.meaning is Meaning.OUTPUT:
+        return write_clause(group, "present", index.count_nodes()) or text
+    when = timeline_time(at, index.clock)
+    if group[0].staggered:
+        return f"{text}, the first of them{when or ' at about this time'}"
+    return text + (when or _spread_words(filter(None, map(failure_time, group))))
+
+
+def _why_start_is_inferred(finding: Finding, at: Instant, *, has_line: bool) -> str:
+    """Return what the time of a start rests on, or nothing if a line states it or the text already has a caveat.
+
+    `has_line` means that a cited line was written at the time `at`.
+    """
+    if finding.class_ == "fencing" and at.meaning.is_earliest:
+        return "A reset leaves no log line."
+    if at.meaning in _WHY_INFERRED:
+        return _WHY_INFERRED[at.meaning]
+    if finding.staggered or at.meaning is Meaning.TASK_START:
+        return ""
     # Task lists and task logs state when a task failed, but the cited line often has no timestamp of its own.
-    if first.class_ == "task_failure" and at == first.end and not at.is_approximate:
-        return text, ""
-    if index.is_at_log_start(first):
-        return f"{text} by this time", "The log begins at about this time, so this may have begun earlier."
-    return text, "" if has_line and not at.is_approximate else _APPROXIMATE
+    is_stated = has_line or (finding.class_ == "task_failure" and at == finding.end)
+    return "" if is_stated and not at.is_approximate else _APPROXIMATE
 
 
 def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the first stage of a fence that only the HA manager reports. The later stages are milestones."""
     nodes = tuple(nodes_of(group))
     names = list_nodes(nodes, index.count_nodes()) or "The node"
-    if any(index.is_dated_by_fence_order(node, at) for node in nodes):
-        text, why = start_with_nodes(f"{names} had been lost by this time"), "The loss itself is not in the logs."
+    if at.meaning is Meaning.FENCE_ORDER:
+        text = start_with_nodes(f"{names} had been lost{timeline_time(at, index.clock)}")
+        why = "The loss itself is not in the logs."
         return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why)
     text = start_with_nodes(f"{names} {'were' if len(nodes) > 1 else 'was'} reported as lost")
     text += _spread_words(filter(None, map(failure_time, group)))
     lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
     why = "" if lines else _APPROXIMATE
     return _Entry(at, text, group[0], lines or tuple(_lines_of(group)), priority, nodes, why=why)
-
-
-def _reset_time_words(group: Sequence[Finding], lines: Sequence[Evidence]) -> str:
-    """Return how a reset relates to the time of its row. A log can end a minute before the watchdog fires."""
-    is_dated_by_peers = bool(lines) and not any(line.node in nodes_of(group) for line in lines)
-    return " at about this time" if is_dated_by_peers else " at this time or later"
 
 
 def _spread_words(moments: Iterable[Instant]) -> str:
@@ -223,17 +229,6 @@ def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evi
     """Return the lines in which other nodes report the loss of the finding's nodes at a time."""
     losses = (loss for node in finding.nodes for loss in index.intervals(f"node:{node}", "unreachable"))
     return index.lines_at(at, (line for loss in losses for line in loss.evidence))
-
-
-def _why_node_end_is_inferred(finding: Finding, lines: Sequence[Evidence]) -> str:
-    """Return what the time of a node's end rests on, given the lines that were written at that time."""
-    if not lines:
-        return _APPROXIMATE
-    if not any(line.node in finding.nodes for line in lines):
-        return "The time is approximate. It is taken from another node's message."
-    if finding.class_ == "fencing":
-        return "A reset leaves no log line."
-    return "The time is approximate. The node went down at this time or later."
 
 
 def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:

@@ -9,6 +9,7 @@ from pveforensics.timebase import (
     MINUTE,
     SECOND,
     Instant,
+    Meaning,
     duration_words,
     load_zone,
     lower_bound_words,
@@ -32,6 +33,14 @@ def bounded_duration(seconds: float, bound: str) -> str:
     if bound == "at_most":
         return f"up to {upper_bound_words(seconds)}"
     return duration_words(seconds)
+
+
+def duration_between(start: Instant, end: Instant) -> str:
+    """Return the time from a start to a logged end, with the bound that follows from the meaning of the start."""
+    seconds = end.seconds_since(start)
+    if start.meaning.is_latest:
+        return bounded_duration(seconds, "at_least")
+    return bounded_duration(seconds, "at_most" if start.meaning.is_earliest else "exact")
 
 
 def duration_of(row: ImpactRow) -> str:
@@ -89,6 +98,14 @@ def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
     return WallClock(zone, assumed=bool(seen) and not zones, year_assumed=is_year_assumed)
 
 
+def timeline_time(moment: Instant, clock: WallClock) -> str:
+    """Return the words that qualify the time of a timeline row, such as ` at or after 02:16:05`; empty if it is exact."""
+    if moment.meaning is Meaning.ITSELF:
+        return ""
+    preposition = "in a task that began at" if moment.meaning is Meaning.TASK_START else moment.meaning.preposition
+    return f" {preposition} {time_words(moment, clock, seconds=not moment.is_approximate)}"
+
+
 class TimePhrases:
     """Writes times for the headline: local time first, then UTC, with the date unless short logs end on that day."""
 
@@ -102,13 +119,19 @@ class TimePhrases:
         date = f" on {date}" if (date := self._date(moment)) else ""
         return (Phrase(f"{date} {word} {time_words(moment, self.clock)}", strong=True), *self._in_utc(moment))
 
+    def when(self, moment: Instant) -> Sentence:
+        """Return a time with the preposition that its meaning allows, such as ` by 02:16`."""
+        # The headline shows only minutes, and the node went down within about a minute of such a line.
+        is_near = moment.meaning is Meaning.LAST_LINE_BEFORE_LOSS
+        return self.at("at about" if is_near else moment.meaning.preposition, moment)
+
     def before(self, moment: Instant) -> Sentence:
         """Return ` before 02:16` or ` before 14 Mar 02:16`, which leaves the day open."""
         return (Phrase(f" before {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
     def since(self, moment: Instant, *, is_latest: bool = False) -> Sentence:
         """Return ` since 02:16` or ` since 14 Mar 02:16`, and ` since at least 02:16` for the latest possible start."""
-        word = "since at least" if is_latest else "since"
+        word = "since at least" if is_latest or moment.meaning.is_latest else "since"
         return (Phrase(f" {word} {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
     def as_of(self, moment: Instant) -> Sentence:
@@ -118,7 +141,7 @@ class TimePhrases:
     def between(self, first: Instant, last: Instant) -> Sentence:
         """Return ` between 02:16 and 02:40`, or one time if both fall within the same minute or a few seconds."""
         if first.us // MINUTE == last.us // MINUTE or last.us - first.us <= 5 * SECOND:
-            return self.at("at", first)
+            return self.when(first)
         if is_same_day(first, last, self.clock):
             date = f" on {date}" if (date := self._date(first)) else ""
             text = f"{date} between {time_words(first, self.clock)} and {time_words(last, self.clock)}"

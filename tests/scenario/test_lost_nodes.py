@@ -22,7 +22,7 @@ def case_of(folder, *rows, node="elm"):
 def test_fence_order_is_only_the_latest_time_of_the_loss(tmp_path):
     case = case_of(tmp_path, *FENCE)
     assert "was fenced by 02:15" in case.summary.headline
-    assert case.story[0].text == "oak had been lost by this time."
+    assert case.story[0].text.startswith("oak had been lost by ")
     assert case.impact[0].start_bound == "latest"
 
 

@@ -13,7 +13,7 @@ from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.ha_daemons import DaemonStates, events_and_boot_ends
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _ONE_ROUND_US = 3 * SECOND
 _LEAVE_US = 150 * SECOND
@@ -204,7 +204,9 @@ def _claim_interval(view: TimelineIndex, claim: _LostNode) -> Interval:
         "own_log": "yes" if _has_log_until_loss(view, claim) else "no",
     }
     lines = tuple(line for event in claim.events for line in event.evidence[:1])[:4]
-    start = claim.unknown or claim.fence
+    start = claim.unknown.meant_as(Meaning.PEER_REPORT) if claim.unknown else None
+    if start is None and claim.fence is not None:
+        start = claim.fence.meant_as(Meaning.FENCE_ORDER)
     return Interval(f"node:{claim.node}", "fence_claimed", start, claim.acknowledged, fields, lines)
 
 

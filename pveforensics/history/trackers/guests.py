@@ -34,7 +34,7 @@ from pveforensics.history.trackers.quorum import windows_without_quorum
 from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
 from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _START_FOLLOWS_US = 15 * MINUTE
 """An LRM logs the start of a guest within this time after the CRM handed the guest to it."""
@@ -95,6 +95,8 @@ class _TrackedGuest(Struct):
         self.since = change.at
         self.evidence = list(change.evidence[:1])
         self.start_basis = "ha_state" if change.what in (GuestChangeKind.STATE, GuestChangeKind.RECOVERED) else "logged"
+        if self.start_basis == "ha_state":
+            self.since = change.at.meant_as(Meaning.FENCE_ORDER if state == "fence" else Meaning.DETECTED)
         self.lag_s = _RESET_AFTER_FENCE_STATE_S if state == "fence" else 0
         self.is_presumed = False
         self.before = self.home

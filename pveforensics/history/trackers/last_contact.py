@@ -5,7 +5,7 @@ from msgspec import Struct
 from pveforensics.history.rings import RingMembership, orderly_leaves, ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import SECOND, Instant, Meaning
 
 _DETECTION_US = 15 * SECOND  # Peers notice a dead node within this time, so a smaller difference proves nothing.
 _BEFORE_RING_US = 60 * SECOND  # Links and token fail at most this long before the new membership is formed.
@@ -25,7 +25,15 @@ def find_last_contact(view: TimelineIndex, node: str, last_line: Instant, next_b
     if first is None:
         return None
     doubt_us = _DETECTION_US + first.at.error_us + last_line.error_us
-    return first if first.at.us - last_line.us > doubt_us else None
+    if first.at.us - last_line.us <= doubt_us:
+        return None
+    return LastContact(first.at.meant_as(Meaning.PEER_REPORT), first.evidence)
+
+
+def is_lost_soon_after(view: TimelineIndex, node: str, last_line: Instant) -> bool:
+    """Return whether a peer lost a node within a minute of its last line. Clocks may put the loss before that line."""
+    rings = (ring for peer in view.nodes if peer != node for ring in ring_memberships(view, peer))
+    return any(node in ring.departed and abs(ring.at.us - last_line.us) < _BEFORE_RING_US for ring in rings)
 
 
 def has_left_cleanly(view: TimelineIndex, node: str, since: Instant, until: Instant) -> bool:

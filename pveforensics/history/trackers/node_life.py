@@ -21,12 +21,12 @@ from pveforensics.history.trackers.boot_records import (
     wtmp_records,
 )
 from pveforensics.history.trackers.ha_daemons import read_watchdog_state, watchdog_armed_at
-from pveforensics.history.trackers.last_contact import LastContact, find_last_contact
+from pveforensics.history.trackers.last_contact import LastContact, find_last_contact, is_lost_soon_after
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.model import Boot, BootManner, Interval, join_names
 from pveforensics.sources.logs.coverage import HOLE_US
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import sort_names
 
 _TRIGGERS = {
@@ -37,6 +37,8 @@ _TRIGGERS = {
     SCHEDULE: "schedule",
     CRON: "cron",
 }
+FINAL_EVENTS = ("kernel_panic", "softdog_reboot", "sysrq_reboot")
+"""The events that end a boot. A watchdog expiry does not, because its unlogged reset follows up to 10 s later."""
 _FATAL_MARKS = frozenset({"kernel_panic", "softdog_reboot", "kernel_watchdog_pretimeout", "sysrq_reboot"})
 _TOGETHER_US = 30 * SECOND  # Machines that get their power back at the same time boot within this time of each other.
 LogLine = tuple[Instant, str]
@@ -257,7 +259,18 @@ def _contact_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEn
 def _last_sign_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant | None:
     """Return the end of a life: the last contact with its peers if that is later than its last line."""
     contact = _contact_after_last_line(view, life, ending)
-    return contact.at if contact is not None else life.end
+    return contact.at if contact is not None else _last_line(view, life, ending)
+
+
+def _last_line(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant | None:
+    """Return the time of the last line of a life, marked as a bound if the node went down without logging that."""
+    end, next_boot = life.end, life.next_at
+    if end is None or next_boot is None or ending.manner == BootManner.CLEAN:
+        return end
+    if view.times_of(life.node, *FINAL_EVENTS).any_between(end.us - 10 * SECOND, next_boot.us - 1):
+        return end
+    is_end_near = ending.expired or is_lost_soon_after(view, life.node, end)
+    return end.meant_as(Meaning.LAST_LINE_BEFORE_LOSS if is_end_near else Meaning.LAST_LINE)
 
 
 def _nodes_booted_with(view: TimelineIndex, life: NodeLife) -> str:
@@ -296,7 +309,7 @@ def _intervals_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> 
     yield Interval(
         subject,
         "ended",
-        life.end,
+        _last_line(view, life, ending),
         life.next_at,
         _fields_of_end(view, life, ending),
         distinct_lines(*ending.evidence, *next_boot_lines),

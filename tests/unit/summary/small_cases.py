@@ -22,7 +22,7 @@ from pveforensics.model import (
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
-from pveforensics.timebase import parse_moment
+from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")
 NODES = ("alpha", "beta", "gamma")
@@ -73,9 +73,14 @@ def reset(node="alpha", start=600, end=720, **keys):
     return finding(node, start, end, rule="reset", class_="fencing", course=Course.EVENT, headline=RESET, **keys)
 
 
-def interval(subject, state, start, end, node="alpha", /, **fields):
+def meant(value, meaning):
+    """A finding or an interval whose start has another meaning."""
+    return replace(value, start=value.start and value.start.meant_as(meaning))
+
+
+def interval(subject, state, start, end, node="alpha", /, meaning=Meaning.ITSELF, **fields):
     lines = tuple(line(node, seconds) for seconds in (start, end) if seconds is not None)
-    return Interval(subject, state, at(start), at(end), fields, lines)
+    return meant(Interval(subject, state, at(start), at(end), fields, lines), meaning)
 
 
 def downtime(guest, start, end, **fields):

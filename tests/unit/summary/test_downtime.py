@@ -3,6 +3,7 @@
 from small_cases import account, at, finding, interval, node, reset
 
 from pveforensics.model import Course
+from pveforensics.timebase import Meaning
 
 
 def case_of(*more, end=800, **fields):
@@ -19,12 +20,12 @@ def test_an_order_to_start_is_not_a_restart():
 
 
 def test_a_lower_bound_begins_when_the_watchdog_must_have_fired():
-    (row,) = case_of(start_basis="ha_state", lag_s="60").impact
+    (row,) = case_of(meaning=Meaning.DETECTED, lag_s="60").impact
     assert (row.start.us, row.start_bound, row.duration_s, row.bound) == (at(660).us, "latest", 140, "at_least")
 
 
 def test_a_guest_known_only_from_its_autostart_has_no_exact_downtime():
-    (row,) = case_of(start_basis="node_end", presumed="yes").impact
+    (row,) = case_of(meaning=Meaning.LAST_LINE, presumed="yes").impact
     assert (row.start_bound, row.bound) == ("earliest", "at_most")
 
 

@@ -9,6 +9,7 @@ from small_cases import NIC_HANG, NO_QUORUM, NODES, account, downtime, fact, fin
 
 from pveforensics.model import Cause, Course, Criticality, Ending, Headline, Reason
 from pveforensics.summary.headline import quote_error
+from pveforensics.timebase import Meaning
 
 SUPPORT = (Reason("a line supports it", 3.0, (line("alpha", 590),)),)
 
@@ -97,7 +98,7 @@ def test_a_quotation_is_shortened_to_fit_thirty_words():
     [
         (downtime("vm:105", 600, 681), "VM 105 was down for 81 s."),
         (downtime("vm:105", 600, 681) + downtime("ct:9", 600, 700), "CT 9 and VM 105 were down for up to 100 s."),
-        (downtime("vm:105", 600, 681, start_basis="ha_state"), "VM 105 was down for at least 81 s."),
+        (downtime("vm:105", 600, 681, meaning=Meaning.DETECTED), "VM 105 was down for at least 81 s."),
         (downtime("vm:105", 600, None), "The logs show no restart of VM 105."),
         (downtime("vm:105", 600, None, state="error"), "VM 105 is still down."),
         (downtime("vm:105", 600, 681, data_age_s="900"), "VM 105 was restarted with data that was up to 15 min old."),

@@ -1,9 +1,10 @@
 """Running, recovered and ongoing are claims that need evidence. Without it the answer is unknown."""
 
 import pytest
-from small_cases import NIC_HANG, account, at, downtime, fact, finding, interval, line, node, rebooted, reset
+from small_cases import NIC_HANG, account, at, downtime, fact, finding, interval, line, meant, node, rebooted, reset
 
 from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
+from pveforensics.timebase import Meaning
 
 FULL = Headline(subject="Ceph", about="thing", says="blocked writes", now="is blocking writes")
 
@@ -186,16 +187,17 @@ def test_a_guest_that_an_ongoing_failure_describes_gets_no_second_sentence():
 
 
 @pytest.mark.parametrize(
-    ("witness", "note"),
+    ("witness", "meaning", "when", "note"),
     [
-        ("alpha", "The time is approximate. The node went down at this time or later."),
-        ("beta", "The time is approximate. It is taken from another node's message."),
+        ("alpha", Meaning.LAST_LINE, "at or after", "This is the last record of the node before it went down."),
+        ("beta", Meaning.PEER_REPORT, "at about", "The time is approximate. It is taken from another node's message."),
     ],
 )
-def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, note):
+def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, meaning, when, note):
     lines = (line("alpha", 720), line(witness, 600))
     crash = finding(end=720, class_="unclean_boot", course=Course.EVENT, evidence=lines, proof=lines[:1])
-    row = account(crash, nodes=[rebooted("alpha")]).story[0]
+    row = account(meant(crash, meaning), nodes=[rebooted("alpha")]).story[0]
+    assert row.text.endswith(f" {when} 02:10:00.")
     assert (row.why, row.evidence[0]) == (note, lines[1])
 
 
