@@ -6,6 +6,7 @@ import functools
 import os
 from unittest import mock
 
+from cluster_story import write_tree
 from invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import MemoryBundle
@@ -132,14 +133,19 @@ def case(files, *, rules=True):
     return make_case(read_sources(MemoryBundle(files), used.signatures), used, Options(timezone="UTC", year=2026))
 
 
-def case_of_paste(folder, text, name="alpha/pasted.txt"):
-    """Analyze one file without naming its time zone, and check that the result does not contradict itself."""
-    path = folder / "bundle" / name
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text)
+def case_on_disk(folder, files):
+    """Write the files and analyze them as a user would: with no time zone, and with a search for unknown errors.
+
+    The result must not contradict itself.
+    """
+    write_tree({path: text.encode() for path, text in files.items()}, folder / "bundle")
     result = analyze([str(folder / "bundle")], pack(), Options(year=2026))
     assert find_contradictions(result) == []
     return result
+
+
+def case_of_paste(folder, text, name="alpha/pasted.txt"):
+    return case_on_disk(folder, {name: text})
 
 
 def excerpt(*lines):
