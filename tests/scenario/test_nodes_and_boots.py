@@ -1,11 +1,12 @@
 """How nodes are named and counted, and how their boots and state are reported, when the logs are excerpts."""
 
 import pytest
-from pve import case
+from pve import case, case_on_disk, excerpt
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
+from pveforensics.report.html import report_html
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 
@@ -200,3 +201,9 @@ def test_a_log_level_is_not_a_node(level):
         "alpha/status.txt": "pvestatd[9]: storage 'nas' is not online\n",
     }
     assert {node for each in case(files).findings for node in each.nodes} == {"alpha"}
+
+
+def test_an_excerpt_without_a_start_shows_no_boot(tmp_path):
+    page = report_html(make_document(case_on_disk(tmp_path, excerpt("02:10:07 CRON[2101]: (root) CMD (true)"))))
+    assert "No boot detected" in page
+    assert "detected boot" not in page

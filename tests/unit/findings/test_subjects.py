@@ -4,6 +4,7 @@ import functools
 
 import pytest
 from facts import event, facts, span
+from pve import case_on_disk, excerpt
 
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
@@ -62,3 +63,12 @@ def test_the_configuration_of_the_cluster_does_not_depend_on_who_sent_it():
 def test_a_stored_finding_gets_a_subject_unless_it_has_one(lists, subject):
     document = parse_document({"schema": schema.SCHEMA, "findings": [{"id": "f-1", **lists}]})
     assert document.findings[0].subject == subject
+
+
+def test_a_container_that_a_message_calls_a_vm_is_a_container(tmp_path):
+    files = excerpt(
+        "02:10:07 pvedaemon[1501]: <root@pam> starting task UPID:alpha:00001000:00002000:69B4C3A7:vzstart:310:root@pam:",
+        "02:11:07 pvedaemon[1501]: vm 310 - unable to parse value of 'net3' - format error",
+    )
+    result = case_on_disk(tmp_path, files)
+    assert [each.guests for each in result.findings if each.rule == "guest-setting-ignored"] == [("ct:310",)]

@@ -4,6 +4,7 @@ import itertools
 
 import pytest
 from cases import first_sentence
+from pve import case_on_disk, excerpt
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
@@ -146,3 +147,16 @@ def test_a_copy_of_a_cited_line_is_not_unrecognized(tmp_path):
 )
 def test_a_timeout_that_expired_or_could_not_be_set_is_an_error(message):
     assert PACK.alarms.weigh("kernel", f"frob0: {message}")
+
+
+@pytest.mark.parametrize(
+    ("message", "is_reported"),
+    [
+        ("kernel: AMD-Vi: Event logged [IOTLB_INV_TIMEOUT device=0000:03:00.0 address=0x1000]", True),
+        ("kernel: vfio-pci 0000:03:00.0: firmware error 0x7", True),
+        ("kernel: AMD-Vi: Unable to read/write to IOMMU perf counter.", False),
+        ("qm[77]: failed to reset PCI device '0000:03:00.0', but trying to continue", False),
+    ],
+)
+def test_passthrough_errors_are_distinguished_from_routine_notices(tmp_path, message, is_reported):
+    assert bool(case_on_disk(tmp_path, excerpt(f"02:10:07 {message}")).unexplained) is is_reported

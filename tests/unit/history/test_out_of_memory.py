@@ -1,7 +1,9 @@
 """An OOM kill is reported with its victim, the limit that was reached and the state of the guest."""
 
 import pytest
-from pve import case, commands_of, findings_by_rule
+from pve import case, case_on_disk, commands_of, excerpt, findings_by_rule
+
+from pveforensics.model import GuestState
 
 INVOKED = "kernel: zfs invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=0"
 KILLED = "kernel: Out of memory: Killed process {} ({}) total-vm:900kB, anon-rss:800kB, file-rss:0kB, shmem-rss:0kB"
@@ -53,3 +55,23 @@ def test_a_vm_that_is_killed_while_it_starts_is_one_incident_and_down():
 def test_an_undated_oom_kill_is_looked_up_at_the_end_of_the_journal():
     (found,) = [each for each in case({"alpha/dmesg": f"[   70.000001] {INVOKED[8:]}\n"}).findings if each.remedies]
     assert commands_of(found)[0].endswith("| tail -n 201")
+
+
+@pytest.mark.parametrize(("status", "state"), [("stopped", GuestState.DOWN), ("running", GuestState.UNKNOWN)])
+def test_undated_output_can_only_confirm_a_logged_kill(tmp_path, status, state):
+    files = excerpt(
+        "02:10:07 kernel: oom-kill:constraint=CONSTRAINT_NONE,global_oom,task_memcg=/qemu.slice/310.scope,task=kvm,pid=77,uid=0",
+        "02:10:07 kernel: Out of memory: Killed process 77 (kvm) total-vm:900kB, anon-rss:800kB",
+        "02:11:07 CRON[2101]: (root) CMD (true)",
+    )
+    result = case_on_disk(tmp_path, {**files, "alpha/output.txt": f"root@alpha:~# qm status 310\nstatus: {status}\n"})
+    assert [each.state for each in result.at_end.guests] == [state]
+
+
+def test_a_shortened_oom_line_still_names_the_guest(tmp_path):
+    files = excerpt(
+        "02:10:07 kernel: mems_allowed=0, global_oom, task_memcg=/qemu.slice/310.scope, task=kvm",
+        "02:10:07 kernel: Out of memory: Killed process 77 (kvm) total-vm:900kB, anon-rss:800kB",
+    )
+    result = case_on_disk(tmp_path, files)
+    assert any("terminated VM 310" in finding.title for finding in result.findings)

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from pve import case
+from pve import case, case_on_disk, excerpt
+
+from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
 
 SHUTDOWN = """\
 Mar 13 02:00:00 alpha CRON[2201]: (root) CMD (true)
@@ -39,3 +42,22 @@ SCHEDULED = "Reboot scheduled for Sat 2026-03-14 {at}:00 UTC, use 'shutdown -c' 
 def test_a_shutdown_request_for_another_time_does_not_match(order, who):
     found = case({"alpha/var/log/syslog": SHUTDOWN.format(order=order)}).findings
     assert [who in each.summary for each in found if each.rule == "orderly-shutdown"] == [True]
+
+
+def test_stops_of_services_at_the_end_of_a_log_prove_no_shutdown(tmp_path):
+    daemons = ("pvestatd", "pveproxy", "pvedaemon")
+    stops = (f"02:{minute}:07 {name}[700]: server closing" for minute, name in enumerate(daemons, 10))
+    page = report_html(make_document(case_on_disk(tmp_path, excerpt(*stops))))
+    assert "for a shutdown or a service restart" in page
+    assert "alpha was shut down." not in page
+
+
+def test_a_pressed_power_button_is_only_a_request(tmp_path):
+    boot = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+    result = case_on_disk(
+        tmp_path, excerpt("02:10:07 systemd-logind[600]: Power key pressed short.", f"02:11:07 {boot}")
+    )
+    page = report_html(make_document(result))
+    assert [finding.class_ for finding in result.findings] == ["planned_shutdown"]
+    assert "The power button was pressed, but the shutdown itself is not in the log" in page
+    assert "was under way" not in page
