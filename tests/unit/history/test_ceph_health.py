@@ -1,6 +1,9 @@
 """The health checks and the status of Ceph: what is down, how much of it, and what is only a warning."""
 
-from pve import findings_by_rule, findings_of
+import json
+
+import pytest
+from pve import case_of_paste, findings_by_rule, findings_of
 
 
 def test_a_timeout_of_ceph_status_does_not_show_a_lost_monitor_quorum():
@@ -33,3 +36,26 @@ def test_ceph_reports_how_much_is_down():
     assert "2 hosts" in found.headline.consequence
     assert "2 of its 5 monitors" in found.headline.consequence
     assert found.criticality.value == "medium"
+
+
+OSD_DOWN = {"summary": {"message": "1 osds down"}, "detail": [{"message": "osd.3 (root=default,host=beta) is down"}]}
+
+
+@pytest.mark.parametrize(
+    ("status", "count"),
+    [
+        ("health: HEALTH_WARN\n 2 osds down\nservices:\n osd: 12 osds: 7 up (since 1h), 9 in\n", "5 of 12 OSDs"),
+        ("health: HEALTH_WARN\n 1 osds down\n 1 host (4 osds) down\n", "4 OSDs"),
+        (
+            json.dumps(
+                {
+                    "health": {"status": "HEALTH_WARN", "checks": {"OSD_DOWN": OSD_DOWN}},
+                    "osdmap": {"num_osds": 8, "num_up_osds": 4},
+                }
+            ),
+            "4 of 8 OSDs",
+        ),
+    ],
+)
+def test_osds_that_are_already_out_count_as_down(tmp_path, status, count):
+    assert f"because {count} were down" in case_of_paste(tmp_path, status).summary.headline

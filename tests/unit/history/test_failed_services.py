@@ -1,6 +1,7 @@
 """Findings about a service that fails: its cause, its advice, and whether it is still down."""
 
-from pve import case, findings_by_rule
+import pytest
+from pve import case, case_of_paste, findings_by_rule, words_of
 
 
 def test_refusals_in_one_second_are_not_ongoing():
@@ -12,3 +13,28 @@ def test_refusals_in_one_second_are_not_ongoing():
 def test_a_missing_watchdog_is_not_its_own_reason():
     found = findings_by_rule("02:13:01 pve-ha-lrm[70]: ERROR: unable to open watchdog socket - Connection refused")
     assert not found["watchdog-not-available"].headline.because
+
+
+@pytest.mark.parametrize(
+    ("unit", "error", "advice"),
+    [
+        ("spiceproxy", "Cannot assign requested address", "LISTEN_IP"),
+        ("pvedaemon", "Cannot assign requested address", "loopback"),
+        ("pvedaemon", "Address already in use", "ss -tulpn"),
+    ],
+)
+def test_a_service_that_states_its_error_needs_no_check_of_another_cause(tmp_path, unit, error, advice):
+    result = case_of_paste(
+        tmp_path,
+        f"Mar 14 02:00:01 alpha {unit}[900]: start failed - unable to create socket - {error}\n"
+        f"Mar 14 02:00:01 alpha systemd[1]: {unit}.service: Start request repeated too quickly.\n"
+        f"Mar 14 02:00:01 alpha systemd[1]: {unit}.service: Failed with result 'exit-code'.\n",
+    )
+    assert advice in words_of(result)
+    assert "To determine the cause" not in words_of(result)
+
+
+def test_the_database_is_a_possible_cause_only_for_pve_cluster(tmp_path):
+    log = "Mar 14 02:00:01 alpha systemd[1]: {}.service: Start request repeated too quickly.\n"
+    assert "config.db" not in words_of(case_of_paste(tmp_path, log.format("pvestatd")))
+    assert "config.db" in words_of(case_of_paste(tmp_path, log.format("pve-cluster")))

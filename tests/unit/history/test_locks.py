@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlite3
 
 import pytest
-from pve import EPOCH, case, fired, pack, tree, vm
+from pve import EPOCH, case, case_of_paste, fired, pack, tree, vm
 
 from pveforensics.history.trackers.tasks import SETTERS
 
@@ -234,3 +234,11 @@ def test_which_boot_removed_a_lock():
     assert "backup-lock-left-over" in fired(
         {"alpha/var/log/syslog": line.format(1, "removed left over backup lock from '100'!")}
     )
+
+
+def test_lock_timeouts_name_each_guest_and_storage(tmp_path):
+    files = ("qemu-server/lock-510.conf", "lxc/pve-config-511.lock", "pve-manager/pve-storage-fast")
+    result = case_of_paste(tmp_path, "".join(f"can't lock file '/run/lock/{file}' - got timeout\n" for file in files))
+    locks = {(finding.guests, finding.storages) for finding in result.findings if finding.rule == "lock-file-timeout"}
+    assert locks == {(("vm:510", "ct:511"), ()), ((), ("fast",))}
+    assert "Not confirmed" not in result.summary.headline
