@@ -136,3 +136,17 @@ def test_a_merged_finding_gives_each_guest_its_own_error():
     first, second = finding.summary.split("CT 202")
     assert "vm-201-disk-0" in first
     assert "vmbr9" in second
+
+
+FAILED_MIGRATION = """\
+2026-03-14 02:10:00 starting migration of VM 101 to node 'beta' (192.0.2.2)
+2026-03-14 02:10:01 starting VM 101 on remote node 'beta'
+2026-03-14 02:10:03 ERROR: online migrate failure - remote command failed with exit code 255
+2026-03-14 02:10:04 ERROR: migration finished with problems (duration 00:00:04)
+TASK ERROR: migration problems
+"""
+
+
+def test_a_migration_log_in_the_directory_of_its_target_names_no_source():
+    titles = [each.title for each in case({"beta/task-qmigrate-101.log": FAILED_MIGRATION}).findings]
+    assert "The migration of VM 101 to beta failed" in titles

@@ -38,3 +38,20 @@ def test_the_database_is_a_possible_cause_only_for_pve_cluster(tmp_path):
     log = "Mar 14 02:00:01 alpha systemd[1]: {}.service: Start request repeated too quickly.\n"
     assert "config.db" not in words_of(case_of_paste(tmp_path, log.format("pvestatd")))
     assert "config.db" in words_of(case_of_paste(tmp_path, log.format("pve-cluster")))
+
+
+CRASH = """\
+Mar 14 01:00:00 alpha CRON[2101]: (root) CMD (true)
+Mar 14 01:00:01 alpha sshd[2102]: Server listening on 0.0.0.0 port 22.
+Mar 14 01:00:02 alpha pveproxy[2103]: worker exit
+Mar 14 01:10:00 alpha systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV
+Mar 14 01:10:00 alpha systemd[1]: pvestatd.service: Failed with result 'signal'.
+"""
+
+
+def test_later_kernel_lines_do_not_show_that_a_service_stayed_down():
+    def is_ongoing(later):
+        return bool(case({"alpha/var/log/syslog.1": CRASH, "alpha/var/log/syslog": later}).at_end.ongoing)
+
+    assert is_ongoing("Mar 15 01:00:00 alpha CRON[2101]: (root) CMD (true)\n")
+    assert not is_ongoing("Mar 15 01:00:00 alpha kernel: tap101i0: entered promiscuous mode\n")

@@ -1,6 +1,7 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import WORDS, at, spans, story, with_boots
+from pve import case
 
 from pveforensics.history.trackers import crm, guests, ha_daemons
 
@@ -247,3 +248,10 @@ MORE = [
 def test_any_lines_give_intervals_that_do_not_end_before_they_start(logs):
     for span in tracked(logs):
         assert span.start is None or span.end is None or span.start.us <= span.end.us
+
+
+def test_repeated_moves_end_with_the_last_one():
+    move = "service 'vm:101': state changed from 'started' to 'migrate'  (node = alpha, target = beta)"
+    log = "".join(f"Mar 14 01:1{minute}:00 alpha pve-ha-crm[2061]: {move}\n" for minute in range(6))
+    (moved,) = [each for each in case({"alpha/var/log/syslog": log}).findings if each.rule == "moved-back-and-forth"]
+    assert moved.end.seconds_since(moved.start) == 300
