@@ -61,3 +61,25 @@ def test_a_pressed_power_button_is_only_a_request(tmp_path):
     assert [finding.class_ for finding in result.findings] == ["planned_shutdown"]
     assert "The power button was pressed, but the shutdown itself is not in the log" in page
     assert "was under way" not in page
+
+
+LOG_WITH_REBOOT = """\
+Mar 14 02:10:00 alpha CRON[2201]: (root) CMD (true)
+Mar 14 02:12:00 alpha {line}
+Mar 14 02:14:30 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+Mar 14 02:14:45 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+"""
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("systemd-logind[702]: Power key pressed short.", "alpha was asked to shut down"),
+        ("systemd-logind[702]: System is rebooting.", "alpha was asked to reboot"),
+        ("apcupsd[940]: Initiating system shutdown!", "alpha was asked to shut down by its UPS monitor"),
+        ("systemd[1]: Reached target reboot.target - System Reboot.", "alpha was rebooted cleanly"),
+    ],
+)
+def test_a_shutdown_is_called_clean_only_if_it_was_logged(line, title):
+    found = case({"alpha/var/log/syslog": LOG_WITH_REBOOT.format(line=line)}).findings
+    assert [each.title for each in found if each.rule in ("orderly-shutdown", "shut-down-by-ups")] == [title]
