@@ -12,6 +12,7 @@ from pveforensics.history.configuration.data_on_old_node import (
 from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS, longest_interval
 from pveforensics.history.configuration.successful_runs import instants_of_epochs, logged_runs, runs_copied_to
 from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.nodes import ends_of_node, nodes_missed_by_crm
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
@@ -222,19 +223,15 @@ def _are_all_shared(configuration: Configuration, storages: Sequence[Storage | N
 def _when_node_was_lost(view: TimelineIndex, node: str, outage_start: Instant) -> Instant:
     """Return when a node failed, within the ten minutes before the outage of its guest was detected.
 
-    The end of the node's own log is the best evidence. The next best is the CRM, which marks a node as unknown a minute
+    A known end of the node is the best evidence. The next best is the CRM, which marks a node as unknown a minute
     before it recovers the guests.
     """
     window = range(outage_start.us - 10 * MINUTE, outage_start.us + 1)
-    boot_ends = [boot.end for boot in view.boots_of(node) if boot.end is not None and boot.has_ended]
-    if recent_ends := [end for end in boot_ends if end.us in window]:
+    ends = (down.since for down in ends_of_node(view, node) if down.since is not None)
+    if recent_ends := [end for end in ends if end.us in window]:
         return max(recent_ends)
-    marked_unknown = (
-        at
-        for at, event in view.events_of_all("crm_node_state_changed")
-        if event.fields.get("node") == node and event.fields.get("to") == "unknown" and at.us in window
-    )
-    return min(marked_unknown, default=outage_start)
+    missed = (loss.at for loss in nodes_missed_by_crm(view) if loss.node == node and loss.at.us in window)
+    return min(missed, default=outage_start)
 
 
 def _when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant | None:

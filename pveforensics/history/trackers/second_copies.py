@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.nodes import unproven_fence
+from pveforensics.history.nodes import ends_of_node, losses_of_node, unproven_fence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running
 from pveforensics.history.trackers.guest_changes import (
@@ -15,7 +15,6 @@ from pveforensics.history.trackers.guest_changes import (
     guest_changes,
     start_after_recovery,
 )
-from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
@@ -137,12 +136,11 @@ def _instance(view: TimelineIndex, changes: Sequence[GuestChange], node: str, si
 
 
 def _ends_of_node(view: TimelineIndex, node: str) -> list[tuple[Instant, tuple[Evidence, ...]]]:
-    """Return when a node went down by its own log or, without one, when it dropped out of the cluster."""
+    """Return when a node went down or, if it has no log, when it dropped out of the cluster."""
     if view.last_sign(node) is None:
-        losses = (gone for gone in unreachable_nodes(view) if gone.node == node and gone.fields["manner"] == "vanished")
-        return [(gone.start, gone.evidence[:1]) for gone in losses if gone.start is not None]
-    boots = (boot for boot in view.boots_of(node) if boot.has_ended)
-    return [(boot.end, tuple(line for line in boot.evidence if line.at == boot.end)[-1:]) for boot in boots if boot.end]
+        losses = (loss for loss in losses_of_node(view, node) if loss.fields["manner"] == "vanished")
+        return [(loss.start, loss.evidence[:1]) for loss in losses if loss.start is not None]
+    return [(down.since, down.evidence[:1]) for down in ends_of_node(view, node) if down.since is not None]
 
 
 def without_second_copies(view: TimelineIndex, changes: Sequence[GuestChange]) -> list[GuestChange]:
