@@ -11,8 +11,12 @@ from pveforensics.history.cluster_state.network import links_of_member, subnets_
 from pveforensics.history.cluster_state.recency import Observation, first_line, newest, quorate_dumps, time_of_dump_us
 from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
+from pveforensics.history.nodes import NodeCondition, state_at
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, ClosedBy, Interval, Member, Snapshot
+from pveforensics.model import ClosedBy, Interval, Member, Snapshot
+from pveforensics.timebase import FOREVER_US, Instant
+
+_AFTER_THE_LOGS = Instant(FOREVER_US)
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
 """The states that the HA master gives a node that is not a member (pve-ha-manager:src/PVE/HA/NodeStatus.pm)."""
@@ -109,17 +113,14 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[Ob
 
 
 def _offline_by_logs(view: TimelineIndex, node: str, outages: Sequence[Interval]) -> Iterator[Observation[bool]]:
-    """Yield when a node shut down for good, when the quorate partition lost it, and when it returned."""
-    for boot in view.boots_of(node)[-1:]:
-        if boot.manner == BootManner.CLEAN and boot.end is not None and boot.next_start is None:
-            yield Observation(boot.end.us, True, first_line(reversed(boot.evidence)))
-    for outage in (each for each in outages if each.subject == f"node:{node}"):
-        is_loss = outage.state == "unreachable"
-        if outage.end is not None and (is_loss or outage.fields.get("closed_by") == ClosedBy.GAINED):
+    """Yield each time that a node returned to the cluster, and since when it is gone at the end of the logs."""
+    for outage in outages:
+        has_returned = outage.fields.get("closed_by") in (ClosedBy.JOINED, ClosedBy.GAINED)
+        if outage.node == node and outage.end is not None and has_returned:
             yield Observation(outage.end.us, False)
-        # An isolated node sees all others vanish, which says nothing about them.
-        elif is_loss and outage.start is not None and outage.fields.get("side") != "inquorate":
-            yield Observation(outage.start.us, True, first_line(outage.evidence))
+    status = state_at(view, node, _AFTER_THE_LOGS)
+    if status.condition in (NodeCondition.DOWN, NodeCondition.ABSENT) and status.since is not None:
+        yield Observation(status.since.us, True, first_line(status.evidence))
 
 
 def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[Observation[LrmStatus]]:

@@ -119,6 +119,30 @@ def test_logs_after_the_status_move_guests_and_take_nodes_offline(tmp_path):
     assert state.as_of.us == (NOW + 190) * 1_000_000
 
 
+@pytest.mark.parametrize(
+    "last_line",
+    [
+        "watchdog-mux[700]: client watchdog expired - disable watchdog updates",
+        "kernel: Kernel panic - not syncing: Fatal exception in interrupt",
+    ],
+)
+def test_a_node_whose_log_ends_in_a_fatal_line_is_offline(tmp_path, last_line):
+    node = SampleCluster(files=log_of("pve2", (60, last_line))).state(tmp_path).nodes["pve2"]
+    assert node.is_offline
+    assert node.status_evidence.text.endswith(last_line)
+
+
+def test_a_lost_node_does_not_return_because_its_observer_stops(tmp_path):
+    files = log_of(
+        "pve1",
+        (60, "corosync[800]:   [TOTEM ] A new membership (1.2a) was formed. Members left: 2"),
+        (60, "corosync[800]:   [QUORUM] Members[2]: 1 3"),
+        (65, "pve-ha-crm[900]: node 'pve2': state changed from 'online' => 'unknown'"),
+        (90, "corosync[800]:   [MAIN  ] Corosync Cluster Engine exiting normally"),
+    )
+    assert SampleCluster(files=files).state(tmp_path).nodes["pve2"].is_offline
+
+
 def test_logs_before_the_status_change_nothing(tmp_path):
     state = SampleCluster(guests=(DB,), files=fence_of_pve2(start_s=-3600)).state(tmp_path)
     assert (state.guests["vm:100"].node, state.guests["vm:100"].is_running) == ("pve2", True)
