@@ -23,7 +23,7 @@ from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits
 from pveforensics.history.trackers.links import link_outages
 from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.model import Boot, Evidence, Interval
+from pveforensics.model import Boot, BootManner, ClosedBy, Evidence, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 WATCHDOG_S = 60
@@ -65,13 +65,15 @@ class NodeCondition(enum.StrEnum):
 class NodeStatus(Struct, frozen=True):
     """The condition of a node at one time. `since` is None if the logs do not show when that condition began.
 
-    `is_planned` means that the node was shut down, or left the cluster, in an orderly way.
+    `is_planned` means that the node was shut down, or left the cluster, in an orderly way. `boot` is the boot
+    that was running or had ended. It is None if only the peers show the condition.
     """
 
     condition: NodeCondition = NodeCondition.UNKNOWN
     since: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
     is_planned: bool = False
+    boot: Boot | None = None
 
     @property
     def is_alive(self) -> bool:
@@ -165,8 +167,8 @@ def _running_by_own_log(view: TimelineIndex, node: str, at: Instant) -> NodeStat
     if boot is None:
         return None
     if is_stopping(view, node, at):
-        return NodeStatus(NodeCondition.STOPPING, None, boot.evidence[-1:], is_planned=True)
-    return NodeStatus(NodeCondition.UP, boot.start, _next_own_line(view, boot, at))
+        return NodeStatus(NodeCondition.STOPPING, None, boot.evidence[-1:], is_planned=True, boot=boot)
+    return NodeStatus(NodeCondition.UP, boot.start, _next_own_line(view, boot, at), boot=boot)
 
 
 def _boot_shown_at(view: TimelineIndex, node: str, at: Instant) -> Boot | None:
@@ -216,12 +218,13 @@ def _end_of_boot(view: TimelineIndex, boot: Boot) -> NodeStatus | None:
     """Return how a boot is known to have ended, or None if the logs do not show or date its end."""
     if boot.end is None:
         return None
-    if boot.manner == "clean":
-        return NodeStatus(NodeCondition.DOWN, boot.end, boot.evidence[::-1], is_planned=True)
-    if boot.manner == "unclean" or boot.next_start is not None:
-        return NodeStatus(NodeCondition.DOWN, boot.end, _line_of_end(view, boot, boot.end))
-    death = _death_by_fatal_line(view, boot)
-    return None if death is None else NodeStatus(NodeCondition.DOWN, death.at, death.evidence)
+    if boot.manner == BootManner.CLEAN:
+        return NodeStatus(NodeCondition.DOWN, boot.end, boot.evidence[::-1], is_planned=True, boot=boot)
+    if death := _death_by_fatal_line(view, boot):
+        return NodeStatus(NodeCondition.DOWN, death.at, death.evidence, boot=boot)
+    if boot.has_ended:
+        return NodeStatus(NodeCondition.DOWN, boot.end, _line_of_end(view, boot, boot.end), boot=boot)
+    return None
 
 
 def _death_by_fatal_line(view: TimelineIndex, boot: Boot) -> NodeDeath | None:
@@ -229,7 +232,7 @@ def _death_by_fatal_line(view: TimelineIndex, boot: Boot) -> NodeDeath | None:
 
     A watchdog may fail to reset its node, so the result is None if the peers still had the node as a member.
     """
-    if boot.end is None or boot.manner in ("clean", "unclean"):
+    if boot.end is None or boot.manner in (BootManner.CLEAN, BootManner.UNCLEAN):
         return None
     first_us = max(boot.end.us - MINUTE, boot.start.us if boot.start else 0)
     fatal_lines = view.events_between(boot.node, first_us, boot.end.us, *_SECONDS_UNTIL_RESET)
@@ -253,7 +256,7 @@ def losses_of_node(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
 def _rejoins(view: TimelineIndex, node: str) -> list[Instant]:
     """Return the times at which peers that had lost a node saw it join again."""
-    ended = (loss for loss in losses_of_node(view, node) if loss.fields["closed_by"] == "joined")
+    ended = (loss for loss in losses_of_node(view, node) if loss.fields["closed_by"] == ClosedBy.JOINED)
     return [loss.end for loss in ended if loss.end is not None]
 
 
@@ -352,12 +355,8 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> boo
     """
     if at is None:
         return False
-    downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == "clean"]
-    downtimes += [
-        (each.start, each.end)
-        for each in unreachable_nodes(view)
-        if each.node == node and each.fields["manner"] == "clean"
-    ]
+    downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN]
+    downtimes += [(loss.start, loss.end) for loss in losses_of_node(view, node) if loss.fields["manner"] == "clean"]
     begun_downtimes = ((end.us, back) for end, back in downtimes if end is not None and end.us <= at.us)
     return is_stopping(view, node, at) or any(
         back is None or at.us <= max(back.us, end_us + _HA_REPORT_DELAY_US) for end_us, back in begun_downtimes
@@ -384,7 +383,7 @@ def _has_gone_down(view: TimelineIndex, split: ForcedSplit, node: str, at: Insta
         return True
     for boot in view.boots_of(node):
         is_off = boot.next_start is None or boot.next_start.us > at.us
-        if boot.manner == "unclean" and boot.end is not None and boot.end.us <= at.us and is_off:
+        if boot.manner == BootManner.UNCLEAN and boot.end is not None and boot.end.us <= at.us and is_off:
             return True
     return node not in split.members and _is_lost_to_majority(view, node, at)
 
@@ -408,7 +407,7 @@ def find_node_deaths(view: TimelineIndex) -> Sequence[NodeDeath]:
     own = [
         NodeDeath(boot.end, boot.node, boot.next_start, _line_of_end(view, boot, boot.end))
         for boot in view.boots
-        if boot.manner == "unclean" and boot.end is not None
+        if boot.manner == BootManner.UNCLEAN and boot.end is not None
     ]
     deaths = list(filter(None, (_death_seen_by_peers(view, gone, own) for gone in unreachable_nodes(view))))
     for logged in filter(None, (_death_by_fatal_line(view, boot) for boot in view.boots)):

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.history.by_node import first_lines, for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.nodes import losses_of_node, state_at, went_down
 from pveforensics.history.quorum_votes import quorum_by_votes
 from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
@@ -81,17 +82,20 @@ def _common_fate(fates: set[str]) -> str:
 def _fate_of(view: TimelineIndex, peer: str, ring: RingMembership) -> str:
     """Return why a peer left a membership: `planned`, `running` (it was cut off), `down` or `unknown`."""
     left_us = ring.at.us
-    losses = (each for each in unreachable_nodes(view) if each.node == peer and each.fields["manner"] == "clean")
-    if peer not in ring.failed and any(each.start and abs(each.start.us - left_us) <= _SLACK_US for each in losses):
+    leaves = (loss.start for loss in losses_of_node(view, peer) if loss.fields["manner"] == "clean")
+    if peer not in ring.failed and any(leave and abs(leave.us - left_us) <= _SLACK_US for leave in leaves):
         return "planned"
-    boot = view.boot_at(peer, ring.at.plus(-60))
-    if boot is None or boot.end is None:
-        return "unknown"
-    # A peer that noticed the loss itself was running, even if its last lines did not reach the disk.
-    has_noticed = view.events_between(peer, min(left_us, boot.end.us) - MINUTE, boot.end.us, *_CONTACT_LOSSES)
-    if boot.end.us > left_us + _SLACK_US or has_noticed:
+    after_loss = Instant(left_us + _SLACK_US)
+    down = went_down(view, peer, ring.at.plus(-60), after_loss)
+    if down is None and state_at(view, peer, after_loss).is_alive:
         return "running"
-    return "down" if boot.manner == BootManner.UNCLEAN else "unknown"
+    # A peer that noticed the loss itself was running, even if its last lines did not reach the disk.
+    last_sign = down.since if down is not None and down.since is not None else after_loss
+    if view.events_between(peer, min(left_us, last_sign.us) - MINUTE, last_sign.us, *_CONTACT_LOSSES):
+        return "running"
+    # A fence that only the peers report leaves open whether the node was merely cut off at first.
+    has_crashed = down is not None and down.boot is not None and down.boot.manner == BootManner.UNCLEAN
+    return "down" if has_crashed else "unknown"
 
 
 def _earlier_departures(view: TimelineIndex, ring: RingMembership) -> list[Interval]:

@@ -6,7 +6,7 @@ from nodelog import event
 
 from pveforensics.history.nodes import corosync_at, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import guests
+from pveforensics.history.trackers import guests, lost_votes
 from pveforensics.history.trackers.node_life import find_boots
 from pveforensics.model import Cluster, Coverage, Member, Timeline
 
@@ -122,3 +122,19 @@ def test_a_node_that_outlives_its_watchdog_keeps_its_guests(log_end, peers):
     view = view_of(alpha=(0, log_end, (200, GUEST_STARTED), (500, EXPIRED)), **peers)
     assert state_at(view, "alpha", at(600)).is_alive
     assert downtimes(view) == []
+
+
+@pytest.mark.parametrize(
+    ("own", "how"),
+    [
+        ((0, 900), "running"),
+        ((0, 900, (490, GUEST_STARTED), (600, BOOT), (601, UNCLEAN)), "down"),
+        ((0, 490), "unknown"),
+        ((700, 900), "unknown"),
+    ],
+)
+def test_a_peer_was_running_at_its_loss_only_if_its_log_covers_that_time(own, how):
+    *loss, _ = vanishes(500)
+    alone = ((500, "corosync:   [QUORUM] Members[1]: 2"), (500, "pmxcfs: [status] notice: node lost quorum"))
+    view = view_of(alpha=own, beta=(0, 900, (100, "corosync:   [QUORUM] Members[2]: 1 2"), *loss, *alone))
+    assert [lost.fields["how"] for lost in lost_votes.track(view)] == [how]
