@@ -24,7 +24,7 @@ from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.known_secrets import secrets_near
 from pveforensics.masking import collect_secrets, mask_lines, mask_secrets, mask_texts
 from pveforensics.model import content_id
-from pveforensics.timebase import Instant
+from pveforensics.timebase import Instant, Meaning
 
 
 def mask_evidence(line: model.Evidence) -> schema.Evidence:
@@ -140,7 +140,8 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
 def _with_derived_keys(stored: schema.Finding, finding: model.Finding, cited: "CitedLines") -> schema.Finding:
     """Return a stored finding with the keys that were derived when its report was brought up to date."""
     names = ("end", "headline", "course", "ending", "proof")
-    return replace(stored, **{name: _for_document(getattr(finding, name), cited) for name in names})
+    derived = {name: _for_document(getattr(finding, name), cited) for name in names}
+    return replace(stored, start_meaning=_start_meaning(finding), **derived)
 
 
 def drop_events(case: model.Case) -> model.Case:
@@ -333,6 +334,10 @@ def _error_s(moment: Instant | None) -> float | None:
     return round(moment.error_us / 1e6, 3) if moment is not None else None
 
 
+def _start_meaning(finding: model.Finding) -> str:
+    return (finding.start.meaning if finding.start else Meaning.ITSELF).value
+
+
 def _proofs(reasons: tuple[model.Reason, ...]) -> list[model.Evidence]:
     return [line for reason in reasons for line in reason.evidence]
 
@@ -351,7 +356,7 @@ def _differing_fields(value: object) -> dict[str, Any]:
                 "fields": dict(sorted(value.fields.items())),
             }
         case model.Finding():
-            return {"subject": value.subject or subject_from_lists(value)}
+            return {"subject": value.subject or subject_from_lists(value), "start_meaning": _start_meaning(value)}
         case model.Placement():
             return {"row": value.row or None}
         case model.Cause():

@@ -11,7 +11,7 @@ import msgspec
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.timebase import SECOND, Instant, TimeBasis, parse_moment
+from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
 
 Value = TypeVar("Value", bound=msgspec.Struct)
 
@@ -61,7 +61,7 @@ def restore_case(document: schema.Document) -> model.Case:
         sources=restorer.twins(model.SourceInfo, document.sources),
         not_read=tuple(document.not_read),
         events=restorer.twins(model.Event, document.events),
-        findings=tuple(restorer.twin(StoredFinding, each, stored_id=each.id) for each in document.findings),
+        findings=tuple(map(restorer.finding, document.findings)),
         incidents=tuple(map(restorer.incident, document.incidents)),
         steps=restorer.twins(model.AdvisedStep, document.steps),
         checks=restorer.twins(model.Check, document.checks),
@@ -116,6 +116,13 @@ class _Restorer:
             coverage=tuple((start, end) for start, end in spans if start and end),
             clock_offsets=tuple(offsets),
         )
+
+    def finding(self, stored: schema.Finding) -> model.Finding:
+        """Return a finding. The report stores the meaning of its start under a separate key."""
+        start = _instant(stored.start)
+        if start is not None:
+            start = start.meant_as(self._value(Meaning, stored.start_meaning))
+        return self.twin(StoredFinding, stored, start=start, stored_id=stored.id)
 
     def incident(self, stored: schema.Incident) -> model.Incident:
         """Return an incident with its guests and backups."""

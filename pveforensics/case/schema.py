@@ -286,6 +286,7 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     needs_working: list[str] = []
     recovered_by: Time = None
     recovery_proof: list[str] = []
+    start_meaning: str = "itself"
 
     @property
     def claim(self) -> str:

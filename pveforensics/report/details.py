@@ -11,7 +11,7 @@ from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.clock_bases import describe_clock_offset, describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
-from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.impact_table import impact_sentence, start_of_finding
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
 from pveforensics.summary.root_cause import cause_name
@@ -76,7 +76,7 @@ def accepted_findings(report: ReportContent) -> Fold:
 
 def _accepted_row(report: ReportContent, finding: schema.Finding, acceptance: Acceptance) -> Row:
     """Return the title of an accepted finding, with what the file says about it."""
-    start = f" Start: {timestamp(finding.start)}." if finding.start else ""
+    start = f" Start: {start_of_finding(finding)}." if finding.start else ""
     until = f" Accepted through {acceptance.expires}." if acceptance.expires else ""
     text = f"Severity: {finding.criticality}.{start}{until} Reason: {acceptance.reason}"
     return Row(as_sentence(finding.title), text, lines=report.proof_of(finding), near=time_us(finding.start))

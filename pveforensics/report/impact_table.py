@@ -6,8 +6,8 @@ from pveforensics.case import schema
 from pveforensics.model import ImpactRow
 from pveforensics.report.clock import timestamp
 from pveforensics.report.phrases import as_sentence
-from pveforensics.summary.times import duration_of
-from pveforensics.timebase import upper_bound_words
+from pveforensics.summary.times import bound_of, duration_of
+from pveforensics.timebase import Meaning, upper_bound_words
 from pveforensics.wording import guest_label
 
 UNKNOWN = "Unknown"
@@ -66,6 +66,15 @@ def _time_cell(time: str | None, bound: str) -> str:
     if time is None or bound not in _BOUND_WORDS:
         return timestamp(time)
     return f"{_BOUND_WORDS[bound]} {timestamp(time)}"
+
+
+def start_of_finding(finding: schema.Finding) -> str:
+    """Return the start of a finding in the words of the table, such as `not before 02:14:31`."""
+    meanings = {meaning.value: meaning for meaning in Meaning}
+    meaning = meanings.get(finding.start_meaning, Meaning.ITSELF)
+    bound = bound_of(meaning)
+    cell = _time_cell(finding.start, bound)
+    return cell if bound == "exact" else _lower_first(cell)
 
 
 def _data_loss(row: schema.ImpactRow) -> str:

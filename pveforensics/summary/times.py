@@ -26,6 +26,15 @@ _ABOUT_S = 60
 """Durations that differ by no more than this are about the same, because a watchdog takes that long to expire."""
 
 
+def bound_of(meaning: Meaning) -> str:
+    """Return how a table qualifies a time: `exact`, `earliest`, `latest` or `detected`."""
+    if meaning.is_earliest:
+        return "earliest"
+    if meaning.is_latest:
+        return "latest"
+    return "detected" if meaning is Meaning.PEER_REPORT else "exact"
+
+
 def bounded_duration(seconds: float, bound: str) -> str:
     """Return a duration with its bound, such as `at least 81 s`. A bound is rounded so that it remains true."""
     if bound == "at_least":

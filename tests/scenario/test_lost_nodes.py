@@ -1,7 +1,13 @@
 """What the headline and the timeline say about nodes whose loss or return only their peers logged."""
 
+import pytest
+
+from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.restore import restore_case
 from pveforensics.pipeline import analyze
+from pveforensics.report.impact_table import start_of_finding
 from pveforensics.rulepack import load_pack
+from pveforensics.timebase import Meaning
 
 PACK = load_pack((), examples=False)
 MISSED = "02:13:21 pve-ha-crm[19]: node 'oak': state changed from 'online' => 'unknown'"
@@ -22,8 +28,16 @@ def case_of(folder, *rows, node="elm"):
 def test_fence_order_is_only_the_latest_time_of_the_loss(tmp_path):
     case = case_of(tmp_path, *FENCE)
     assert "was fenced by 02:15" in case.summary.headline
-    assert case.story[0].text.startswith("oak had been lost by ")
+    assert case.story[0].text == "oak had been lost by 02:14:11."
     assert case.impact[0].start_bound == "latest"
+
+
+def test_meaning_of_a_start_survives_the_json_report(tmp_path):
+    document = load_document(document_json(make_document(case_of(tmp_path, *FENCE))))
+    (stored,) = [finding for finding in document.findings if finding.class_ == "fencing"]
+    (restored,) = [finding for finding in restore_case(document).findings if finding.class_ == "fencing"]
+    assert (stored.start_meaning, restored.start.meaning) == ("fence_order", Meaning.FENCE_ORDER)
+    assert start_of_finding(stored).startswith("no later than ")
 
 
 def test_fence_spans_the_loss_and_the_confirmation(tmp_path):
@@ -74,3 +88,19 @@ def test_undated_hang_does_not_outlast_a_link_that_came_up(tmp_path):
     (tmp_path / "elm/dmesg").write_text("[ 9000.100000] e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:\n")
     hang, up = f"02:13:10 {card} Detected Hardware Unit Hang:", f"02:13:40 {card} NIC Link is Up 1000 Mbps Full Duplex"
     assert case_of(tmp_path, hang, up).summary.status != "ongoing"
+
+
+LAST_LINE = "02:10:00 CRON[31]: (root) CMD (run-parts /etc/cron.hourly)"
+PANIC = "02:10:00 kernel: Kernel panic - not syncing: Fatal exception"
+NEXT_BOOT = (
+    "02:40:00 kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP",
+    "02:40:02 systemd-journald[40]: File /var/log/journal/1/system.journal corrupted or uncleanly shut down, renaming",
+)
+
+
+@pytest.mark.parametrize(("last", "meaning"), [(LAST_LINE, Meaning.LAST_LINE), (PANIC, Meaning.ITSELF)])
+def test_last_line_is_only_the_earliest_time_of_an_unlogged_end(tmp_path, last, meaning):
+    case = case_of(tmp_path, "02:00:00 systemd[1]: Started cron.service.", last, *NEXT_BOOT)
+    (crash,) = [finding for finding in case.findings if finding.class_ == "unclean_boot"]
+    assert crash.start.meaning is meaning
+    assert any(row.text.endswith(" at or after 02:10:00.") for row in case.story) is meaning.is_earliest

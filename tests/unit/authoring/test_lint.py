@@ -104,6 +104,7 @@ def test_a_verdict_must_name_a_hypothesis(tmp_path):
         "id: q\nabout: {as: end, state: node.ended}\nhypotheses: [{name: a, cause: unknown, prior: 0}]\n"
     )
     text = GOOD.replace("confidence: 0.8\n", "").replace("state: node.inquorate", "verdict: q, is: [a, z]")
+    text = text.replace("at {x.start}", "{x.when}")
     assert problems(tmp_path, text) == ["is: question 'q' has no hypothesis 'z'"]
 
 

@@ -2,7 +2,9 @@
 
 import pytest
 
+from pveforensics.findings.index import FactMatch
 from pveforensics.findings.sentences import SEVERAL_GUESTS, SentenceWords
+from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import repeats_error
 
 
@@ -22,3 +24,18 @@ def test_the_verb_agrees_with_several_guests(template, expected):
 def test_an_error_with_a_prefix_is_the_same_error():
     assert repeats_error("It failed: tunnel closed", "[no date] ERROR: tunnel closed")
     assert not repeats_error("It failed: tunnel closed", "[no date] ERROR: disk full")
+
+
+@pytest.mark.parametrize(
+    ("meaning", "words"),
+    [
+        (Meaning.ITSELF, "at"),
+        (Meaning.LAST_LINE, "at or after"),
+        (Meaning.PEER_REPORT, "at about"),
+        (Meaning.FENCE_ORDER, "by"),
+    ],
+)
+def test_when_brings_the_preposition_that_the_time_allows(meaning, words):
+    start = Instant(3_600_000_000, meaning=meaning)
+    wording = SentenceWords({"x": FactMatch("alpha", start, None)}, {}, dated=False)
+    assert wording.fill("It failed[[ {x.when}]][[ {y.when}]].") == f"It failed {words} 01:00:00 UTC."

@@ -1,8 +1,9 @@
 """A time and a duration are worded by what they stand for, and never with two qualifiers at once."""
 
 import pytest
+from small_cases import account, finding
 
-from pveforensics.model import ImpactRow
+from pveforensics.model import Course, ImpactRow
 from pveforensics.summary.times import duration_of, joint_duration
 
 
@@ -31,3 +32,19 @@ def test_one_duration_for_several_guests_is_true_of_each():
     assert joint_duration([row(20, **estimated), row(100, **estimated)]) == "up to 115 s"
     assert joint_duration([row(20, bound="at_least"), row(100)]) == "at least 20 s"
     assert joint_duration([row(20, bound="at_least"), row(100, bound="at_most")]) == ""
+
+
+@pytest.mark.parametrize(
+    ("keys", "in_headline", "in_timeline"),
+    [
+        ({"class_": "storage_failure", "end": None}, "since at least 02:10", " by 02:10:00."),
+        ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", " by 02:10:00."),
+        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min 55 s", " by 02:00:05."),
+        ({"class_": "hardware_error", "course": Course.EVENT}, "at 02:10", " lost quorum."),
+        ({}, "at 02:10 for 60 s", " lost quorum."),
+    ],
+)
+def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys, in_headline, in_timeline):
+    case = account(finding(**keys))
+    assert in_headline in case.summary.headline
+    assert case.story[0].text.endswith(in_timeline)
