@@ -1,5 +1,6 @@
 """Finds guests that HA recovered onto a replica or a leftover disk, and determines how old their data was."""
 
+import math
 from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.history.configuration import Configuration, Disk, ReplicationJob, Storage, replication_snapshot_time
@@ -37,7 +38,7 @@ def find_data_ages(
             recovered = _find_recovery(view, configuration, each)
             yield index, {"name": _name_of(view, configuration, _sid(each))}
             if recovered is not None and recovered.age is not None:
-                yield index, {"data_age_s": f"{recovered.age:.0f}"}
+                yield index, {"data_age_s": str(math.ceil(recovered.age))}
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -72,7 +73,8 @@ def _recovery_fields(
     """Return the state fields that describe the age of the guest's data and what the old node still has."""
     sid = _sid(down)
     job = found.job
-    age = found.age
+    # The age is an upper bound. It is rounded up like `data_age_s`, so that every sentence gives the same number.
+    age = math.ceil(found.age) if found.age is not None else None
     age_text = upper_bound_words(age) if age is not None else ""
     differing_ages = found.disks if len(set(found.disks.values())) > 1 else {}
     is_replaced = was_replicated_back(view, configuration, found)

@@ -172,6 +172,20 @@ def test_a_recovered_guest_has_data_of_the_last_run_before_its_node_was_lost():
     assert (back.fields["age"], back.fields["node_before"], back.fields["returned"]) == ("14 min 20 s", "alpha", "no")
 
 
+@pytest.mark.parametrize(("seconds", "words"), [(63, "64 s"), (6, "7 s")])
+def test_the_age_of_the_data_is_rounded_up_once_for_the_table_and_the_finding(seconds, words):
+    synced = EPOCH + 600 - seconds
+    files = {
+        **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
+        STATE: state(last=synced, seen=synced),
+        "beta/var/log/syslog": CRM.replace("01:10:00", "01:10:00.300000"),
+    }
+    history = case(files, rules=False).history
+    (down,) = [span for span in history.intervals if span.state == "down" and span.subject.startswith("guest:")]
+    (back,) = [span for span in history.intervals if span.state == "restored"]
+    assert (f"{down.fields['data_age_s']} s", back.fields["age"]) == (words, words)
+
+
 def test_a_run_after_the_loss_is_not_data_of_the_recovered_guest():
     files = {
         **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
