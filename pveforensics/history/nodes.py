@@ -82,11 +82,15 @@ class NodeStatus(Struct, frozen=True):
 
 
 class CorosyncStatus(Struct, frozen=True):
-    """Whether corosync was running on a node at one time. `is_running` is None if the logs do not show it."""
+    """Whether corosync was running on a node at one time. `is_running` is None if the logs do not show it.
+
+    `has_crashed` means that it is not running because its process failed, while the node stayed up.
+    """
 
     is_running: bool | None = None
     since: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
+    has_crashed: bool = False
 
 
 class NodeDeath(Struct, frozen=True):
@@ -317,7 +321,7 @@ def _corosync_by_own_log(view: TimelineIndex, node: str, at: Instant) -> Corosyn
         if at.us < run.end.us or (at.us == run.end.us and run.ended == "boot_end"):
             return CorosyncStatus(True, run.start, run.evidence[:1])
         if run.ended in ("clean", "crash"):
-            return CorosyncStatus(False, run.end, run.evidence[-1:])
+            return CorosyncStatus(False, run.end, run.evidence[-1:], has_crashed=run.ended == "crash")
     if failed_connection := _failed_connection(view, node, at, run):
         return CorosyncStatus(False, None, failed_connection)
     if run is not None and is_run_of_boot and run.end is None:

@@ -11,7 +11,7 @@ from pveforensics.history.cluster_state.network import links_of_member, subnets_
 from pveforensics.history.cluster_state.recency import Observation, first_line, newest, quorate_dumps, time_of_dump_us
 from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
-from pveforensics.history.nodes import NodeCondition, state_at
+from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval, Member, Snapshot
 from pveforensics.timebase import FOREVER_US, Instant
@@ -121,6 +121,11 @@ def _offline_by_logs(view: TimelineIndex, node: str, outages: Sequence[Interval]
     status = state_at(view, node, _AFTER_THE_LOGS)
     if status.condition in (NodeCondition.DOWN, NodeCondition.ABSENT) and status.since is not None:
         yield Observation(status.since.us, True, first_line(status.evidence))
+    # A node without corosync gives no vote. After a clean stop, the administrator is expected to start it again.
+    last_sign = view.last_sign(node)
+    corosync = corosync_at(view, node, last_sign) if last_sign is not None else None
+    if corosync is not None and corosync.has_crashed and corosync.since is not None:
+        yield Observation(corosync.since.us, True, first_line(corosync.evidence))
 
 
 def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[Observation[LrmStatus]]:

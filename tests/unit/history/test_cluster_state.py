@@ -132,6 +132,15 @@ def test_a_node_whose_log_ends_in_a_fatal_line_is_offline(tmp_path, last_line):
     assert node.status_evidence.text.endswith(last_line)
 
 
+@pytest.mark.parametrize("is_started_again", [False, True])
+def test_a_node_is_offline_while_its_corosync_has_crashed(tmp_path, is_started_again):
+    lines = [(60, "systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV")]
+    if is_started_again:
+        lines.append((90, "corosync[800]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"))
+    state = SampleCluster(files=log_of("pve2", *lines)).state(tmp_path)
+    assert state.nodes["pve2"].is_offline != is_started_again
+
+
 def test_a_lost_node_does_not_return_because_its_observer_stops(tmp_path):
     files = log_of(
         "pve1",
