@@ -1327,7 +1327,7 @@
   kind: corosync_storage_failure
   says: Corosync could not create a shared memory file that it needs to communicate with a client.
   program: [corosync]
-  match: '\[QB *\] (?:couldn''t (?:create file for mmap|truncate file)|request returned error) \((?P<path>/dev/shm/[^)]+)\)'
+  match: '\[QB *\] couldn''t (?:create file for mmap|truncate file) \((?P<path>/dev/shm/[^)]+)\)'
   versions: all
   source: 'ClusterLabs/libqb:lib/unix.c, lib/ipc_setup.c'
   severity: err
@@ -1337,6 +1337,7 @@
         path: '/dev/shm/qb-1532-2210-31-Xk2/qb-request-cmap'
   not:
     - 'Mar 14 02:14:06 alpha corosync[1532]:   [QB    ] server name: cmap'
+    - 'Mar 14 02:14:06 alpha corosync[1532]:   [QB    ] request returned error (/dev/shm/qb-1532-2210-31-Xk2/qb): Bad message (74)'
 - id: qdevice.not_configured
   kind: corosync_config_error
   says: The QDevice daemon is exiting because its configuration is invalid or incomplete.
