@@ -183,8 +183,8 @@ def corosync_runs(view: TimelineIndex, node: str) -> tuple[CorosyncRun, ...]:
         elif event.kind == DISCONNECTED:
             # pmxcfs also loses its connection when corosync stops cleanly, so a stop logged nearby rules out a crash.
             is_clean_stop = stops.any_between(at.us - 15 * SECOND, at.us + 5 * SECOND)
-            if reader.open is not None and not is_clean_stop and _had_exited(view, node, own_lines, at):
-                reader.finish(at, "unknown" if reader.is_cut else "crash", event)
+            if not is_clean_stop and _had_exited(view, node, own_lines, at):
+                _read_lost_connection(view, reader, at, event)
         else:
             _read_own_line(view, reader, at, event)
             reader.last = at
@@ -237,6 +237,16 @@ def _had_exited(view: TimelineIndex, node: str, own_lines: Sequence[tuple[Instan
         return view.times_of(node, UNREACHABLE).any_between(at.us, at.us + MINUTE)
     _, next_event = own_lines[following]
     return next_event.kind in STARTING
+
+
+def _read_lost_connection(view: TimelineIndex, reader: _RunReader, at: Instant, event: Event) -> None:
+    """End the run of a corosync that exited without a message, which only pmxcfs noticed."""
+    # A healthy corosync logs nothing for weeks, so the lost connection may be its first trace. Only a complete log
+    # would have shown a clean stop instead.
+    if view.covered(reader.node, at.plus(-1), at):
+        reader.assume_running(event)
+    if reader.open is not None:
+        reader.finish(at, "unknown" if reader.is_cut else "crash", event)
 
 
 def _read_own_line(view: TimelineIndex, reader: _RunReader, at: Instant, event: Event) -> None:
