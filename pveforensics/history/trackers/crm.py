@@ -7,7 +7,7 @@ from msgspec import Struct, field
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node
 from pveforensics.history.evidence import distinct_lines, evidence_of_row
-from pveforensics.history.nodes import unproven_fence
+from pveforensics.history.nodes import state_at, unproven_fence
 from pveforensics.history.rings import orderly_leaves
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -181,7 +181,26 @@ def _node_of(view: TimelineIndex, event: Event) -> str:
 def _is_valid_claim(view: TimelineIndex, claim: _LostNode) -> bool:
     """Return whether a claim reached the fence stage. A fence across a forced split proves nothing."""
     at = claim.acknowledged or claim.fence
-    return at is not None and unproven_fence(view, claim.events[-1].node, claim.node, at) is None
+    if at is None or _is_left_over(view, claim, at):
+        return False
+    return unproven_fence(view, claim.events[-1].node, claim.node, at) is None
+
+
+def _is_left_over(view: TimelineIndex, claim: _LostNode, at: Instant) -> bool:
+    """Return whether a new master only cleared a fence state that it inherited, for a node that was running.
+
+    The manager status outlives a restart of the cluster. Unless HA then takes guests from the node, such a state shows
+    neither when nor whether the node was reset.
+    """
+    if claim.unknown is not None or claim.fence is not None:
+        return False
+    master = claim.events[0].node
+    recoveries = view.events_between(master, at.us, at.us + _ONE_ROUND_US, "ha_service_recovered")
+    if any(view.resolve(event.fields.get("from", "")) == claim.node for _, event in recoveries):
+        return False
+    changes = view.events_between(master, at.us - _ONE_ROUND_US, at.us, "crm_status_changed")
+    is_new_master = any(event.fields.get("to") == "master" for _, event in changes)
+    return is_new_master and state_at(view, claim.node, at).is_alive
 
 
 def _claim_interval(view: TimelineIndex, claim: _LostNode) -> Interval:

@@ -87,6 +87,17 @@ examples:
         Mar 14 02:15:21 beta pve-ha-crm[1950]: fencing: acknowledged - got agent lock for node 'alpha'
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: a new master clears a fence state from before the start of the cluster
+    lines:
+      alpha: |
+        Mar 14 02:00:20 alpha pve-ha-crm[1950]: status change startup => wait_for_quorum
+        Mar 14 02:00:35 alpha pve-ha-crm[1950]: status change wait_for_quorum => slave
+      beta: |
+        Mar 14 02:00:30 beta pve-ha-crm[1950]: status change wait_for_quorum => master
+        Mar 14 02:00:30 beta pve-ha-crm[1950]: fencing: acknowledged - got agent lock for node 'alpha'
+        Mar 14 02:00:30 beta pve-ha-crm[1950]: node 'alpha': state changed from 'fence' => 'unknown'
+        Mar 14 02:00:40 beta pve-ha-crm[1950]: node 'alpha': state changed from 'unknown' => 'online'
+    expect: {fires: false}
   - name: its uptime shows that nothing reset it
     lines:
       beta: |
