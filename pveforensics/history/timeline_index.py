@@ -195,9 +195,12 @@ def _own_id(log: NodeEvents) -> int:
     id_sets = [*_ids_of_member_lists(log), *_ids_next_to_own_pid(log)]
     if not id_sets:
         return 0
-    link_kinds = [kind for kind in log.kinds if kind.startswith("knet_link_") or kind == "knet_no_active_links"]
+    link_kinds = [kind for kind in log.kinds if kind.startswith("knet_link_")]
     peers = {event.fields.get("node") for event in log.of_kinds(link_kinds)}
     possible = set.intersection(*id_sets) - peers
+    # While it starts, knet may report even its own node as having no links, so this only settles a tie.
+    if len(possible) > 1:
+        possible -= {event.fields.get("node") for event in log.of_kinds(("knet_no_active_links",))}
     return whole_number(possible.pop()) if len(possible) == 1 else 0
 
 

@@ -112,3 +112,28 @@ def test_without_the_log_of_the_manager_a_restart_is_unknown(report):
     case = report(fenced_twice(), "oak")
     assert [row.restart for row in case.impact][:1] == ["unknown"]
     assert [each.state for each in case.at_end.guests] == ["unknown"]
+
+
+def assert_only_second_instances(case):
+    assert {row.guest for row in case.impact if row.restart == "doubled"} == {"vm:201", "vm:202", "vm:203"}
+    assert not any(row.effect == "down" for row in case.impact)
+    assert "quorum was forced on ash" in case.summary.headline
+    assert case.summary.status != "ongoing"
+
+
+def test_quorum_that_was_forced_before_the_logs_begin_is_recognized(report):
+    story = forced_split(*THREE, reset=("ash",))
+    for node in story.names:
+        story.lines[node] = [line for line in story.lines[node] if line[0] > FORCED + 10]
+        for program in ("systemd", "sshd", "rsyslogd", "kernel"):
+            story.say(node, FORCED + 10, program, "routine message")
+    assert_only_second_instances(report(story))
+
+
+def test_forced_quorum_is_recognized_without_a_configuration(tmp_path):
+    story = forced_split(*THREE, reset=("ash",))
+    story.corosync("ash", 20, "KNET", "host: host: 3 has no active links")
+    write_tree({path: data for path, data in story.tree().items() if "corosync.conf" not in path}, tmp_path)
+    case = analyze([str(tmp_path)], PACK)
+    assert sorted(node.name for node in case.nodes) == ["ash", "elm", "oak"]
+    assert_only_second_instances(case)

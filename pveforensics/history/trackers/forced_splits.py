@@ -12,7 +12,7 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.history.trackers.quorum import forced_quorums
+from pveforensics.history.trackers.quorum import LOST, forced_quorums, is_short_of_votes
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 
@@ -40,7 +40,30 @@ class ForcedSplit(Struct, frozen=True):
 def forced_splits(view: TimelineIndex) -> tuple[ForcedSplit, ...]:
     """Return each forced quorum, once for every node that logged it."""
     logged = (split for node in view.nodes for split in _splits_of(view, node))
-    return (*logged, *filter(None, (_inferred_split(view, gone) for gone in unreachable_nodes(view))))
+    earlier = (_split_before_log(view, node) for node in view.nodes)
+    inferred = (_inferred_split(view, gone) for gone in unreachable_nodes(view))
+    return (*logged, *filter(None, earlier), *filter(None, inferred))
+
+
+def _split_before_log(view: TimelineIndex, node: str) -> ForcedSplit | None:
+    """Return a quorum that had been forced before a node's log begins. It is dated from the first line of that log.
+
+    The first membership shows who was in the partition until then. pmxcfs grants no lock without quorum, so a lock
+    that was acquired in a minority proves that its quorum was forced.
+    """
+    rings = ring_memberships(view, node)
+    if not rings or not rings[0].joined or node in rings[0].joined:
+        return None
+    merge = rings[0]
+    members = tuple(sorted({*merge.members, *merge.departed} - set(merge.joined)))
+    begin = next((first for first, last in view.whole_coverage(node) if first.us <= merge.at.us <= last.us), None)
+    if begin is None or node not in members or not is_short_of_votes(view, node, members, merge.at):
+        return None
+    locks = view.events_between(node, begin.us, merge.at.us - SECOND, "ha_lock_acquired")
+    if not locks or view.events_between(node, begin.us, merge.at.us, *LOST):
+        return None
+    _, lock = locks[0]
+    return ForcedSplit(members, begin, begin, merge.at, evidence=(*lock.evidence[:1], *merge.evidence[:2]))
 
 
 def _inferred_split(view: TimelineIndex, gone: Interval) -> ForcedSplit | None:

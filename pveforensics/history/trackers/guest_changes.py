@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.nodes import unproven_fence
+from pveforensics.history.nodes import unproven_fence, went_down
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
@@ -327,7 +327,7 @@ def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]
             continue
         boot = _boot_that_survived(view, on_old_node, taken, start)
         if boot is not None:
-            yield _doubled_by_recovery(taken, start, end, boot)
+            yield _doubled_by_recovery(view, taken, start, end, boot)
 
 
 def start_after_recovery(changes: list[GuestChange], taken: GuestChange) -> GuestChange | None:
@@ -365,13 +365,20 @@ def _boot_that_survived(
     return None
 
 
-def _doubled_by_recovery(taken: GuestChange, start: GuestChange, end: GuestChange | None, boot: Boot) -> Interval:
-    """Return the time with two instances, which ends with the old process or, at the latest, with its node's boot."""
-    lines = (*taken.evidence, *start.evidence)
-    boot_end = boot.end if boot.has_ended else None
-    if end is not None and (boot_end is None or end.at.us <= boot_end.us):
-        return _doubled_interval(start, taken.was, end.at, "recovery", (*lines, *end.evidence))
-    return _doubled_interval(start, taken.was, boot_end, "recovery", lines)
+def _doubled_by_recovery(
+    view: TimelineIndex, taken: GuestChange, start: GuestChange, end: GuestChange | None, boot: Boot
+) -> Interval:
+    """Return the time with two instances, which ends with the old process or when either node goes down."""
+    ends: list[tuple[Instant, tuple[Evidence, ...]]] = []
+    if end is not None:
+        ends.append((end.at, end.evidence))
+    if boot.has_ended and boot.end is not None:
+        ends.append((boot.end, ()))
+    new_node_down = went_down(view, start.node, start.at)
+    if new_node_down is not None and new_node_down.since is not None:
+        ends.append((new_node_down.since, new_node_down.evidence[:1]))
+    over, last_lines = min(ends, key=lambda ending: ending[0].us, default=(None, ()))
+    return _doubled_interval(start, taken.was, over, "recovery", (*taken.evidence, *start.evidence, *last_lines))
 
 
 def _starts_during_process(view: TimelineIndex, since: GuestChange, start: GuestChange, end: GuestChange) -> bool:

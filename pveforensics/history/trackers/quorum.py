@@ -109,15 +109,15 @@ class _QuorumReader(Struct):
     def read(self, change: _QuorumChange) -> None:
         """Apply the next change, which may open or close a window, that is, a period in which the node has no quorum.
 
-        `members` and `shrunk` are new memberships. The changes in `_CLOSED_BY`, such as a clean stop of corosync
-        (`clean`), make the state unknown. Those in `_OPENED_BY`, such as a start or a crash, leave the node without
-        quorum. Apart from `pmxcfs_joined`, every other change shows that the node has quorum.
+        `members`, `shrunk` and `unsettled` are new memberships. The changes in `_CLOSED_BY`, such as a clean stop of
+        corosync (`clean`), make the state unknown. Those in `_OPENED_BY`, such as a start or a crash, leave the node
+        without quorum. Apart from `pmxcfs_joined`, every other change shows that the node has quorum.
         """
         what = change.what
         # After a clean stop of corosync, pmxcfs logs a loss of quorum that is only the effect of that stop.
         if self.corosync_stopped and what.startswith("pmxcfs_"):
             return
-        if what in ("members", "shrunk"):
+        if what in ("members", "shrunk", "unsettled"):
             self._read_membership(change)
             return
         self.corosync_stopped = what == "clean"
@@ -147,6 +147,8 @@ class _QuorumReader(Struct):
         """
         if self.window is not None:
             self._open(change, why="")  # The window is already open, so this only fills in its members.
+            return
+        if change.what == "unsettled":
             return
         if self.corosync_stopped or self.quorate or (change.what == "members" and self._is_start(change)):
             return
@@ -232,8 +234,18 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
         yield from _from_ha_manager(view, node)
     for ring in ring_memberships(view, node):
         if ring.by_corosync:
-            what = "shrunk" if ring.departed else "members"
+            what = _kind_of_membership(view, ring)
             yield _QuorumChange(ring.settled or ring.at, what, ring.evidence[:2], members=ring.members, seq=_SORTS_LAST)
+
+
+def _kind_of_membership(view: TimelineIndex, ring: RingMembership) -> str:
+    """Return `shrunk` if nodes departed, `members` if none did, or `unsettled` if the membership never took effect.
+
+    Corosync counts the votes only when the synchronization completes, and a complete log would show that.
+    """
+    if ring.settled is None and view.covered(ring.node, ring.at, ring.at.plus(1)):
+        return "unsettled"
+    return "shrunk" if ring.departed else "members"
 
 
 def _from_corosync_runs(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
@@ -537,10 +549,25 @@ def forced_quorums(view: TimelineIndex, node: str) -> Iterator[tuple[Interval, t
             continue
         earlier_rings = [ring for ring in rings if ring.at.us <= window.end.us + _LAG_US]
         members = earlier_rings[-1].members if earlier_rings else ()
+        if is_short_of_votes(view, node, members, window.end):
+            yield window, members, _next_growth(rings, window.end, len(members))
+
+
+def is_short_of_votes(view: TimelineIndex, node: str, members: Sequence[str], at: Instant) -> bool:
+    """Return whether these members of a node's partition cannot have been quorate with the configured votes.
+
+    Without a configuration, the largest membership in the node's log stands in for it. The members must be a minority
+    of that, and a complete log must show neither a QDevice nor a removed node.
+    """
+    if not members:
+        return False
+    if view.cluster.quorum is not None:
         by_votes = quorum_by_votes(view.cluster, members)
-        if not members or by_votes.quorate is not False or not by_votes.firm:
-            continue
-        yield window, members, _next_growth(rings, window.end, len(members))
+        return by_votes.quorate is False and by_votes.firm
+    largest = max((len(ring.members) for ring in ring_memberships(view, node)), default=0)
+    has_qdevice = any(view.events_of_program(name, "corosync-qdevice") for name in view.nodes)
+    has_shrunk = any(view.events_of(name, "change.node_removed") for name in view.nodes)
+    return 2 * len(members) < largest and view.covered(node, at, at) and not has_qdevice and not has_shrunk
 
 
 def _next_growth(rings: Sequence[RingMembership], since: Instant, size: int) -> Instant | None:
