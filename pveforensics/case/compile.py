@@ -7,6 +7,7 @@ from itertools import chain
 from msgspec.structs import asdict, replace
 
 from pveforensics.model import (
+    LIKELY,
     Boot,
     BootManner,
     Case,
@@ -125,6 +126,8 @@ def how_boot_ended(boot: Boot, findings: Iterable[Finding]) -> str:
     best = min(answering, key=lambda finding: (order.index(finding.class_), -finding.confidence), default=None)
     if best is None:
         return _ENDED_BY_FOR_MANNER[boot.manner]
+    if best.class_ == "fencing" and best.confidence < LIKELY:
+        return _ENDED_BY_FOR_MANNER[boot.manner]  # The value cannot express doubt, so a possible fence is not named.
     # An unclean boot gets a more exact value if its best cause, such as a power loss, is more likely than not.
     has_probable_cause = best.class_ == "unclean_boot" and bool(best.causes) and best.causes[0].confidence >= 0.5
     cause = best.causes[0].cause if has_probable_cause else ""
