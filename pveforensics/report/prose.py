@@ -10,7 +10,7 @@ from pveforensics.wording import name_guests
 _SPECIAL = re.compile(
     r"`(?P<code>[^`]+)`"
     r"|(?P<quotation>“[^”]*”)"
-    r"|(?P<at>\b[Aa]t (?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
+    r"|(?P<at>\b[Aa]t (?:or after )?(?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
 )
 
 

@@ -241,7 +241,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         return None
     text = ""
     if first.ending is Ending.RECOVERY:
-        text = _describe_recovery(index, group)
+        text = _describe_recovery(index, at, group)
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
         if any(is_logged_again(index, each) for each in group):
             return None
@@ -277,13 +277,13 @@ def _lines_of_restored_links(index: CaseIndex, at: Instant, finding: Finding) ->
     return index.lines_at(at, (line for up in ups for line in up.evidence[:1]))
 
 
-def _describe_recovery(index: CaseIndex, group: Sequence[Finding]) -> str:
+def _describe_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> str:
     """Return the recovery of a group. A finding about several nodes ends when the last of them recovers."""
     text = write_clause(group, "recovered", index.count_nodes())
     if not text:
         return ""
     if len(group) == 1 and len(group[0].nodes) > 1:
-        return f"{text} by this time"
+        return text + timeline_time(at.meant_as(Meaning.DETECTED), index.clock)
     return text + _spread_words(each.end for each in group if each.end)
 
 

@@ -18,6 +18,7 @@ BERLIN = ReportClock(WallClock("Europe/Berlin"), NOON)
         ("It failed at 2026-03-14 01:15:03 UTC.", "It failed at 02:15:03."),
         ("It failed at 2026-03-13 23:30:00 UTC.", "It failed at 00:30:00."),
         ("It failed at 2026-03-14 23:30:00 UTC.", "It failed on 15 Mar at 00:30:00."),
+        ("It failed at or after 2026-03-12 08:00:00 UTC.", "It failed on 12 Mar at or after 09:00:00."),
         ("At about 2026-03-12 08:00:00 UTC it failed.", "On 12 Mar at about 09:00:00 it failed."),
         ("It was down from 2025-12-31 08:00:00 UTC.", "It was down from 31 Dec 2025 09:00:00."),
         ("It failed at 2026-04-01 08:00:00 UTC.", "It failed on 1 Apr at 10:00:00 CEST."),
