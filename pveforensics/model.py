@@ -579,6 +579,10 @@ class History(Struct, frozen=True):
     """The guest numbers that the bundle shows to be containers."""
     guest_nodes: Mapping[str, str] = NO_FIELDS
     """The node that has the configuration of each guest."""
+    guest_storages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """The storages that hold the disks of each configured guest."""
+    templates: frozenset[str] = frozenset()
+    """The guests that are templates, which never run."""
     machine_ids: Mapping[str, str] = NO_FIELDS
     versions: Mapping[str, tuple[ComponentVersion, ...]] = field(default_factory=dict)
     """The versions of each node at the end of the logs."""

@@ -864,6 +864,13 @@
 
 - causes: service_failure
   effects: ha_failure
+  effect_rules: frozen-after-reboot
+  shared: line
+  logged_late: 1h
+  because: HA unfreezes a guest only when the LRM of its node runs again
+
+- causes: service_failure
+  effects: ha_failure
   cause_rules: watchdog-not-available
   effect_rules: stuck-in-queue
   shared: any

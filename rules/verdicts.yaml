@@ -1112,6 +1112,7 @@
     - storage.ceph_health
     - storage.ceph_osd_unheard
     - storage.ceph_osd_failed
+    - storage.ceph_osd_slow
     - storage.ceph_mon_alone
     - storage.ceph_mon_damaged
   verdict: trouble

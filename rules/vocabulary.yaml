@@ -153,8 +153,10 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed recovered_to unseen_on, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
+    hosted: {fields: node arrived_by came_from, seen_by: any}
+    frozen: {fields: guest}
     listed: {fields: node status, seen_by: any}
     error: {fields: sid node source, seen_by: any}
     flagged: {fields: guest status, seen_by: any}

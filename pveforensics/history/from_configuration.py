@@ -22,7 +22,7 @@ from pveforensics.history.configuration import (
 from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.configuration.changes import changes, newest_changes
 from pveforensics.history.configuration.node_tasks import find_good_backups
-from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
+from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses, storages_of
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
@@ -111,17 +111,26 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         f"only {shown:,} of {total:,} {what} are listed" for what, shown, total in list_sizes if shown < total
     )
     backups: tuple[GoodBackup, ...] = attempt(notes, (), find_good_backups, view)
-    configured = {guest.sid: guest.name for guest in configuration.guests.values() if guest.name}
-    names = {**names_in_backup_logs(view), **listed_names(view), **configured}
     return replace(
-        history,
+        _with_guests(view, history, configuration),
         intervals=(*intervals, *new_intervals),
         placement=rows,
         changes=changed,
         backups=backups,
-        guest_names=names,
-        guest_nodes={guest.sid: guest.landed or guest.node for guest in configuration.guests.values()},
         limits=limits,
+    )
+
+
+def _with_guests(view: TimelineIndex, history: History, configuration: Configuration) -> History:
+    """Return the history with the names and types of the guests, and what their configurations say."""
+    known = configuration.guests.values()
+    configured = {guest.sid: guest.name for guest in known if guest.name}
+    return replace(
+        history,
+        guest_names={**names_in_backup_logs(view), **listed_names(view), **configured},
+        guest_nodes={guest.sid: guest.landed or guest.node for guest in known},
+        guest_storages={guest.sid: storages_of(guest) for guest in known},
+        templates=frozenset(guest.sid for guest in known if guest.template),
         containers=container_numbers(view),
     )
 

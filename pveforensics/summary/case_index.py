@@ -5,6 +5,7 @@ from functools import cached_property
 from operator import itemgetter
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.guests import GuestRecord, guest_records
 from pveforensics.model import Case, ClosedBy, Event, Evidence, Finding, Interval, working_things
 from pveforensics.summary.cluster_size import find_cluster_size
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
@@ -40,6 +41,15 @@ class CaseIndex:
     def intervals(self, subject: str, state: str) -> Sequence[Interval]:
         """Return the intervals in which a subject, such as `node:pve1`, was in a state."""
         return self._intervals.get((subject, state), ())
+
+    @cached_property
+    def guests(self) -> Mapping[str, GuestRecord]:
+        """The record of every known guest."""
+        return guest_records(self.case.history)
+
+    def record_of(self, guest: str) -> GuestRecord:
+        """Return the record of a guest, which is empty if only a finding or a message names it."""
+        return self.guests.get(guest) or GuestRecord(guest)
 
     def events(self, node: str, *kinds: str) -> list[Event]:
         """Return a node's events of the given kinds."""

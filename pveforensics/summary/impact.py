@@ -8,6 +8,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestState, ImpactRow, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import has_kept_running, presumably_down_guests, row_of_downtime
+from pveforensics.summary.exposed_guests import rows_of_exposed_guests
 from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.guests_at_end import paused_guests
 from pveforensics.summary.incident_view import IncidentView
@@ -32,15 +33,18 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
     naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
     backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
+    exposed = rows_of_exposed_guests(index, view)
     rows = []
-    for guest in _guests_in_scope(index, [*downs, *naming]):
+    for guest in _guests_in_scope(index, [*downs, *naming, *exposed]):
         if twice := _second_instances(index, guest, naming.get(guest, ())):
             row = _row_of_second_instance(index, view, guest, twice)
         elif guest in downs:
             row = row_of_downtime(index, view, downs[guest])
-        else:
+        elif guest in naming:
             row = _row_of_named_guest(index, view, guest, naming[guest])
-        rows.append(replace(row, name=row.name or _name_of(index, guest), last_backup=backups.get(guest)))
+        else:
+            row = exposed[guest]
+        rows.append(replace(row, name=row.name or index.record_of(guest).name, last_backup=backups.get(guest)))
     return [with_duration(row, _observed_until(index, row)) for row in rows if row.evidence]
 
 
@@ -114,10 +118,6 @@ def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[
     return row
 
 
-def _name_of(index: CaseIndex, guest: str) -> str:
-    return index.case.history.guest_names.get(guest, "")
-
-
 def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
     """Return up to when an ongoing effect is shown. Only the log that reports a hang can show that it persists."""
     return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
@@ -186,7 +186,7 @@ def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
 
 def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
     """Return the one span in which a guest itself did not respond during a finding, if there is exactly one."""
-    spans = [each for node in finding.nodes for each in index.intervals(f"guest:{guest}@{node}", "unresponsive")]
+    spans = [hang for hang in index.record_of(guest).hangs if hang.node in finding.nodes]
     during = [
         each
         for each in spans

@@ -1361,6 +1361,22 @@
         ops: '12'
   not:
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 mon.alpha@0(leader) e3 get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 40 at 2026-03-04T02:10:01.000+0000)'
+- id: ceph-osd-slow
+  kind: storage.ceph_osd_slow
+  says: A Ceph OSD has requests that have been waiting for longer than the complaint time (30 seconds by default).
+  program: [ceph-osd]
+  match: 'osd\.(?P<osd>\d+) \d+ get_health_metrics reporting (?P<ops>\d+) slow ops'
+  storm: true
+  versions: Ceph 13-19
+  source: 'ceph/ceph:src/osd/OSD.cc (get_health_metrics)'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-osd[2027]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 osd.4 310 get_health_metrics reporting 7 slow ops, oldest is osd_op(client.51.0:88 2.1f)'
+      fields:
+        osd: '4'
+        ops: '7'
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-osd[2027]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 osd.4 310 log_to_monitors true'
 - id: ceph-mon-no-space
   kind: storage.ceph_mon_no_space
   says: A Ceph monitor stopped because the file system that holds its data is nearly full.

@@ -8,8 +8,9 @@ from pveforensics.history.cluster_state.network import find_qdevice, find_shared
 from pveforensics.history.cluster_state.nodes import find_nodes
 from pveforensics.history.cluster_state.settings import corosync_settings
 from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.guests import guest_records
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import History, Interval
 
 
 def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) -> ClusterState:
@@ -18,7 +19,8 @@ def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) ->
     corosync = corosync_settings(view)
     nodes = find_nodes(view, corosync, intervals)
     ha = find_ha_manager(view, configured, intervals)
-    configuration = with_guests_on_last_nodes(view, configured, ha, nodes)
+    records = guest_records(History(view.cluster, intervals))
+    configuration = with_guests_on_last_nodes(view, configured, ha, nodes, records)
     replicas = (interval.fields for interval in intervals if interval.state == "replica")
     locks = (
         interval.fields for interval in intervals if interval.subject.startswith("lock:") and interval.state == "set"

@@ -6,11 +6,12 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
-from pveforensics.history.cluster_state.ha_manager import newest_ha_status, node_after_change, time_of_ha_status_us
+from pveforensics.history.cluster_state.ha_manager import newest_ha_status, time_of_ha_status_us
 from pveforensics.history.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
 from pveforensics.history.configuration import Configuration, Guest, ReplicationJob
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row, whole_number
+from pveforensics.history.guests import GuestRecord
 from pveforensics.history.placement import move_stranded_guests_back
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
@@ -38,10 +39,15 @@ _RUNS_BY_LISTED_STATUS = {
 
 
 def with_guests_on_last_nodes(
-    view: TimelineIndex, configuration: Configuration, ha: HaManager, nodes: Mapping[str, ClusterNode]
+    view: TimelineIndex,
+    configuration: Configuration,
+    ha: HaManager,
+    nodes: Mapping[str, ClusterNode],
+    records: Mapping[str, GuestRecord],
 ) -> Configuration:
     """Return the configuration with each guest on its last known node, which an outdated copy of /etc/pve does not show."""
-    last_nodes = _nodes_in_other_copy(view, configuration, ha) | _nodes_in_later_logs(view, configuration, nodes)
+    logged = _nodes_in_later_logs(view, configuration, nodes, records)
+    last_nodes = _nodes_in_other_copy(view, configuration, ha) | logged
     guests = {
         sid: replace(guest, node=last_nodes[sid]) if last_nodes.get(sid) in configuration.nodes else guest
         for sid, guest in configuration.guests.items()
@@ -78,9 +84,12 @@ def _nodes_in_other_copy(view: TimelineIndex, configuration: Configuration, ha: 
 
 
 def _nodes_in_later_logs(
-    view: TimelineIndex, configuration: Configuration, nodes: Mapping[str, ClusterNode]
+    view: TimelineIndex,
+    configuration: Configuration,
+    nodes: Mapping[str, ClusterNode],
+    records: Mapping[str, GuestRecord],
 ) -> dict[str, str]:
-    """Return the last logged node of each guest whose configuration was copied before that message.
+    """Return the last logged node of each guest whose configuration was copied before it arrived there.
 
     Only manager_status dates a copy of /etc/pve. An undated copy is outdated if it has the guest on an offline node.
     """
@@ -88,13 +97,14 @@ def _nodes_in_later_logs(
     copied = status.at if status is not None else None
     offline = {name for name, node in nodes.items() if node.is_offline}
     found: dict[str, str] = {}
-    for change in guest_changes(view):
-        guest = configuration.guests.get(change.guest)
-        is_later = change.at.us > copied.us if copied else guest is not None and guest.node in offline
-        if is_later and (node := node_after_change(change)):
-            found[change.guest] = node
-        elif change.what == GuestChangeKind.MOVED:  # The log of the target node may be missing.
-            found.pop(change.guest, None)
+    for sid, record in records.items():
+        stay = record.current_stay
+        if stay is None or stay.start is None:
+            continue
+        guest = configuration.guests.get(sid)
+        is_later = stay.start.us > copied.us if copied else guest is not None and guest.node in offline
+        if is_later:
+            found[sid] = stay.fields["node"]
     return found
 
 

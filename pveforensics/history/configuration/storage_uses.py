@@ -37,6 +37,11 @@ def find_uses(
             yield index, _guests_of_node(_users_of(ids, users), each)
 
 
+def storages_of(guest: Guest) -> tuple[str, ...]:
+    """Return the storages that a running guest depends on."""
+    return tuple(dict.fromkeys(disk.storage for disk in guest.disks if disk.kind in USED and disk.storage))
+
+
 def _backup_targets(view: TimelineIndex) -> dict[str, str]:
     """Return the target storage of each enabled backup job."""
     jobs = [row for dump in view.uncut_dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
@@ -95,12 +100,13 @@ def _impact_of_outage(
 def find_ceph_users(
     _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the guests of all nodes whose disks are on a Ceph cluster that blocks I/O, with the index of its interval.
+    """Yield the guests of all nodes whose disks are on a slow or blocked Ceph cluster, with the index of its interval.
 
     The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
     """
     for index, health in enumerate(intervals):
-        if health.subject.startswith("ceph:health@") and health.fields.get("io") == "blocked":
+        delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
+        if health.subject.startswith("ceph:health@") and delays_io:
             storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = [guest for guest in configuration.guests.values() if _has_disk_on(guest, ids)]

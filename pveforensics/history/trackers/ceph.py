@@ -49,6 +49,7 @@ _EARLY = frozenset({"filling", "crashed"})
 """Early warnings, during which everything still works."""
 _OF_LOST_OSDS = frozenset({"osd", "inactive"})
 """The kinds of complaint that OSDs cause by being down."""
+_SLOW_OSD_QUIET_US = 15 * MINUTE
 _TRANSIENT_US = MINUTE
 _TRANSIENT = frozenset({"inactive", "manager"})
 """Ceph reports these for a few seconds whenever an OSD or manager starts or stops, until another takes over."""
@@ -83,7 +84,8 @@ def _health_of(view: TimelineIndex, node: str) -> Iterator[Interval]:
     that led up to it. The field `episode` links these intervals to their period.
     """
     status, spells = _from_status(view, node), _spells_of_complaints(view, node)
-    for number, found in enumerate(_join_sources(_from_log(view, node), status)):
+    logged = _from_log(view, node) or _from_slow_osds(view, node)
+    for number, found in enumerate(_join_sources(logged, status)):
         health = _add_context(view, found)
         blocking_spells = _spells_during(health, spells)
         # The log cleared the complaint, but `ceph status` still shows it. The log must have missed its return, so
@@ -418,6 +420,28 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
             if not failing_checks:
                 episodes.end((subject, "unhealthy"), at, ClosedBy.BACK)
     return [_merge_periods(group) for group in group_neighbours(episodes.leave_open(), _is_soon_after)]
+
+
+def _from_slow_osds(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the periods in which the OSDs of a node reported slow operations, unless a monitor reports that too.
+
+    An OSD repeats its message while the operations wait, and logs no recovery.
+    """
+    episodes = NodeEpisodes(view, node, _SLOW_OSD_QUIET_US, is_polled=True)
+    for at, event in events_of_kinds(view, node, "storage.ceph_osd_slow"):
+        details = _describe_complaints(view, {f"osd.{event.fields['osd']} has slow ops": "slow"})
+        # Other OSDs may join later, so the period is not attributed to the first one.
+        episodes.add(at, event, f"ceph:health@{node}", "unhealthy", details | {"who": ""})
+    periods = episodes.close()
+    by_monitors = [period for peer in view.nodes for period in _from_log(view, peer)] if periods else []
+    return [period for period in periods if not any(_is_during(period, other) for other in by_monitors)]
+
+
+def _is_during(period: Interval, other: Interval) -> bool:
+    """Return whether a period begins during another, which the monitors may report a minute later."""
+    if period.start is None or other.start is None:
+        return True
+    return other.start.us - MINUTE <= period.start.us and (other.end is None or period.start.us <= other.end.us)
 
 
 def _read_complaint(event: Event) -> tuple[str, str]:

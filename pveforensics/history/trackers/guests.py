@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import pairwise
+from itertools import filterfalse, pairwise
 
 from msgspec import Struct, field
 from msgspec.structs import replace
@@ -20,6 +20,8 @@ from pveforensics.history.nodes import (
 )
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.episodes import is_stopping
+from pveforensics.history.trackers.frozen_guests import reboot_without_resumption
 from pveforensics.history.trackers.guest_changes import (
     DOWN,
     ENDED,
@@ -31,7 +33,7 @@ from pveforensics.history.trackers.guest_changes import (
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
 from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.history.trackers.running_guests import listed_at_end, running_at_end
+from pveforensics.history.trackers.running_guests import find_stays, last_migrations, listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
 from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -59,6 +61,7 @@ class _TrackedGuest(Struct):
     what ended its latest downtime. `source` is the node that it is being migrated from. `missed` are the times at
     which the CRM lost contact with a node. `lag_s` is how long it may have kept running after `since`. `sighting` is
     the last line about it if that shows it running, and `is_presumed` means that no line shows it running before.
+    `last_state` is the latest change of its HA service, and `started_us` the time of its latest start.
     """
 
     name: str
@@ -67,6 +70,7 @@ class _TrackedGuest(Struct):
     home: str = ""
     source: str = ""
     migrating_since_us: int = 0
+    started_us: int = 0
     up: bool = False
     down: bool = False
     stop_failed: bool = False
@@ -74,6 +78,7 @@ class _TrackedGuest(Struct):
     start_basis: str = ""
     lag_s: int = 0
     is_presumed: bool = False
+    is_frozen: bool = False
     sighting: GuestChange | None = None
     state: str = ""
     planned: str = ""
@@ -81,6 +86,7 @@ class _TrackedGuest(Struct):
     after: str = ""
     bookkeeping: str = ""
     handed: GuestChange | None = None
+    last_state: GuestChange | None = None
     last_start: GuestChange | None = None
     orders: dict[str, Instant] = field(default_factory=dict)
     evidence: list[Evidence] = field(default_factory=list)
@@ -116,6 +122,13 @@ class _TrackedGuest(Struct):
         )
         self.start_basis, self.lag_s = "node_end", death.lag_s
 
+    def has_run_since(self, death: NodeDeath) -> bool:
+        """Return whether the guest came back after the end of a node, which then cannot explain a later downtime."""
+        if not self.found:
+            return False
+        last_known = self.found[-1].end or self.found[-1].start
+        return last_known is not None and last_known.us >= death.at.us
+
     def runs_on(self, death: NodeDeath) -> bool:
         """Return whether the guest was running on a node when that went down.
 
@@ -139,6 +152,7 @@ class _TrackedGuest(Struct):
             self.last_start = replace(start, node=self.after)
             self._close(start)
         self.up = True
+        self.started_us = start.at.us
 
     def end_is_unknown(self) -> None:
         """Record the downtime without an end."""
@@ -157,6 +171,7 @@ class _TrackedGuest(Struct):
             "end_basis": "",
             "lag_s": str(self.lag_s),
             "presumed": "yes" if self.is_presumed else "no",
+            "frozen": "yes" if self.is_frozen else "no",
             "recovered_to": self._recovery_node(),
         }
         end = None
@@ -188,7 +203,7 @@ class _TrackedGuest(Struct):
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """Return `guest:<vm|ct>:<id>` down, running and listed, and `node:<n>` bearing and fallen_in_turn."""
+    """Return `guest:<vm|ct>:<id>` down, frozen, hosted, running and listed, and `node:<n>` bearing and fallen_in_turn."""
     deaths = find_node_deaths(view)
     configured = configured_guests(view)
     ends = [death for death in deaths if death.sure]
@@ -200,17 +215,22 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     names = (*(change.guest for change in changes), *configured)
     guests = {name: _TrackedGuest(name, deaths, missed) for name in names}
     _read_in_order(guests, changes, ends)
+    frozen: list[Interval] = []
     for name, guest in guests.items():
         guest.starts_unseen()
         if name in configured:
             _apply_configured_node(guest, configured[name])
+        frozen += _apply_lasting_freeze(view, guest, configured.get(name))
         guest.end_is_unknown()
     downs = (_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
     found = tuple(_with_missing_logs(view, down) for down in downs)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
-    starts += [start for name, start in remaining_starts(view, changes).items() if not guests[name].found]
+    arrivals = last_migrations(changes) | remaining_starts(view, changes)
+    starts += [start for name, start in arrivals.items() if not guests[name].found]
     return (
         *found,
+        *frozen,
+        *find_stays(changes),
         *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
         *listed_at_end(view, dated_listings(view), changes),
         *_guests_stranded_on_nodes(guests, configured, ends),
@@ -311,10 +331,35 @@ def _planned_with_node(view: TimelineIndex, down: Interval) -> Interval:
     if (
         down.fields["planned"] != "no"
         or down.fields["state"] in _UNPLANNED_STATES
+        or down.fields["frozen"] == "yes"
+        or _has_ended_unexpectedly(view, down)
         or not is_off_on_purpose(view, down.fields["node_before"], down.start)
     ):
         return down
     return replace(down, fields={**down.fields, "planned": "yes"})
+
+
+def _has_ended_unexpectedly(view: TimelineIndex, down: Interval) -> bool:
+    """Return whether a downtime began with an unclean end of its node, which a clean stop of corosync may precede."""
+    boots = view.boots_of(down.fields["node_before"])
+    is_at_unclean_end = any(boot.manner == "unclean" and boot.end == down.start for boot in boots)
+    return is_at_unclean_end and not is_stopping(view, down.fields["node_before"], down.start)
+
+
+def _apply_lasting_freeze(view: TimelineIndex, guest: _TrackedGuest, configuration: Snapshot | None) -> list[Interval]:
+    """Return `guest:<sid>@<n>` frozen if HA never unfroze a guest after a reboot, whose downtime is then unplanned."""
+    freeze = guest.last_state
+    if freeze is None or (freeze.was, freeze.to) != ("started", "freeze"):
+        return []
+    node = guest.home or (configuration.fields.get("node", "") if configuration else "")
+    boot = reboot_without_resumption(view, node, freeze)
+    if boot is None or boot.end is None or guest.started_us > freeze.at.us:
+        return []
+    if not guest.down:
+        guest.goes_down_with_node(NodeDeath(boot.end, node, boot.next_start, freeze.evidence))
+    guest.planned, guest.is_frozen = "no", True
+    lines = tuple(dict.fromkeys((*freeze.evidence, *guest.evidence)))
+    return [Interval(f"guest:{guest.name}@{node}", "frozen", guest.since, None, {"guest": guest.name}, lines)]
 
 
 def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
@@ -389,7 +434,7 @@ def _apply_configured_node(guest: _TrackedGuest, configuration: Snapshot) -> Non
     """
     node = configuration.fields.get("node", "")
     if guest.down:
-        if guest.state == "fence" and not guest.before:
+        if guest.state in ("fence", "recovery") and not guest.before:
             guest.before = node
             _date_downtime_by_node_failure(guest)
         return
@@ -417,6 +462,8 @@ def _presume_down_with_node(guest: _TrackedGuest, started: GuestChange) -> None:
         and last.back is not None
         and started.at.us - last.back.us <= 30 * MINUTE
         and guest.home in ("", last.node)
+        and not guest.has_run_since(last)
+        and not (guest.last_state and guest.last_state.at.us > last.at.us)  # HA was asked to start or move it.
     ):
         guest.goes_down_with_node(last)
         guest.is_presumed = True
@@ -435,7 +482,7 @@ def _date_downtime_by_node_failure(guest: _TrackedGuest) -> None:
     # The CRM notices a loss last, so its report counts only if nothing else shows the end of the node.
     signs = (*reversed(guest.deaths), *reversed(guest.missed))
     holding = (death for death in signs if death.node == guest.before and death.holds(since))
-    gone = _end_after_fence_state(guest, since) or next(holding, None)
+    gone = _end_after_fence_state(guest, since) or next(filterfalse(guest.has_run_since, holding), None)
     if gone is not None:
         guest.since, guest.start_basis = gone.at, "ha_state" if gone in guest.missed else "node_end"
         guest.lag_s = gone.lag_s
@@ -473,7 +520,7 @@ def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
             guest.evidence.extend(change.evidence)
             _date_downtime_by_node_failure(guest)
         case GuestChangeKind.PLACED:
-            guest.home = change.node
+            guest.home, guest.last_state = change.node, change
         case GuestChangeKind.STARTED:
             _apply_start(guest, change)
         case GuestChangeKind.SEEN:
@@ -499,7 +546,7 @@ def _apply_start(guest: _TrackedGuest, change: GuestChange) -> None:
     is_migrating = guest.ordered(change.at) == "move" and not guest.down
     if is_migrating and guest.home != change.node:
         guest.source, guest.migrating_since_us = guest.home, change.at.us
-    if change.to == "boot" and not guest.down:
+    if change.to in ("boot", "ha") and not guest.down:
         _presume_down_with_node(guest, change)
     guest.comes_up(change)
     guest.home = change.node
@@ -578,6 +625,7 @@ def _apply_state(guest: _TrackedGuest, change: GuestChange) -> None:
     A change to a state in `DOWN` begins a downtime, but leaving that state does not end it. A change to `started` only
     hands the guest to an LRM (`handed`), and the other states in `ENDED` show no start at all (`bookkeeping`).
     """
+    guest.last_state = change
     is_after_failed_stop = guest.stop_failed
     guest.stop_failed = (change.was, change.to) == ("request_stop", "error") and not guest.down
     if guest.stop_failed:
@@ -589,7 +637,7 @@ def _apply_state(guest: _TrackedGuest, change: GuestChange) -> None:
         _apply_down_state(guest, change)
         return
     if change.was in ("migrate", "relocate"):
-        guest.source = ""
+        _finish_migration(guest, change)
     if change.to in ENDED and guest.down and guest.state in (*DOWN, "node"):
         guest.after = change.node or guest.after
         guest.evidence.extend(change.evidence)
@@ -598,6 +646,13 @@ def _apply_state(guest: _TrackedGuest, change: GuestChange) -> None:
         elif change.was != "freeze":  # The end of a freeze only restores the state before it.
             guest.handed = change
     guest.home = change.node or guest.home
+
+
+def _finish_migration(guest: _TrackedGuest, change: GuestChange) -> None:
+    """Apply the end of an HA migration. After a live one, the guest runs even if its target has no log."""
+    guest.source = ""
+    if (change.was, change.to) == ("migrate", "started") and not guest.down:
+        guest.up = True
 
 
 def _apply_down_state(guest: _TrackedGuest, change: GuestChange) -> None:

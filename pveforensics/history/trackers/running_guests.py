@@ -1,18 +1,21 @@
-"""Determines where a guest that was down and was started again is running at the end of the logs."""
+"""Determines which node had a guest when, and where a restarted or migrated guest runs at the end of the logs."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
+from itertools import dropwhile
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind
+from pveforensics.history.trackers.guest_changes import DOWN, GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest_listings import listed_as_stopped, undated_listings
 from pveforensics.history.trackers.membership import unreachable_nodes
 from pveforensics.model import BootManner, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _MOVING_STATES = ("migrate", "relocate")
+_MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
 _WRITES_UNTIL_RESET_US = 3 * MINUTE
 """A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
@@ -93,6 +96,72 @@ class _Whereabouts(Struct):
         if word.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED):
             return not self.migration
         return word.what == GuestChangeKind.ORDER and word.to == "stop"
+
+
+def find_stays(changes: Sequence[GuestChange]) -> Iterator[Interval]:
+    """Yield `guest:<sid>` hosted for each period in which a node had a guest, whether or not it was running.
+
+    `arrived_by` is `migration`, `recovery` or `start`. It is empty if the guest was already there, and the period then
+    has no start. `came_from` is the previous node, if that is known.
+    """
+    for guest_changes in group_by_key((change.guest, change) for change in changes).values():
+        yield from _stays_of_guest(guest_changes)
+
+
+def _stays_of_guest(changes: Sequence[GuestChange]) -> Iterator[Interval]:
+    located = _from_first_location(changes)
+    if not located:
+        return
+    first = located[0]
+    whereabouts = _Whereabouts(first)
+    came_from = first.was if first.what is GuestChangeKind.RECOVERED else ""
+    stay = _stay_from(first, first.node, came_from, _kind_of_arrival(first))
+    for change in located:
+        was_migrating = bool(whereabouts.migration)
+        whereabouts.take(change)
+        if change.what is GuestChangeKind.RECOVERED:
+            whereabouts.arrives(change)
+        node, previous = whereabouts.arrival.node, stay.fields["node"]
+        if stay.end is None and (node != previous or whereabouts.migration == "done"):
+            stay = replace(stay, end=change.at)
+        if stay.end is None or (node == previous and whereabouts.migration):
+            continue
+        yield stay
+        arrived_by = _kind_of_arrival(change, was_migrating=was_migrating) or "start"
+        stay = _stay_from(change, node, previous if node != previous else "", arrived_by)
+    yield stay
+
+
+def _from_first_location(changes: Sequence[GuestChange]) -> Sequence[GuestChange]:
+    """Return the changes of a guest from the first one that shows its node."""
+    sources = {change.node for change in changes if change.what in _MIGRATION_OUTCOMES}
+    return list(dropwhile(lambda change: not _shows_node(change, sources), changes))
+
+
+def _shows_node(change: GuestChange, sources: Container[str]) -> bool:
+    """Return whether a change shows where a guest is. Any node can log a request, so only a migration's source counts."""
+    if change.what is GuestChangeKind.ORDER:
+        return change.to == "move" and change.node in sources
+    return bool(change.node) and change.what not in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
+
+
+def _kind_of_arrival(change: GuestChange, *, was_migrating: bool = False) -> str:
+    """Return how a line brings a guest to its node, or an empty string if it only shows the guest there."""
+    if change.what is GuestChangeKind.RECOVERED or (change.what is GuestChangeKind.STATE and change.was in DOWN):
+        return "recovery"
+    if was_migrating or (change.what is GuestChangeKind.STATE and change.was in _MOVING_STATES):
+        return "migration"
+    return "start" if change.what is GuestChangeKind.STARTED else ""
+
+
+def _stay_from(change: GuestChange, node: str, came_from: str, arrived_by: str) -> Interval:
+    fields = {"node": node, "arrived_by": arrived_by, "came_from": came_from}
+    return Interval(f"guest:{change.guest}", "hosted", change.at if arrived_by else None, None, fields, change.evidence)
+
+
+def last_migrations(changes: Sequence[GuestChange]) -> dict[str, GuestChange]:
+    """Return the line at which HA last finished a live migration of each guest, which shows that it was running."""
+    return {change.guest: change for change in changes if (change.was, change.to) == ("migrate", "started")}
 
 
 def running_at_end(

@@ -25,6 +25,7 @@ QUIET_US = 5 * MINUTE
 LEAST_TIMEOUTS = 4
 """Fewer timeouts on one node within the window are normal while a VM starts or stops."""
 
+_QEMU_THREADS = ("kvm", "CPU ", "iou-wrk")
 _MOST_LINES = 10_000
 _ROUND_US = MINUTE
 _TIMEOUT = re.compile(r"got timeout|socket - timeout")
@@ -34,18 +35,21 @@ _TIMEOUT = re.compile(r"got timeout|socket - timeout")
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield a `guest:<sid>@<n>` unresponsive interval for each period in which QMP commands to a VM timed out.
 
-    A period counts only if the node logged enough timeouts during it, for any of its VMs. `sporadic` is `yes` if the
-    timeouts paused in between. `backing_up` names the guest if it was being backed up at its first timeout.
+    A period counts only if the node logged enough timeouts during it, for any of its VMs, or a blocked QEMU
+    process. `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the guest if it was being backed
+    up at its first timeout.
     """
     events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
     timeouts = [(at, event) for at, event in events if _is_qmp_timeout(event)]
     node_times = sorted(us for _, event in timeouts for us in _line_times(event))
     least = _least_timeouts(view, node)
+
+    def is_grave(episode: Episode) -> bool:
+        return _is_repeated(episode, node_times, least) or _is_repeated_during_stall(view, node, episode)
+
     for vmid, own in group_by_key((event.fields["vmid"], (at, event)) for at, event in timeouts).items():
         guest = f"vm:{vmid}"
-        episodes = NodeEpisodes(
-            view, node, WINDOW_US, is_polled=True, is_grave=lambda episode: _is_repeated(episode, node_times, least)
-        )
+        episodes = NodeEpisodes(view, node, WINDOW_US, is_polled=True, is_grave=is_grave)
         last_pause_us = 0
         for at, event in own:
             episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
@@ -69,6 +73,14 @@ def _extend_if_repeated(episode: Episode, node_times: Sequence[int]) -> None:
     """Let an episode continue across longer pauses once its timeouts have been frequent."""
     if episode.quiet_us != CONTINUATION_US and _is_repeated(episode, node_times, LEAST_TIMEOUTS):
         episode.quiet_us = CONTINUATION_US
+
+
+def _is_repeated_during_stall(view: TimelineIndex, node: str, episode: Episode) -> bool:
+    """Return whether a VM timed out more than once while the kernel reported a blocked QEMU process."""
+    if episode.start is None or episode.last is None or episode.count < 2:
+        return False
+    blocked = view.events_between(node, episode.start.us - QUIET_US, episode.last.us + QUIET_US, "hung_task")
+    return any(event.fields.get("comm", "").startswith(_QEMU_THREADS) for _, event in blocked)
 
 
 def _least_timeouts(view: TimelineIndex, node: str) -> int:

@@ -53,7 +53,7 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     state = find_state_of_guest(CaseIndex(advised), guest)
     index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
     outages = find_outages(index, guest)
-    story = GuestStory(guest, _name_of(index, guest), findings=find_story_findings(index, guest, outages))
+    story = GuestStory(guest, index.record_of(guest).name, findings=find_story_findings(index, guest, outages))
     writer = _StoryWriter(index, state, outages)
     narrow = writer.narrow_case(replace(advised, guest_story=story).counted_findings)
     narrow = replace(narrow, guest_story=story, steps=_steps_of_story(unadvised, narrow.findings, guest))
@@ -76,10 +76,6 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
         story=written.story,
         steps=written.steps,
     )
-
-
-def _name_of(index: CaseIndex, guest: str) -> str:
-    return index.case.history.guest_names.get(guest, "")
 
 
 def _steps_of_story(case: Case, findings: Sequence[Finding], guest: str) -> tuple[AdvisedStep, ...]:
@@ -139,6 +135,7 @@ class _StoryWriter:
         self._index = index
         self._state = state
         self._guest = state.guest
+        self._record = index.record_of(state.guest)
         self._outages = outages
         self._rows = [self._row_of(each) for each in self._outages]
         node = self._find_node()
@@ -148,7 +145,7 @@ class _StoryWriter:
         """Return the impact row of one downtime."""
         index, incident = self._index, outage.incident
         row = row_of_hits(index, outage.causes, [outage.hit])
-        row = replace(row, name=_name_of(index, self._guest))
+        row = replace(row, name=self._record.name)
         if incident is not None:
             backups = (each.at for each in incident.backups if each.guest == self._guest and each.age_s is not None)
             row = replace(row, incident=incident.id, last_backup=next(backups, None))
@@ -156,13 +153,7 @@ class _StoryWriter:
 
     def _find_node(self) -> str:
         """Return the node on which the guest was last seen or is configured, or an empty string."""
-        index = self._index
-        if node := self._state.node or index.case.history.guest_nodes.get(self._guest):
-            return node
-        seen = [*index.intervals(f"guest:{self._guest}", "listed"), *index.intervals(f"guest:{self._guest}", "running")]
-        nodes = [each.hit.node_after or each.hit.node_before for each in self._outages]
-        nodes += (each.fields.get("node", "") for each in seen)
-        last_seen = next(filter(None, reversed(nodes)), "")
+        last_seen = self._state.node or self._record.last_node
         return last_seen or self._source_of_failed_migration() or self._only_node_that_names_guest()
 
     def _source_of_failed_migration(self) -> str:
@@ -198,6 +189,19 @@ class _StoryWriter:
         )
 
     def open(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
+        """Return the opening about the guest, with its migrations in the timeline."""
+        opening = self._choose_opening(index, times, accounts)
+        incident = opening.view.incident.id if opening.view else ""
+        return replace(opening, story=(*opening.story, *self._migration_rows(incident)))
+
+    def _migration_rows(self, incident: str) -> Iterator[StoryRow]:
+        for stay in self._record.migrations:
+            node, source = stay.fields["node"], stay.fields["came_from"]
+            if stay.start is not None and (lines := self._index.lines_at(stay.start, stay.evidence)):
+                text = f"{guest_label(self._guest)} was migrated{f' from {source}' if source else ''} to {node}."
+                yield StoryRow(stay.start, incident, "", text, (node,), (self._guest,), evidence=lines[:1])
+
+    def _choose_opening(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
         """Return the opening: an unplanned downtime, or else another effect, a planned stop, or no downtime."""
         headline = GuestHeadline(self._index, times, self._state, self._node)
         affected = [view for view, each in accounts.items() if any(map(_has_known_effect, each.impact))]
@@ -207,7 +211,10 @@ class _StoryWriter:
         if self._outages:
             return self._open_with_downtime(index, headline, accounts)
         if view := choose_leading_incident(list(accounts)):
-            return Opening(headline.without_downtime(view.group), accounts[view].status, view)
+            # The recovery of a node says nothing about a guest that may have gone down with it.
+            is_in_doubt = accounts[view].status is Status.RECOVERED and bool(headline.end_of_node())
+            status = Status.UNKNOWN if is_in_doubt else accounts[view].status
+            return Opening(headline.without_downtime(view.group), status, view)
         status = Status.UNKNOWN if headline.doubt() else Status.NO_FAILURE
         return Opening(headline.without_downtime(()), status, findings=index.case.findings)
 

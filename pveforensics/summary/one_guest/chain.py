@@ -1,6 +1,6 @@
 """The downtimes of one guest, and the findings that make up its story."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from msgspec import Struct
 
@@ -10,24 +10,30 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import Finding, GuestImpact, Incident, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import has_kept_running
+from pveforensics.summary.exposed_guests import find_node_outages
 from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.summary.one_guest.surroundings import find_impairments, find_obstacles
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
 _SHUTDOWNS = frozenset({"planned_shutdown"})
-_DELAY_RECOVERY = ("ha_failure", "quorum_loss")
+_IMPAIR_GUESTS = ("ha_failure", "ha_replication_mismatch", "resource_exhaustion", "storage_failure")
 _OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
 
 
 class GuestOutage(Struct, frozen=True):
-    """One downtime with its incident, if it has one, and the findings that took the guest down, the best first."""
+    """One downtime with its incident, if it has one, and the findings that took the guest down, the best first.
+
+    `obstacles` are the failures that can have kept it down.
+    """
 
     hit: GuestImpact
     interval: Interval
     incident: Incident | None
     causes: tuple[Finding, ...]
+    obstacles: tuple[Finding, ...]
 
 
 def find_outages(index: CaseIndex, guest: str) -> list[GuestOutage]:
@@ -39,11 +45,15 @@ def find_outages(index: CaseIndex, guest: str) -> list[GuestOutage]:
         if hit.guest == guest
     }
     outages = []
-    for down in index.intervals(f"guest:{guest}", "down"):
+    record = index.record_of(guest)
+    for down in record.downtimes:
         hit, incident = in_incidents.get((down.start, down.end)) or (impact_of_downtime(down, waited=False), None)
         if not has_kept_running(index, hit):
             causes = (*_node_ends(index, hit, down, incident), *_guest_ends(index, hit, down))
-            outages.append(GuestOutage(hit, down, incident, causes))
+            # After a stop on request, nothing has to start the guest, unless it was stopped with its node.
+            awaits_start = not hit.planned or (bool(causes) and down.end is None)
+            obstacles = tuple(find_obstacles(index, record, down)) if awaits_start else ()
+            outages.append(GuestOutage(hit, down, incident, causes, obstacles))
     return outages
 
 
@@ -111,33 +121,21 @@ def has_ended_boot(index: CaseIndex, node: str) -> bool:
 
 
 def find_story_findings(index: CaseIndex, guest: str, outages: Sequence[GuestOutage]) -> tuple[str, ...]:
-    """Return the ids of the findings that name a guest, and of all that led to a downtime or another effect on it."""
-    naming = [each for each in index.case.findings if guest in each.guests]
-    effects = [each for each in naming if is_failure(each) and each.impact.effect != "unknown"]
+    """Return the ids of the findings that name a guest, and of all that took it down, kept it down or slowed it."""
+    record = index.record_of(guest)
+    naming = [finding for finding in index.case.findings if guest in finding.guests]
+    effects = [*filter(_may_affect_running_guest, naming), *find_impairments(index, record)]
     for outage in outages:
-        effects += (*outage.causes, *_delays_of_recovery(index, outage))
+        effects += (*outage.causes, *outage.obstacles)
+    for exposure in find_node_outages(index):
+        if exposure.has_exposed(record):
+            effects += filter(exposure.is_reported_by, index.case.findings)
     links = (link for incident in index.case.incidents for link in incident.links)
     causes_of = group_by_key((link.effect, link.cause) for link in links)
-    ids = {each.id for each in naming}.union(*(reach(each.id, causes_of) for each in effects))
-    return tuple(each.id for each in index.case.findings if each.id in ids)
+    ids = {finding.id for finding in naming}.union(*(reach(effect.id, causes_of) for effect in effects))
+    return tuple(finding.id for finding in index.case.findings if finding.id in ids)
 
 
-def _delays_of_recovery(index: CaseIndex, outage: GuestOutage) -> Iterator[Finding]:
-    """Yield the failures of an incident that can have kept a guest down: those that name it, or of HA and quorum."""
-    hit = outage.hit
-    if outage.incident is None or hit.planned:
-        return
-    for finding in (index.findings[key] for key in outage.incident.findings if key in index.findings):
-        if not is_failure(finding) or not _overlaps(finding, hit):
-            continue
-        is_on_its_nodes = not {hit.node_before, hit.node_after}.isdisjoint(finding.nodes)
-        blocks_starts = finding.class_ in _DELAY_RECOVERY and not finding.guests and is_on_its_nodes
-        if blocks_starts or hit.guest in finding.guests:
-            yield finding
-
-
-def _overlaps(finding: Finding, hit: GuestImpact) -> bool:
-    """Return whether a finding may have lasted during a downtime. An unknown time excludes nothing."""
-    began_later = finding.start and hit.down_to and finding.start.us > hit.down_to.us
-    ended_earlier = finding.end and hit.down_from and finding.end.us < hit.down_from.us
-    return not began_later and not ended_earlier
+def _may_affect_running_guest(finding: Finding) -> bool:
+    """Return whether a finding that names a guest is more than a failed job, so that its causes matter too."""
+    return is_failure(finding) and (finding.impact.effect != "unknown" or finding.class_ in _IMPAIR_GUESTS)

@@ -6,9 +6,11 @@ from msgspec.structs import replace
 
 from pveforensics.model import Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.clauses import as_sentence, title_of, write_clause
+from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
+from pveforensics.summary.exposed_guests import find_node_outages
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
+from pveforensics.summary.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.summary.headline import state_failure
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.one_guest.chain import GuestOutage, has_ended_boot
@@ -19,13 +21,17 @@ from pveforensics.wording import count_words, guest_label
 
 _WORDS_BEFORE_START = {"exact": "at", "earliest": "at or after", "latest": "at or before"}
 
-_LOGGED_REASONS = {"killed": " because the OOM killer terminated it", "crashed": " because its process crashed"}
+_LOGGED_REASONS = {
+    "killed": " because the OOM killer terminated it",
+    "crashed": " because its process crashed",
+    "fence": " after HA lost contact with its node",
+    "recovery": " after HA lost contact with its node",
+}
+_REPORTS_OF_LOSS = ("fence-pending", "lost-to-ha")
+"""The rules that state what HA reported about a node. The loss takes a guest down, and not the report of it."""
 
 _PAST_EFFECTS = {"down": "was down", "hung": "stopped responding", "unreachable": "was unreachable"}
 _STATES = {"down": "down", "hung": "unresponsive", "unreachable": "unreachable"}
-
-_SPARE_RUNNING_GUESTS = ("replication_failure", "stuck_lock", "task_failure")
-"""The classes of failures that name a guest without suggesting that it was down."""
 
 
 class GuestHeadline:
@@ -37,7 +43,8 @@ class GuestHeadline:
         self._state = state
         self._node = node
         self._guest = state.guest
-        self._label = guest_label(state.guest, index.case.history.guest_names.get(state.guest, ""))
+        self._record = index.record_of(state.guest)
+        self._label = guest_label(state.guest, self._record.name)
 
     def about_downtime(self, main: GuestOutage, row: ImpactRow, outages: Sequence[GuestOutage]) -> Sentence:
         """Return the headline for the downtime `main`, whose impact row is `row`. The other downtimes are counted."""
@@ -47,8 +54,25 @@ class GuestHeadline:
         if has_inset_time and reason.startswith(" "):
             reason = f",{reason}"
         first = (*self._downtime(main, row), Phrase(f"{reason}."))
+        if obstacle := self._lasting_obstacle(main):
+            return (*first, Phrase(f" {obstacle}"))
         remarks = (self._unknown_reason(main), self._outcome(main, row), _count_others(main, outages))
         return (*first, *(Phrase(f" {each}") for each in remarks if each))
+
+    def _lasting_obstacle(self, outage: GuestOutage) -> str:
+        """Return a sentence on an ongoing failure that keeps the guest from starting, other than the stated cause."""
+        ongoing = self._index.case.at_end.ongoing
+        lasting = [
+            finding for finding in outage.obstacles if finding.id in ongoing and finding not in outage.causes[:1]
+        ]
+        if outage.interval.end is not None or not lasting:
+            return ""
+        obstacle = max(lasting, key=lambda finding: (self._guest in finding.guests, finding.criticality.rank))
+        clause = self._clause(obstacle, outage.hit.node_before, "present")
+        if not clause:
+            return f"Not resolved: {title_of(obstacle)}."
+        because = obstacle.headline.because
+        return as_sentence(f"{clause} because {because}" if because else clause)
 
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
@@ -76,16 +100,18 @@ class GuestHeadline:
         if not outage.causes:
             return " because it was stopped on request" if outage.hit.planned else _logged_reason(outage)
         cause = outage.causes[0]
+        if cause.rule in _REPORTS_OF_LOSS and outage.hit.node_before:
+            return f" because its node {outage.hit.node_before} was lost"
         clause = self._clause(cause, outage.hit.node_before)
         if not clause:
             return f" after this event: {title_of(cause)}"
         return f"{Explanation(clause, cause.confidence).conjunction} {clause}"
 
-    def _clause(self, finding: Finding, node: str) -> str:
+    def _clause(self, finding: Finding, node: str, tense: Tense = "past") -> str:
         """Return what a finding says about this guest and its node, even if it covers others too."""
         guests = (self._guest,) if self._guest in finding.guests else finding.guests
         nodes = (node,) if node in finding.nodes else finding.nodes
-        clause = write_clause([replace(finding, guests=guests, nodes=nodes)], "past", 0)
+        clause = write_clause([replace(finding, guests=guests, nodes=nodes)], tense, 0)
         if clause and finding.headline.about == "nodes" and nodes == (node,):
             return f"its node {clause}"
         if clause and finding.headline.about == "guests" and guests == (self._guest,):
@@ -133,13 +159,26 @@ class GuestHeadline:
         return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(view.group))
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
-        """Return the headline for a guest without downtime. `group` is the main failure that names it, if any."""
-        if group and (group[0].class_ not in _SPARE_RUNNING_GUESTS or self._has_failed_start()):
+        """Return the headline for a guest without downtime. `group` is the main failure in its story, if any."""
+        first = Phrase(f"The logs show no downtime for {self._label}", strong=True)
+        is_named = any(self._guest in finding.guests for finding in group)
+        if is_named and (group[0].class_ not in SPARE_RUNNING_GUESTS or self._has_failed_start()):
             affected = Phrase(f"{self._label} was affected by a failure", strong=True)
             return (affected, Phrase(", but the logs do not show whether it was down."), *self._failure(group))
-        first = Phrase(f"The logs show no downtime for {self._label}", strong=True)
+        if not is_named and (end_of_node := self.end_of_node()):
+            return (first, *end_of_node, Phrase("."))
         doubt = self.doubt()
-        return (first, *doubt, Phrase("."), *(self._failure(group) if group else self._extent(has_doubt=bool(doubt))))
+        if not group:
+            return (first, *doubt, Phrase("."), *self._migrations(), *self._extent(has_doubt=bool(doubt)))
+        caveat = () if is_named else (Phrase(", but a failure may have affected it"),)
+        return (first, *(doubt or caveat), Phrase("."), *self._failure(group))
+
+    def _migrations(self) -> Sentence:
+        """Return a sentence on the migrations of the guest, or nothing if there are none."""
+        targets = [stay.fields["node"] for stay in self._record.migrations]
+        if len(targets) > 2:
+            return (Phrase(f" It was migrated {len(targets)} times, most recently to {targets[-1]}."),)
+        return (Phrase(f" It was migrated to {' and then to '.join(targets)}."),) if targets else ()
 
     def _has_failed_start(self) -> bool:
         """Return whether a task failed to start the guest, which then was not running."""
@@ -150,23 +189,39 @@ class GuestHeadline:
         """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""
         if not self._node:
             return (Phrase(", but the bundle does not show which node it runs on"),)
-        return self._end_of_node() or self._lack_of_logs()
+        return self.end_of_node() or self._lack_of_logs()
 
-    def _end_of_node(self) -> Sentence:
-        """Return the doubt that the worst end of the guest's node raises, or nothing if the node never went down."""
-        classes = NODE_ENDING_CLASSES | ({"planned_shutdown"} if has_ended_boot(self._index, self._node) else set())
-        ends = [each for each in self._index.case.findings if each.class_ in classes and self._node in each.nodes]
-        if end := max(reversed(ends), key=lambda each: each.criticality.rank, default=None):
-            clause = self._clause(end, self._node) or f"its node {self._node} went down"
+    def end_of_node(self) -> Sentence:
+        """Return the doubt that the worst end or loss of a node raises, if the guest was on that node at the time."""
+        ends = [(finding, node) for finding in self._index.case.findings if (node := self._node_ended_by(finding))]
+        if ends:
+            end, node = max(reversed(ends), key=lambda pair: pair[0].criticality.rank)
+            clause = self._clause(end, node) or f"its node {node} went down"
             when = self._times.at("at about", end.start) if end.start else ()
             return (Phrase(f", but {clause}"), *when, Phrase(". It is unknown whether the guest was running there"))
-        return ()
+        losses = [outage for outage in find_node_outages(self._index) if outage.has_exposed(self._record)]
+        if not losses:
+            return ()
+        loss = max(losses, key=lambda outage: outage.start.us)
+        outcome = " and did not return" if loss.end is None else ""
+        return (
+            Phrase(f", but its node {loss.node} {'went down' if loss.is_confirmed else 'became unreachable'}"),
+            *self._times.at("at about", loss.start),
+            Phrase(f"{outcome}. The state of the guest at that time is unknown"),
+        )
+
+    def _node_ended_by(self, finding: Finding) -> str:
+        """Return the node that the guest was on, if a finding is about the end of that node."""
+        node = self._record.node_at(finding.start) if self._record.stays else self._node
+        is_shutdown = finding.class_ == "planned_shutdown" and has_ended_boot(self._index, node)
+        return node if node in finding.nodes and (is_shutdown or finding.class_ in NODE_ENDING_CLASSES) else ""
 
     def _lack_of_logs(self) -> Sentence:
         """Return the doubt that a missing, partial or short log of the guest's node raises, or nothing."""
-        node = self._index.nodes.get(self._node)
-        if node is None or not node.coverage:
-            return (Phrase(f", but the bundle has no system log from its node {self._node}"),)
+        for name in (self._node, *(stay.fields["node"] for stay in self._record.stays)):
+            if name not in self._index.log_ends:
+                return (Phrase(f", but the bundle has no system log from its node {name}"),)
+        node = self._index.nodes[self._node]
         if node.logs and not any(log.whole and not log.is_kernel_only for log in node.logs):
             return (Phrase(f", but the bundle has only partial logs from its node {self._node}"),)
         if not self._index.has_current_log(self._node):
@@ -182,7 +237,8 @@ class GuestHeadline:
         period = self._times.between(min(start for start, _ in spans), self._index.log_ends[self._node])
         gaps = ", which have gaps" if len(spans) > 1 else ""
         plain = (replace(each, strong=False) for each in period)
-        return (Phrase(f" This covers the logs of its node {self._node}"), *plain, Phrase(f"{gaps}."))
+        logs = "its nodes" if self._record.migrations else f"its node {self._node}"
+        return (Phrase(f" This covers the logs of {logs}"), *plain, Phrase(f"{gaps}."))
 
     def _failure(self, group: Sequence[Finding]) -> Sentence:
         """Return a second sentence that states a failure."""

@@ -39,7 +39,7 @@ phrases:
     one_osd_down: "an OSD was down"
     several_osds_down: "{health.fields.osds_down}[[ of {health.fields.osds}]] OSDs were down"
     no_quorum: "its monitors had no quorum"
-impact: {effect: unknown, text: "Disk on the blocked Ceph storage"}
+impact: {effect: unknown, text: "Disk on the affected Ceph storage"}
 proof: [blocked, health]
 check: "Ceph health problems outside planned work"
 component: ceph
@@ -104,6 +104,12 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pveceph.html
 examples:
+  - name: only the OSDs report slow operations
+    lines:
+      alpha: |
+        Mar 14 02:13:15 alpha ceph-osd[2027]: 2026-03-14T02:13:15.000+0000 7f1200000700 -1 osd.4 310 get_health_metrics reporting 7 slow ops, oldest is osd_op(client.51.0:88 2.1f)
+        Mar 14 02:15:15 alpha ceph-osd[2027]: 2026-03-14T02:15:15.000+0000 7f1200000700 -1 osd.4 310 get_health_metrics reporting 9 slow ops, oldest is osd_op(client.51.0:88 2.1f)
+    expect: {fires: {nodes: [alpha]}}
   - name: a monitor reports a full OSD
     lines:
       alpha: |

@@ -374,3 +374,48 @@ def test_a_replication_run_shows_that_a_guest_was_running_before_and_after_a_cra
     seen = ("alpha", "replication.run_guest", {"gtype": "CT", "vmid": "200", "running": "4711"})
     assert down((50, *seen), (900, *seen), deaths=[(100, "alpha")]) == [("guest:ct:200", 100, 900, "no", "alpha")]
     assert down((50, *seen), deaths=[(9000, "alpha")]) == []
+
+
+def service_state(seconds, was, to, node=""):
+    params = f"(node = {node})" if node else ""
+    return (seconds, "beta", "crm_service_state_changed", {"sid": "vm:101", "from": was, "to": to, "params": params})
+
+
+def lrm_start(seconds, node):
+    return (seconds, node, "ha_service_started", {"sid": "vm:101", "state": "started"})
+
+
+def test_a_second_fence_is_not_dated_by_the_first_reset():
+    found = down(
+        lrm_start(10, "alpha"),
+        lrm_start(200, "beta"),
+        service_state(210, "started", "migrate", "beta"),
+        service_state(230, "migrate", "started", "alpha"),
+        service_state(400, "started", "fence"),
+        lrm_start(480, "beta"),
+        deaths=[(100, "alpha")],
+    )
+    assert [(start, end) for _, start, end, *_ in found] == [(100, 200), (400, 480)]
+
+
+def test_a_guest_goes_down_with_the_node_to_which_ha_migrated_it():
+    moves = (service_state(10, "started", "migrate", "beta"), service_state(30, "migrate", "started", "alpha"))
+    assert down(*moves, deaths=[(100, "alpha")]) == [("guest:vm:101", 100, None, "no", "")]
+    assert not down(*moves, deaths=[(100, "beta")])
+
+
+@pytest.mark.parametrize(
+    ("status", "stays"),
+    [
+        ("OK", [("alpha", None, at(40), ""), ("beta", at(40), None, "migration")]),
+        ("migration aborted", [("alpha", None, None, "")]),
+    ],
+)
+def test_a_guest_changes_its_node_only_when_the_migration_succeeds(status, stays):
+    found = tracked(
+        "hosted",
+        (10, "alpha", "task.start", task("qmigrate", "101")),
+        (15, "beta", "task.end", task("qmstart", "101", status="OK")),
+        (40, "alpha", "task.end", task("qmigrate", "101", status=status)),
+    )
+    assert [(stay.fields["node"], stay.start, stay.end, stay.fields["arrived_by"]) for stay in found] == stays

@@ -183,3 +183,36 @@ def test_a_guest_that_only_the_logs_show_is_found():
 )
 def test_a_bare_number_names_no_guest(text, numbers):
     assert numbers_in_event(Event("", "beta", None, evidence=(replace(line("beta", 1), text=text),))) == numbers
+
+
+def stay(node_name, start, end, came_from=""):
+    arrived_by = "migration" if came_from else ""
+    return interval("guest:vm:110", "hosted", start, end, node=node_name, arrived_by=arrived_by, came_from=came_from)
+
+
+def test_the_reset_of_a_node_does_not_concern_a_guest_that_was_elsewhere():
+    case = after_outage(
+        "110", [stay("alpha", None, 300), stay("gamma", 300, 900, "alpha"), stay("alpha", 900, None, "gamma")]
+    )
+    assert "no downtime for VM 110 (intranet). It was migrated to gamma and then to alpha." in case.summary.headline
+    assert case.summary.status is Status.NO_FAILURE
+    assert case.story[0].text == "VM 110 was migrated from alpha to gamma."
+
+
+def test_the_loss_of_several_nodes_is_part_of_the_story_of_their_guests():
+    losses = [interval(f"node:{name}", "unreachable", 600, None, manner="vanished") for name in ("beta", "gamma")]
+    case = story("110", finding(end=None), intervals=losses, nodes=[node("beta", None), node("gamma", None)])
+    assert "its node gamma became unreachable at about 02:10 and did not return" in case.summary.headline
+    assert case.summary.status is Status.ONGOING
+
+
+@pytest.mark.parametrize(("where", "status"), [("gamma", Status.ONGOING), ("beta", Status.NO_FAILURE)])
+def test_only_a_stall_on_its_own_node_can_slow_a_guest(where, status):
+    assert story("110", finding(where, end=None, class_="storage_failure")).summary.status is status
+
+
+@pytest.mark.parametrize(("unit", "is_obstacle"), [("pve-ha-crm", True), ("pveproxy", False)])
+def test_a_failed_ha_master_on_another_node_keeps_a_guest_down(unit, is_obstacle):
+    crash = finding("beta", 100, None, class_="service_failure", subject=f"service:{unit}@beta")
+    case = story("105", crash, intervals=downtime("vm:105", 1600, None, state="fence"))
+    assert (crash.id in case.guest_story.findings) is is_obstacle

@@ -1,0 +1,205 @@
+"""The record of each guest: where it was, when it was down, hung or frozen by HA, and its state at the end of the logs.
+
+The trackers establish these facts as intervals. Later stages ask the record, so that they all give the same answer.
+"""
+
+from collections.abc import Mapping, Sequence
+
+from msgspec import Struct
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import GuestAtEnd, GuestState, History, Interval, NodeAtEnd, NodeState
+from pveforensics.timebase import Instant
+
+_RUNNING_NODES = (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+_KILLED = ("killed", "crashed")
+_START_TAKES_S = 3.0
+_LISTING_HOLDS_S = 300.0
+"""Command output that is at most this much older than the last log line shows the state at the end."""
+
+
+class EndOfLogs(Struct, frozen=True):
+    """When the logs end, and the state of each node by then. `has_logs` is false if there is only command output."""
+
+    at: Instant | None
+    nodes: Mapping[str, NodeAtEnd]
+    has_logs: bool = True
+
+
+class GuestRecord(Struct, frozen=True):
+    """What the bundle shows about one guest. Each sequence is in order of time, and downtimes do not overlap.
+
+    `stays` are the periods on one node, `runs` the time since the last start or migration, and `listings` the command
+    output that is newer than every log line about the guest. `storages` is None without a configuration.
+    """
+
+    guest: str
+    name: str = ""
+    configured_on: str = ""
+    is_template: bool = False
+    storages: tuple[str, ...] | None = None
+    stays: Sequence[Interval] = ()
+    downtimes: Sequence[Interval] = ()
+    hangs: Sequence[Interval] = ()
+    runs: Sequence[Interval] = ()
+    listings: Sequence[Interval] = ()
+
+    @property
+    def migrations(self) -> list[Interval]:
+        """The stays that began with a migration."""
+        return [stay for stay in self.stays if stay.fields["arrived_by"] == "migration"]
+
+    @property
+    def current_stay(self) -> Interval | None:
+        """The last stay, unless the guest left that node for one that the logs do not name."""
+        return self.stays[-1] if self.stays and self.stays[-1].end is None else None
+
+    @property
+    def open_downtime(self) -> Interval | None:
+        """The last downtime, if no start ended it."""
+        return self.downtimes[-1] if self.downtimes and self.downtimes[-1].end is None else None
+
+    @property
+    def last_node(self) -> str:
+        """The node on which the guest was last listed, logged or configured, or an empty string."""
+        listed = [listing.fields["node"] for listing in self.listings if listing.start]
+        logged = self.current_stay.fields["node"] if self.current_stay else ""
+        ended_on = [down.fields.get("node_after") or down.fields.get("node_before", "") for down in self.downtimes]
+        seen = [sighting.fields.get("node", "") for sighting in (*self.listings, *self.runs)]
+        candidates = (*listed[-1:], logged, self.configured_on, *reversed(seen), *reversed(ended_on))
+        return next(filter(None, candidates), "")
+
+    def node_at(self, at: Instant | None) -> str:
+        """Return the node that had the guest at a time, running or not, or an empty string if that is unknown."""
+        if at is None:
+            return self.last_node
+        begun = [stay for stay in self.stays if stay.start is None or stay.start.us <= at.us]
+        if begun and (begun[-1].end is None or at.us < begun[-1].end.us):
+            return begun[-1].fields["node"]
+        if self.stays and not begun:
+            first = self.stays[0].fields
+            return first["node"] if first["arrived_by"] == "start" else first["came_from"]
+        # After a migration to an unknown node, only the last location can be taken from the configuration.
+        return self.last_node if len(begun) == len(self.stays) else ""
+
+    def nodes_between(self, start: Instant | None, end: Instant | None) -> set[str]:
+        """Return the nodes that had the guest at any time of a period, whose edges may be unknown."""
+        stays = (stay for stay in self.stays if start is not None and overlaps(stay, start, end))
+        return {self.node_at(start), *(stay.fields["node"] for stay in stays)} - {""}
+
+    def downtime_at(self, at: Instant) -> Interval | None:
+        """Return the downtime that includes a time. None does not mean that the guest was running."""
+        return next((down for down in self.downtimes if overlaps(down, at, at)), None)
+
+    def was_down_throughout(self, start: Instant | None, end: Instant | None) -> bool:
+        """Return whether one downtime covers a whole period, so that nothing in it can have slowed the guest."""
+        down = self.downtime_at(start) if start else self.open_downtime
+        return down is not None and (down.end is None or (end is not None and end.us <= down.end.us))
+
+    def logged_state(self, end: EndOfLogs) -> GuestAtEnd:
+        """Return the state that the last downtime or run shows. A run counts only if its node is still up."""
+        if down := self.open_downtime:
+            return self._state_after_going_down(down, end)
+        if not self.runs or self.runs[-1].fields.get("basis") == "handed_to_lrm":  # An order to start is not a start.
+            return GuestAtEnd(self.guest)
+        run = self.runs[-1]
+        node = end.nodes.get(run.fields.get("node", ""))
+        is_listed = run.fields.get("basis") == "listed"  # Command output shows it running, and so its node too.
+        if node is None or node.is_unavailable or not (is_listed or node.state in _RUNNING_NODES):
+            return GuestAtEnd(self.guest)
+        return GuestAtEnd(self.guest, GuestState.RUNNING, node.name, run.start, run.evidence)
+
+    def listed_state(self, end: EndOfLogs) -> GuestAtEnd:
+        """Return whether the guest is running or stopped according to command output, such as `qm list`.
+
+        The state is unknown unless the guest is listed exactly once (dated listings take precedence), the output is
+        about as recent as the end of the logs, and the listed node is known and not unavailable.
+        """
+        listings = [listing for listing in self.listings if listing.start] or self.listings
+        if len(listings) != 1:
+            return GuestAtEnd(self.guest)
+        listing = listings[0]
+        if listing.start is None:  # Undated output may be older than any log.
+            is_current = not end.has_logs
+        else:
+            is_current = end.at is None or end.at.seconds_since(listing.start) <= _LISTING_HOLDS_S
+        node = end.nodes.get(listing.fields["node"])
+        if not is_current or node is None or node.is_unavailable:
+            return GuestAtEnd(self.guest)
+        state = GuestState.STOPPED if listing.fields.get("status") == "stopped" else GuestState.RUNNING
+        return GuestAtEnd(self.guest, state, node.name, None, listing.evidence)
+
+    def _state_after_going_down(self, down: Interval, end: EndOfLogs) -> GuestAtEnd:
+        """Return the state of a guest for which no start was logged. That alone does not prove that it is still down."""
+        node = end.nodes.get(down.fields.get("node_before", ""), NodeAtEnd(""))
+        if listing := self._listing_that_confirms(down, end):
+            lines = (*down.evidence[:2], *listing.evidence)
+            return GuestAtEnd(self.guest, GuestState.DOWN, listing.fields["node"], down.start, lines)
+        if down.fields.get("planned") == "yes":
+            is_known = node.state in (*_RUNNING_NODES, NodeState.SHUT_DOWN)
+            state = GuestState.STOPPED if is_known else GuestState.UNKNOWN
+        else:
+            state = GuestState.DOWN if _is_still_down(down, node, end) else GuestState.UNKNOWN
+        if state is GuestState.UNKNOWN:
+            return GuestAtEnd(self.guest)
+        return GuestAtEnd(self.guest, state, node.name, down.start, down.evidence[:3])
+
+    def _listing_that_confirms(self, down: Interval, end: EndOfLogs) -> Interval | None:
+        """Return the command output that shows the guest stopped after an unplanned end.
+
+        Such a guest is down, because `stopped` would mean that someone wanted it so. Output without a date can only
+        confirm a logged kill.
+        """
+        if down.fields.get("planned") != "no" or down.fields.get("closed_by") or len(self.listings) != 1:
+            return None
+        listing = self.listings[0]
+        if listing.fields.get("status") != "stopped":
+            return None
+        is_killed_there = down.fields.get("state") in _KILLED and listing.fields["node"] == down.fields["node_before"]
+        return listing if is_killed_there or self.listed_state(end).state is GuestState.STOPPED else None
+
+
+def _is_still_down(down: Interval, node: NodeAtEnd, end: EndOfLogs) -> bool:
+    """Return whether anything but the lack of a logged start shows that an unplanned downtime lasts."""
+    state = down.fields.get("state")
+    if down.fields.get("unseen_on"):  # HA may have started it on a node without logs.
+        return False
+    if state in _KILLED and down.start and end.at and end.at.seconds_since(down.start) <= _START_TAKES_S:
+        return True  # The logs leave no time for a start.
+    if state == "error" or node.is_unavailable:
+        return True
+    # The log that shows the end of its process continues, and would show its start.
+    return state == "ended" and down.fields.get("planned") == "no" and node.state in _RUNNING_NODES
+
+
+def overlaps(period: Interval, start: Instant | None, end: Instant | None) -> bool:
+    """Return whether a period may have lasted at any time from `start` to `end`. An unknown time excludes nothing."""
+    began_later = period.start is not None and end is not None and period.start.us > end.us
+    ended_earlier = period.end is not None and start is not None and period.end.us <= start.us
+    return not began_later and not ended_earlier
+
+
+def guest_records(history: History) -> dict[str, GuestRecord]:
+    """Return the record of every guest that the bundle configures, names or tracks, by IDs such as `vm:100`."""
+    of_guests = (interval for interval in history.intervals if interval.subject.startswith("guest:"))
+    by_state = group_by_key(((_guest_of(interval), interval.state), interval) for interval in of_guests)
+    guests = dict.fromkeys((*(guest for guest, _ in by_state), *history.guest_nodes, *history.guest_names))
+    return {
+        guest: GuestRecord(
+            guest,
+            name=history.guest_names.get(guest, ""),
+            configured_on=history.guest_nodes.get(guest, ""),
+            is_template=guest in history.templates,
+            storages=history.guest_storages.get(guest),
+            stays=by_state.get((guest, "hosted"), ()),
+            downtimes=by_state.get((guest, "down"), ()),
+            hangs=by_state.get((guest, "unresponsive"), ()),
+            runs=by_state.get((guest, "running"), ()),
+            listings=by_state.get((guest, "listed"), ()),
+        )
+        for guest in guests
+    }
+
+
+def _guest_of(interval: Interval) -> str:
+    return interval.subject.removeprefix("guest:").partition("@")[0]

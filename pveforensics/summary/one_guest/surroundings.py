@@ -1,0 +1,68 @@
+"""The failures that do not name a guest, but can have kept it down, slowed it or cut it off."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.guests import GuestRecord, overlaps
+from pveforensics.model import Course, Criticality, Finding, Interval
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.failures import is_failure
+from pveforensics.timebase import Instant
+
+_BLOCK_STARTS = ("ha_failure", "quorum_loss")
+_SERVICES_THAT_START_GUESTS = tuple(
+    f"service:{unit}@" for unit in ("corosync", "pve-cluster", "pve-guests", "pve-ha-lrm", "watchdog-mux")
+)
+_STATES_THAT_NEED_THE_MASTER = ("node", "fence", "recovery")
+
+
+def find_obstacles(index: CaseIndex, record: GuestRecord, down: Interval) -> Iterator[Finding]:
+    """Yield the failures during a downtime that name the guest or that prevent a start on its nodes."""
+    nodes = {down.fields.get("node_before"), down.fields.get("node_after")}
+    needs_master = down.fields.get("state") in _STATES_THAT_NEED_THE_MASTER
+    for finding in index.case.findings:
+        if not is_failure(finding) or not overlaps(down, finding.start, _last_known_time(index, finding)):
+            continue
+        if finding.guests:
+            is_obstacle = record.guest in finding.guests
+        elif _is_about_ha_master(finding):
+            is_obstacle = needs_master or not nodes.isdisjoint(finding.nodes)
+        else:
+            is_obstacle = _blocks_starts(finding) and not nodes.isdisjoint(finding.nodes)
+        if is_obstacle:
+            yield finding
+
+
+def _is_about_ha_master(finding: Finding) -> bool:
+    return finding.rule == "master-dead" or finding.subject.startswith("service:pve-ha-crm@")
+
+
+def _blocks_starts(finding: Finding) -> bool:
+    return finding.class_ in _BLOCK_STARTS or finding.subject.startswith(_SERVICES_THAT_START_GUESTS)
+
+
+def _last_known_time(index: CaseIndex, finding: Finding) -> Instant | None:
+    """Return the end of a failure, or None if it may have lasted until the logs end."""
+    is_over = finding.course is Course.EVENT and finding.id not in index.case.at_end.ongoing
+    return finding.end or finding.recovered_by or (finding.start if is_over else None)
+
+
+def find_impairments(index: CaseIndex, record: GuestRecord) -> Iterator[Finding]:
+    """Yield the failures of the storage, memory or NICs of a node while the guest was there and not down."""
+    for finding in index.case.findings:
+        if not is_failure(finding) or finding.criticality.rank < Criticality.MEDIUM.rank:
+            continue
+        end = _last_known_time(index, finding)
+        is_on_its_node = not record.nodes_between(finding.start, end).isdisjoint(finding.nodes)
+        if is_on_its_node and _can_impair(finding, record) and not record.was_down_throughout(finding.start, end):
+            yield finding
+
+
+def _can_impair(finding: Finding, record: GuestRecord) -> bool:
+    """Return whether a failure on the node of a guest concerns something that the guest may depend on."""
+    if finding.class_ == "storage_failure" and finding.storages:
+        if record.storages is None:  # Its disks may be anywhere, so only a serious failure counts.
+            return finding.criticality.rank >= Criticality.HIGH.rank
+        return not set(record.storages).isdisjoint(finding.storages)
+    if finding.guests:
+        return False
+    return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.subject.startswith("card:")

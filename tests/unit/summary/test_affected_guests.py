@@ -1,0 +1,33 @@
+"""Which guests the impact table lists, and their states at the end of the logs."""
+
+import pytest
+from msgspec.structs import replace
+from small_cases import account, downtime, finding, interval, node, rebooted, reset
+
+from pveforensics.summary.assemble import add_summary
+
+
+def with_guests_on(case, **homes):
+    """Return the case summarized again, with a configuration that has the VM `vm:101` where `_101` says."""
+    nodes = {f"vm:{number.lstrip('_')}": home for number, home in homes.items()}
+    history = replace(case.history, guest_nodes=nodes, templates=frozenset({"vm:900"}))
+    return add_summary(replace(case, history=history))
+
+
+def test_every_guest_of_a_reset_node_has_a_row_and_no_other_guest():
+    case = with_guests_on(account(reset(), nodes=[rebooted("alpha")]), _101="alpha", _102="beta", _900="alpha")
+    assert [(row.guest, row.effect) for row in case.impact] == [("vm:101", "unknown")]
+
+
+def test_an_isolated_node_does_not_put_the_guests_of_its_peers_into_the_impact():
+    losses = [interval(f"node:{name}", "unreachable", 600, None, manner="vanished") for name in ("beta", "gamma")]
+    case = account(finding(end=None), intervals=losses, nodes=[node("beta", None), node("gamma", None)])
+    assert not with_guests_on(case, _102="beta").impact
+
+
+@pytest.mark.parametrize(("planned", "state"), [("no", "down"), ("yes", "stopped")])
+def test_a_listing_does_not_make_an_unplanned_downtime_a_planned_stop(planned, state):
+    listing = interval("guest:vm:101", "listed", 3590, 3590, node="alpha", status="stopped")
+    intervals = [*downtime("vm:101", 600, None, state="node", planned=planned), listing]
+    case = account(reset(guests=("vm:101",)), intervals=intervals, nodes=[rebooted("alpha")])
+    assert case.at_end.guests[0].state == state
