@@ -16,7 +16,7 @@ from pveforensics.sources.logs.routine import select_lines
 from pveforensics.timebase import SECOND, merge_spans
 
 ALL, CHOSEN = 1 << 40, 0
-"""Limits under which all everyday lines of a file are recalled, and under which they are chosen, as of a very long one."""
+"""Limits under which all routine lines of a file are recalled, and under which they are chosen, as of a very long one."""
 
 BEGIN = datetime.datetime(2026, 3, 2, tzinfo=datetime.UTC)
 HOUR, DAY = 3600, 86_400
@@ -80,7 +80,7 @@ def told(folder, pack, few):
 
 
 def both(story, folder, pack, few=CHOSEN):
-    """The findings, which are the same whether all everyday lines are recalled or those that matter."""
+    """The findings, which are the same whether all routine lines are recalled or those that matter."""
     story.save(folder)
     assert min((folder / node / "var/log/syslog").stat().st_size for node in story.lines) > 1 << 16
     findings, states = told(folder, pack, ALL)
