@@ -33,13 +33,13 @@ def date_events(sources: Sources, names: NodeNames, options: Options = Options()
     """Date every line and snapshot that was read, first on its node's own clock and then on the common clock."""
     options = resolve_clock_options(options, names)
     own, clocks = date_stamps(
-        sources.logs, sources.documents, names, options, functools.partial(_add_everyday_lines, sources, names)
+        sources.logs, sources.documents, names, options, functools.partial(_add_routine_lines, sources, names)
     )
     common, shifts = align_clocks(own, options)
     return DatedEvents(own, common, shifts, clocks)
 
 
-def _add_everyday_lines(
+def _add_routine_lines(
     sources: Sources, names: NodeNames, logs: Sequence[ScannedLog], clocks: Mapping[str, FileClock]
 ) -> Sequence[ScannedLog]:
     """Return the logs with those routine messages added as records that matter for this analysis.
@@ -48,13 +48,13 @@ def _add_everyday_lines(
     guest whose configuration has a lock. Without signatures, the logs are returned unchanged.
     """
     # Without stored routine messages, numpy is not imported, because the CPU has not been checked for it.
-    if sources.signatures is None or all(log.everyday is None for log in logs):
+    if sources.signatures is None or all(log.routine is None for log in logs):
         return logs
     dumps = [dump for document in sources.documents for dump in document.snapshots if dump.kind == "guest_config"]
     locked = {dump.fields.get("vmid", "") for dump in dumps if dump.fields.get("lock")}
-    from pveforensics.sources.logs.routine.select_lines import select_everyday_lines  # noqa: PLC0415 - loaded where it is needed
+    from pveforensics.sources.logs.routine.select_lines import select_routine_lines  # noqa: PLC0415 - loaded where it is needed
 
-    return select_everyday_lines(logs, sources.signatures, clocks, names.node_of_path, locked)
+    return select_routine_lines(logs, sources.signatures, clocks, names.node_of_path, locked)
 
 
 def _date_alarming_line(log: ScannedLog, line: MatchedLine, clock: FileClock, names: NodeNames) -> Event:

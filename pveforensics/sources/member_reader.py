@@ -242,7 +242,7 @@ class MemberReader:
             self.sample = head
         index, matcher = self._search(long=long)
         sink = self._sinks(stored.path) if self._sinks is not None else None
-        options = _ScanOptions(index, matcher, sink, keeps_everyday=long)
+        options = _ScanOptions(index, matcher, sink, keeps_routine=long)
         if is_binary_journal(head) or (stored.path.endswith((".journal", ".journal~")) and is_binary(head)):
             return _read_journal(stored, member.chunks(), options)
         return _read_text(_OpenFile(stored, stored_head, member, head), options)
@@ -271,7 +271,7 @@ class _ScanOptions(NamedTuple):
     signatures: SignatureIndex
     matcher: Matcher
     sink: LineSink | None
-    keeps_everyday: bool
+    keeps_routine: bool
 
 
 class _OpenFile(NamedTuple):
@@ -341,7 +341,7 @@ def _scan_text_log(
         itertools.chain([start] if start else [], content.chunks()),
         options.signatures,
         recognition=recognition,
-        keeps_everyday=options.keeps_everyday,
+        keeps_routine=options.keeps_routine,
         matcher=options.matcher,
         sink=options.sink,
         is_padded=isinstance(content, RestoredMember),
@@ -406,7 +406,7 @@ def _read_journal(stored: TextMember, chunks: Iterable[bytes], options: _ScanOpt
         options.signatures,
         matcher=options.matcher,
         sink=options.sink,
-        keeps_everyday=options.keeps_everyday,
+        keeps_routine=options.keeps_routine,
     )
     if scan.lines:
         return _reading_of(stored, scan, None)

@@ -66,7 +66,7 @@ class Sources(NamedTuple):
     """The result of reading a bundle.
 
     `not_read` lists both damaged and unknown files, and `unread` has the paths of the unknown ones. `signatures` are
-    those that long logs were searched for, if there were any. The everyday lines of the scans refer to them.
+    those that long logs were searched for, if there were any. The routine lines of the scans refer to them.
     """
 
     logs: tuple[ScannedLog, ...]

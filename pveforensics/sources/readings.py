@@ -99,7 +99,7 @@ class NulRun(Struct, frozen=True):
     text: str = ""
 
 
-class EverydayLines(Struct, frozen=True):
+class RoutineLines(Struct, frozen=True):
     """The routine lines of one long log, which `logs/routine/gathered.py` packs until it is known which matter."""
 
     count: int
@@ -111,7 +111,7 @@ class EverydayLines(Struct, frozen=True):
 class ScannedLog(Struct, frozen=True):
     """The result of one pass over a log file. Its size depends on the matches and gaps, not on the number of lines.
 
-    `everyday` holds routine lines until it is known which matter, and `alarming` has one example of each unrecognized
+    `routine` holds routine lines until it is known which matter, and `alarming` has one example of each unrecognized
     error. `runs_of_hosts` is the coverage per host in a log of several hosts. `moved_lines` describes the original
     layout: `newest first`, `spaced` with empty lines, or `side by side`. If `is_cut` is true, many lines are truncated,
     so the absence of a message proves nothing.
@@ -134,7 +134,7 @@ class ScannedLog(Struct, frozen=True):
     nul_runs: tuple[NulRun, ...] = ()
     problems: tuple[str, ...] = ()
     node_hint: str = ""
-    everyday: EverydayLines | None = None
+    routine: RoutineLines | None = None
     moved_lines: frozenset[str] = frozenset()
     is_cut: bool = False
     alarming: tuple[MatchedLine, ...] = ()

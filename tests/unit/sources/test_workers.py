@@ -166,7 +166,7 @@ def intake_of(path, workers):
 
 def told(intake):
     """All of it but the index of the signatures, of which each run has its own."""
-    return intake._replace(signatures=None), [scan.everyday for scan in intake.logs]
+    return intake._replace(signatures=None), [scan.routine for scan in intake.logs]
 
 
 def test_any_number_of_workers_takes_in_the_same(folder):

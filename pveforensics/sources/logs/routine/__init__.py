@@ -1,1 +1,1 @@
-"""Stores routine ("everyday") log lines compactly, and selects the relevant ones once the events are known."""
+"""Stores routine log lines compactly, and selects the relevant ones once the events are known."""

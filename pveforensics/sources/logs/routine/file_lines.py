@@ -10,15 +10,15 @@ import numpy as np
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.logs.byte_words import EightBytes, words_of
 from pveforensics.sources.logs.formats.line_reader import LineReader
-from pveforensics.sources.logs.routine.gathered import EverydayColumns, Numbers, unpack, unpack_columns
+from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns, unpack, unpack_columns
 from pveforensics.sources.logs.routine.line_times import FileTimes
-from pveforensics.sources.readings import EverydayLines, WrittenStamp
+from pveforensics.sources.readings import RoutineLines, WrittenStamp
 
 
-class EverydayLog:
+class RoutineLog:
     """The routine lines of one file. They are decompressed on first use and stay in memory until `unload` is called."""
 
-    def __init__(self, lines: EverydayLines, moments: FileTimes) -> None:
+    def __init__(self, lines: RoutineLines, moments: FileTimes) -> None:
         self.moments = moments
         self._lines = lines
         self._reader = LineReader()
@@ -27,7 +27,7 @@ class EverydayLog:
         return self._lines.count
 
     @cached_property
-    def columns(self) -> EverydayColumns:
+    def columns(self) -> RoutineColumns:
         """The metadata of the lines, by column."""
         return unpack_columns(self._lines)
 

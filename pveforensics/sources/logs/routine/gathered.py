@@ -16,7 +16,7 @@ from isal import igzip_lib, isal_zlib
 
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.coverage import comparable_time
-from pveforensics.sources.readings import EverydayLines, WrittenStamp
+from pveforensics.sources.readings import RoutineLines, WrittenStamp
 from pveforensics.timebase import MINUTE
 
 MOST = 2_000_000
@@ -27,7 +27,7 @@ Numbers = npt.NDArray[np.int64]
 Mask = npt.NDArray[np.bool_]
 
 
-class EverydayColumns(NamedTuple):
+class RoutineColumns(NamedTuple):
     """The metadata of the routine lines of one file, in file order.
 
     `moment` is the timestamp in microseconds (-1 for none) and is comparable only within the file. A row represents
@@ -47,14 +47,14 @@ class EverydayColumns(NamedTuple):
     leveled: Numbers
 
 
-_COLUMNS = EverydayColumns._fields
+_COLUMNS = RoutineColumns._fields
 _LINE, _MOMENT, _LAST, _START, _LENGTH, _SIGNATURE, _WRITER, _BOOT, _TIMES, _LEVELED = range(len(_COLUMNS))
 
 
-def unpack_columns(lines: EverydayLines) -> EverydayColumns:
+def unpack_columns(lines: RoutineLines) -> RoutineColumns:
     """Decompress the columns, which are stored as differences between consecutive rows."""
     steps = np.frombuffer(unpack(lines.columns, 8 * len(_COLUMNS) * lines.count), np.int64).reshape(len(_COLUMNS), -1)
-    return EverydayColumns(*steps.cumsum(axis=1, out=steps))
+    return RoutineColumns(*steps.cumsum(axis=1, out=steps))
 
 
 def unpack(packed: bytes, size: int) -> mmap.mmap:
@@ -82,7 +82,7 @@ class StoredLine(NamedTuple):
             self.rows[self.begin + _LAST] = max(self.rows[self.begin + _LAST], comparable_time(stamp)[1])
 
 
-class EverydayCollector:
+class RoutineCollector:
     """Collects the routine lines of one file, in any order."""
 
     def __init__(self) -> None:
@@ -167,7 +167,7 @@ class EverydayCollector:
         """Return the number that identifies a host and program in this file."""
         return self._writers.setdefault(name, len(self._writers))
 
-    def finish(self, index: SignatureIndex) -> EverydayLines | None:
+    def finish(self, index: SignatureIndex) -> RoutineLines | None:
         """Return all stored lines compressed in file order, or None if there are none.
 
         Messages that repeat rapidly or for days are first merged into one row per minute.
@@ -181,7 +181,7 @@ class EverydayCollector:
         packer = isal_zlib.compressobj(1)
         steps = (np.diff(column, prepend=0) for column in rows.T)  # Small differences compress well.
         columns = b"".join([*(packer.compress(each.tobytes()) for each in steps), packer.flush()])
-        return EverydayLines(len(rows), columns, bytes(self._text + self._packer.flush()), self._length)
+        return RoutineLines(len(rows), columns, bytes(self._text + self._packer.flush()), self._length)
 
 
 def storms_of(index: SignatureIndex) -> Mask:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import TimeSpan
 from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, Instant, merge_spans
@@ -59,7 +59,7 @@ class GuestChanges:
     def __init__(self) -> None:
         self._of_guests: dict[bytes, list[LoggedGuestChange]] = defaultdict(list)
 
-    def add(self, log: int, lines: EverydayLog) -> None:
+    def add(self, log: int, lines: RoutineLog) -> None:
         """Add the changes in one log."""
         for index, found in chain(lines.find_all(_STATE_CHANGE), lines.find_all(_REBOOT)):
             self._of_guests[found["guest"]].append(

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers, counted_signatures
 from pveforensics.sources.logs.routine.near_events import DENSE, HEAVY, NETWORK, STACK
 from pveforensics.sources.readings import MatchedLine
@@ -98,7 +98,7 @@ def find_news(records: Sequence[MatchedLine], index: SignatureIndex) -> list[Mat
     return [record for ends in alike.values() for record in ends]
 
 
-def count_by_hour(log: EverydayLog, index: SignatureIndex, places: Numbers, near: Mask) -> Numbers:
+def count_by_hour(log: RoutineLog, index: SignatureIndex, places: Numbers, near: Mask) -> Numbers:
     """Merge the per-minute rows of messages that repeat for a long time into one row per hour.
 
     `places` are the positions of the selected rows in the log, and those that remain are returned. The count and the

@@ -6,7 +6,7 @@ import numpy as np
 
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.byte_words import digits_of
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers
 from pveforensics.timebase import DAY, SECOND
 
@@ -25,7 +25,7 @@ class GoodBackups:
         self.thinned_logs: set[int] = set()
         self._rows: list[Numbers] = [np.empty((0, 4), np.int64)]
 
-    def add(self, log: int, lines: EverydayLog, index: SignatureIndex) -> None:
+    def add(self, log: int, lines: RoutineLog, index: SignatureIndex) -> None:
         """Add the finished backups in one log."""
         places = lines.places_of(index, lambda signature: signature.kind == "backup.guest_end")
         if len(places):

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers, storms_of
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.readings import MatchedLine
@@ -88,7 +88,7 @@ class NewsOfLog:
         # Each end of a downtime gets its own period, because the node may have been down for weeks.
         self._action_periods += [TimeSpan(at - BEFORE_US, at + NEAR_US) for boot in boots for at in boot]
 
-    def near_lines(self, log: EverydayLog, index: SignatureIndex) -> set[int]:
+    def near_lines(self, log: RoutineLog, index: SignatureIndex) -> set[int]:
         """Return the positions of the routine log lines that are close enough to an event to matter.
 
         These are actions, such as task starts, close to an event or a boot. Opening a console does not count as one.
@@ -106,13 +106,13 @@ class NewsOfLog:
         )
         return {*actions.tolist()} - consoles | {*np.flatnonzero(others).tolist()}
 
-    def are_near(self, log: EverydayLog) -> Mask:
+    def are_near(self, log: RoutineLog) -> Mask:
         """Return a mask of the lines that are close to any event or in the last minutes of the log."""
         end = log.moments.end or 0
         return _are_within(log, [*self._action_periods, *self._cluster_periods, TimeSpan(end - BEFORE_US, end)])
 
 
-def _are_within(log: EverydayLog, spans: list[TimeSpan]) -> Mask:
+def _are_within(log: RoutineLog, spans: list[TimeSpan]) -> Mask:
     """Return a mask of the lines within any of the periods."""
     moments = log.at[log.order]
     begins = np.searchsorted(moments, [span.since for span in spans])
@@ -132,7 +132,7 @@ def _stretch_around(times: FileTimes, record: MatchedLine, at: int, before: int)
     return TimeSpan(at - before, until + NEAR_US)
 
 
-def find_storms(log: EverydayLog, index: SignatureIndex) -> Iterator[int]:
+def find_storms(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
     """Yield the positions of the lines to keep of each frequently repeated message in a log.
 
     The lines of a message are split into groups at each pause. A message that is harmless in small numbers, such as

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers
 from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
 from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_news
@@ -38,7 +38,7 @@ _GUEST = re.compile(
 """The VMID of a line. A backup job for several guests has no VMID and may concern any guest."""
 
 
-def select_everyday_lines(
+def select_routine_lines(
     scans: Sequence[ScannedLog],
     index: SignatureIndex,
     clocks: Mapping[str, StampReader],
@@ -55,9 +55,9 @@ def select_everyday_lines(
     boots = list(_downtimes_before_boots(scans, moments))
     ends = (*boots, *_ends_of_logs(scans, moments, node_of_path))
     logs = {
-        number: EverydayLog(scan.everyday, moments[scan.path])
+        number: RoutineLog(scan.routine, moments[scan.path])
         for number, scan in enumerate(scans)
-        if scan.everyday is not None
+        if scan.routine is not None
     }
     news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots) for scan in scans]
     places, thinned_logs = _select_across_logs(logs, index, ends, news)
@@ -67,7 +67,7 @@ def select_everyday_lines(
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
         records = sorted((*scans[number].records, *_records(log, counted, index)), key=lambda record: record.line)
         completed[number] = replace(
-            scans[number], records=tuple(records), everyday=None, has_thinned_backups=number in thinned_logs
+            scans[number], records=tuple(records), routine=None, has_thinned_backups=number in thinned_logs
         )
         log.unload()
     return tuple(completed)
@@ -82,7 +82,7 @@ def _downtimes_before_boots(scans: Sequence[ScannedLog], moments: Mapping[str, F
 
 
 def _select_across_logs(
-    logs: Mapping[int, EverydayLog], index: SignatureIndex, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]
+    logs: Mapping[int, RoutineLog], index: SignatureIndex, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]
 ) -> tuple[dict[int, set[int]], set[int]]:
     """Select the routine lines whose relevance depends on the events of all logs together.
 
@@ -108,7 +108,7 @@ def _select_across_logs(
     return places, backups.thinned_logs
 
 
-def _select_within_log(log: EverydayLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes]) -> set[int]:
+def _select_within_log(log: RoutineLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes]) -> set[int]:
     """Return the positions of the routine lines of one log that are worth keeping. A short log keeps them all.
 
     Otherwise, a line is kept if it is close to an event in `news`, concerns one of the `guests`, or is a rare service
@@ -144,7 +144,7 @@ def _ends_of_logs(
     return (TimeSpan(end, end) for end in ends.values())
 
 
-def _lines_about_guests(log: EverydayLog, guests: set[bytes]) -> Iterator[int]:
+def _lines_about_guests(log: RoutineLog, guests: set[bytes]) -> Iterator[int]:
     """Yield the positions of the tasks and backups of these guests, and of backup jobs that may include them."""
     if guests:
         for position, found in log.find_all(_GUEST):
@@ -152,7 +152,7 @@ def _lines_about_guests(log: EverydayLog, guests: set[bytes]) -> Iterator[int]:
                 yield position
 
 
-def _rare_lines(log: EverydayLog, index: SignatureIndex) -> Iterator[int]:
+def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
     """Yield the positions of infrequent service starts and stops, and of ZFS events such as scrubs.
 
     They may show that a failed service recovered or that a node was shut down.
@@ -164,7 +164,7 @@ def _rare_lines(log: EverydayLog, index: SignatureIndex) -> Iterator[int]:
     return (position for position, unit in found if often[unit] <= HABIT)
 
 
-def _records(log: EverydayLog, places: Numbers, index: SignatureIndex) -> Iterator[MatchedLine]:
+def _records(log: RoutineLog, places: Numbers, index: SignatureIndex) -> Iterator[MatchedLine]:
     """Yield a record for each of these lines that its signature matches, parsed like any other line."""
     reader, stored = LineReader(), log.columns
     columns = (stored.line, stored.last - stored.moment, stored.signature, stored.boot, stored.times)

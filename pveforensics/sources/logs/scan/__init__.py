@@ -70,7 +70,7 @@ def scan_log(
     matcher: Matcher | None = None,
     fast: bool = True,
     sink: LineSink | None = None,
-    keeps_everyday: bool = False,
+    keeps_routine: bool = False,
     is_padded: bool = False,
 ) -> ScannedLog:
     """Read an entire log.
@@ -78,7 +78,7 @@ def scan_log(
     Memory use depends on its matches and gaps, not on its size. Chunk boundaries do not affect the result. Damage is
     listed in `problems` and never raises an exception.
 
-    `keeps_everyday` stores routine lines unparsed, for `select_everyday_lines` to choose from. `sink` receives every
+    `keeps_routine` stores routine lines unparsed, for `select_routine_lines` to choose from. `sink` receives every
     line. `is_padded` omits empty lines from the context of records and from pages that consist mostly of them.
     `fast=False` reads line by line, with the same result. `recognition` is computed from the first 64 KiB if it is not
     given.
@@ -89,7 +89,7 @@ def scan_log(
         head.append(chunk)
     first = b"".join(head)
     seen = recognition or recognize(first[:HEAD], path)
-    scan = TextScan(index, keeps_everyday=keeps_everyday)
+    scan = TextScan(index, keeps_routine=keeps_routine)
     scan.collector.is_padded = is_padded
     read = scan_by_line
     if fast and len(first) >= READ_BY_LINE_BELOW:
@@ -108,9 +108,9 @@ def _limits_reached(scan: TextScan) -> tuple[str, ...]:
         problems.append(f"{scan.collector.lost} further events were skipped, because the limit per file was reached")
     if scan.coverage.full or scan.host_runs.full:
         problems.append("the timestamps jump too often to determine the full period that the log covers")
-    everyday = scan.collector.everyday
-    if everyday is not None and everyday.lost:
-        problems.append(f"{everyday.lost} further routine lines were skipped")
+    routine = scan.collector.routine
+    if routine is not None and routine.lost:
+        problems.append(f"{routine.lost} further routine lines were skipped")
     if len(scan.hosts) >= MOST_NAMES:
         problems.append(f"limit: only the first {MOST_NAMES:,} host names were identified")
     if len(scan.nul_runs) >= MOST_NUL_RUNS:
@@ -122,9 +122,9 @@ def _limits_reached(scan: TextScan) -> tuple[str, ...]:
 
 def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
     """Return the result of a finished scan. The formats in `seen` apply only if the scan recognized no line."""
-    everyday = scan.collector.everyday
+    routine = scan.collector.routine
     # A log of which events were skipped cannot prove that something did not happen.
-    lacks_events = bool(scan.collector.lost or (everyday is not None and everyday.lost))
+    lacks_events = bool(scan.collector.lost or (routine is not None and routine.lost))
     names = sorted(scan.formats, key=lambda name: (-scan.formats[name], name)) or list(seen.formats)
     return ScannedLog(
         path=path,
@@ -147,6 +147,6 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
         has_skipped_alike=scan.alarming.has_skipped_alike,
         nul_runs=tuple(scan.nul_runs),
         problems=_limits_reached(scan),
-        everyday=everyday.finish(scan.index) if everyday is not None else None,
+        routine=routine.finish(scan.index) if routine is not None else None,
         alarming=scan.alarming.found(),
     )

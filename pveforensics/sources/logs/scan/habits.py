@@ -8,7 +8,7 @@ import numpy as np
 
 from pveforensics.rulepack.signatures import match_line
 from pveforensics.sources.logs.routine import habits
-from pveforensics.sources.logs.routine.gathered import EverydayCollector
+from pveforensics.sources.logs.routine.gathered import RoutineCollector
 from pveforensics.sources.logs.scan.log_page import Indexes, LogPage
 from pveforensics.sources.logs.scan.text_scan import TextScan, find_torn_line
 
@@ -36,7 +36,7 @@ class HabitualLines:
         self._occurrences: Counter[bytes] = Counter()
         self._habits: dict[bytes, _Habit] = {}
 
-    def sort_out(self, page: LogPage, lines: Indexes, collector: EverydayCollector) -> tuple[Indexes, Indexes]:
+    def sort_out(self, page: LogPage, lines: Indexes, collector: RoutineCollector) -> tuple[Indexes, Indexes]:
         """Find which of these lines recur so often in the file that they can be stored without being parsed.
 
         Lines are compared without their timestamps and varying parts. Return two arrays with one value per line: the

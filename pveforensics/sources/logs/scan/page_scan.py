@@ -11,7 +11,6 @@ import numpy as np
 from pveforensics.sources.host_names import machine_name
 from pveforensics.sources.logs.formats.line import LineFormat, ParsedLine
 from pveforensics.sources.logs.scan.by_line import read_lines, tell_lines
-from pveforensics.sources.logs.scan.everyday_choice import FAR_BEFORE, EverydayChoice, PageHits
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE, LineSink, whole_line_pieces
 from pveforensics.sources.logs.scan.log_page import (
     MINUTE,
@@ -23,6 +22,7 @@ from pveforensics.sources.logs.scan.log_page import (
     page_without_padding,
 )
 from pveforensics.sources.logs.scan.matcher import Matcher, find_anchors
+from pveforensics.sources.logs.scan.routine_choice import FAR_BEFORE, PageHits, RoutineChoice
 from pveforensics.sources.logs.scan.text_scan import TextScan
 from pveforensics.sources.readings import WrittenStamp
 
@@ -92,7 +92,7 @@ class _PageScan:
     def __init__(self, scan: TextScan, matcher: Matcher) -> None:
         self._scan = scan
         self._matcher = matcher
-        self._everyday = EverydayChoice(scan)
+        self._routine = RoutineChoice(scan)
         self._heads: dict[bytes, tuple[LineFormat, ParsedLine] | None] = {}
 
     def take(self, page: LogPage) -> None:
@@ -131,7 +131,7 @@ class _PageScan:
         without a timestamp or with a continuation are parsed. The lines around the hits serve as context.
         """
         begin, end = stretch
-        found = self._everyday.keep(page, hits, shifts, stretch)
+        found = self._routine.keep(page, hits, shifts, stretch)
         overlong = np.flatnonzero(page.ends[begin:end] - page.starts[begin:end] > LONGEST_LINE) + begin
         # Overlong lines are read too, so that their truncation is reported.
         found |= {line: found.get(line, set()) for line in overlong.tolist()}

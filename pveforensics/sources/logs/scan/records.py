@@ -19,7 +19,7 @@ from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
 
 if TYPE_CHECKING:
-    from pveforensics.sources.logs.routine.gathered import EverydayCollector
+    from pveforensics.sources.logs.routine.gathered import RoutineCollector
 
 LONGEST_TEXT = 4096
 """The number of characters that are kept of a record's own line."""
@@ -104,14 +104,14 @@ class RecordDraft(Struct):
 class LogRecords:
     """Receives all lines as context and the matches as records, both in file order."""
 
-    def __init__(self, *, keeps_everyday: bool = False) -> None:
-        """Start without records. With `keeps_everyday`, routine lines are stored separately."""
-        self.everyday: EverydayCollector | None = None
-        if keeps_everyday:
+    def __init__(self, *, keeps_routine: bool = False) -> None:
+        """Start without records. With `keeps_routine`, routine lines are stored separately."""
+        self.routine: RoutineCollector | None = None
+        if keeps_routine:
             require_cpu_for_numpy()
             from pveforensics.sources.logs.routine import gathered  # noqa: PLC0415 - numpy only where a long log is read
 
-            self.everyday = gathered.EverydayCollector()
+            self.routine = gathered.RoutineCollector()
         self.drafts: list[RecordDraft] = []
         self.is_padded = False
         """Whether empty lines only keep the line numbers of a restored file, so that they are no context."""
@@ -125,9 +125,9 @@ class LogRecords:
         self._twins: dict[tuple[str, str, bool], tuple[int, int]] = {}
         """The last second and the number of unpaired lines for each corosync message, with or without its level."""
 
-    def everyday_lines(self, signature: Signature, text: str) -> EverydayCollector | None:
+    def routine_lines(self, signature: Signature, text: str) -> RoutineCollector | None:
         """Return the collector for a complete line that the signature matches, if it is stored as routine."""
-        return self.everyday if signature.everyday is not None and text.endswith(signature.everyday) else None
+        return self.routine if signature.everyday is not None and text.endswith(signature.everyday) else None
 
     def neighbour(self, number: int, text: str) -> None:
         """Remember a physical line as context for the records around it."""

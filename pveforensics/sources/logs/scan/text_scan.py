@@ -64,16 +64,16 @@ class _OpenRecord(Struct):
 class TextScan:
     """Collects the results of one pass over a text log."""
 
-    def __init__(self, index: SignatureIndex, *, keeps_everyday: bool = False) -> None:
+    def __init__(self, index: SignatureIndex, *, keeps_routine: bool = False) -> None:
         """Start a scan.
 
-        `index` numbers the anchors passed to `read_line`. `keeps_everyday` stores routine lines unparsed.
+        `index` numbers the anchors passed to `read_line`. `keeps_routine` stores routine lines unparsed.
         """
         self.index = index
         self.anchors = len(index.texts) + len(ANCHORS)
         self.reader = LineReader()
         self.formats: Counter[str] = Counter()
-        self.collector = LogRecords(keeps_everyday=keeps_everyday)
+        self.collector = LogRecords(keeps_routine=keeps_routine)
         self.alarming = AlarmingLines()
         self.coverage = CoverageBuilder()
         self.hints = TimeHints()
@@ -291,7 +291,7 @@ class TextScan:
         if hit is None:
             return None
         signature, match = hit
-        if whole and count == 1 and (store := self.collector.everyday_lines(signature, text)) is not None:
+        if whole and count == 1 and (store := self.collector.routine_lines(signature, text)) is not None:
             leveled = is_leveled(line.program, message)
             return store.add(
                 number,

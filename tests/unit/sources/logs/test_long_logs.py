@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.routine.select_lines import select_everyday_lines
+from pveforensics.sources.logs.routine.select_lines import select_routine_lines
 from pveforensics.sources.logs.scan import BACK_ENDS, make_matcher, page_scan, scan_log
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 from pveforensics.sources.logs.scan.text_scan import TextScan
@@ -36,7 +36,7 @@ SIGNATURES = [
 INDEX = SignatureIndex(SIGNATURES)
 
 
-EVERYDAY = SignatureIndex(
+ROUTINE = SignatureIndex(
     [
         *(replace(one, everyday="") for one in SIGNATURES if one.id in ("retransmit", "task", "link")),
         replace(
@@ -158,18 +158,18 @@ def by_page(data, *, size=0, page=1 << 20, index=INDEX, matcher=None, store=Fals
         mock.patch("pveforensics.sources.logs.scan.READ_BY_LINE_BELOW", 1),
         mock.patch.multiple(page_scan, LEAST=200, SIZE=page),
     ):
-        scan = scan_log("syslog", chunks, index, matcher=matcher, keeps_everyday=store, is_padded=is_padded)
+        scan = scan_log("syslog", chunks, index, matcher=matcher, keeps_routine=store, is_padded=is_padded)
     return recalled(scan, index)
 
 
 def by_line(data, *, index=INDEX, store=False, is_padded=False):
     matcher = make_matcher(index, (PlainMatcher,))
-    scan = scan_log("syslog", [data], index, matcher=matcher, fast=False, keeps_everyday=store, is_padded=is_padded)
+    scan = scan_log("syslog", [data], index, matcher=matcher, fast=False, keeps_routine=store, is_padded=is_padded)
     return recalled(scan, index)
 
 
 def recalled(scan, index):
-    return select_everyday_lines((scan,), index, {"syslog": NoClock()}, {})[0]
+    return select_routine_lines((scan,), index, {"syslog": NoClock()}, {})[0]
 
 
 @given(st.integers(0, 1 << 32), st.sampled_from([0, 1_000, 4_096]), st.sampled_from([1 << 20, 3_000, 9_000]))
@@ -213,13 +213,13 @@ def test_times_of_a_long_log_are_those_of_its_lines(seed, page):
 
 @given(st.integers(0, 1 << 32), st.sampled_from([1 << 20, 3_000]))
 @settings(max_examples=15)
-def test_few_everyday_lines_are_all_recalled(seed, page):
+def test_few_routine_lines_are_all_recalled(seed, page):
     data = text_of(seed, torn=False)
     long, short = (
         scan.records
-        for scan in (by_page(data, page=page, index=EVERYDAY, store=True), by_line(data, index=EVERYDAY, store=True))
+        for scan in (by_page(data, page=page, index=ROUTINE, store=True), by_line(data, index=ROUTINE, store=True))
     )
-    storms = {signature.id for signature in EVERYDAY.signatures if signature.storm}
+    storms = {signature.id for signature in ROUTINE.signatures if signature.storm}
     assert [each for each in long if each.signature not in storms] == [
         each for each in short if each.signature not in storms
     ]
@@ -287,7 +287,7 @@ def test_a_storm_of_which_corosync_2_left_each_line_twice_counts_once(store):
         for level in ("", "notice ")
     ]
     data = "\n".join(rows).encode()
-    for scan in (by_page(data, index=EVERYDAY, store=store), by_line(data, index=EVERYDAY, store=store)):
+    for scan in (by_page(data, index=ROUTINE, store=store), by_line(data, index=ROUTINE, store=store)):
         assert sum(record.count for record in scan.records) == 40
 
 
@@ -302,7 +302,7 @@ def test_a_minute_of_a_storm_counts_though_its_first_line_is_a_damaged_one():
         f"{stamp('bsd', 30_000_000 + at)} alpha corosync[15]:   [TOTEM ] Retransmit List: {'4a' if at % 60 else '?'}"
         for at in range(1_200)
     ]
-    scan = by_page("\n".join(rows).encode(), index=EVERYDAY, store=True)
+    scan = by_page("\n".join(rows).encode(), index=ROUTINE, store=True)
     assert sum(record.count for record in scan.records) == 1_180
 
 

@@ -15,9 +15,9 @@ from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.logs.routine import last_backups, near_events, select_lines
-from pveforensics.sources.logs.routine.file_lines import EverydayLog
+from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes
-from pveforensics.sources.logs.routine.select_lines import select_everyday_lines
+from pveforensics.sources.logs.routine.select_lines import select_routine_lines
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.timebase import SECOND, Instant
 
@@ -75,13 +75,13 @@ def scanned(path, *lines, index=INDEX):
 
 def scanned_as_is(path, *lines, index=INDEX):
     text = "".join(lines)
-    return scan_log(path, [text.encode()], index, matcher=make_matcher(index), keeps_everyday=True)
+    return scan_log(path, [text.encode()], index, matcher=make_matcher(index), keeps_routine=True)
 
 
 def recall_of(*scans, index=INDEX, few=0, lived=0, clocks=None, **how):
     clocks = {scan.path: Clock() for scan in scans} | (clocks or {})
     with mock.patch.multiple(select_lines, FEW=few, LIVED=lived):
-        return select_everyday_lines(
+        return select_routine_lines(
             scans, index, clocks, {scan.path: scan.path.partition("/")[0] for scan in scans}, **how
         )
 
@@ -293,7 +293,7 @@ def test_bulk_times_match_the_time_of_each_line(hours, every):
         f"{at:%b} {at.day:2d} {at:%H:%M:%S} alpha pvedaemon[9]: {TASK_LINE}\n" for at in stamps for _ in range(every)
     ]
     scan = scanned_as_is("alpha/syslog", *lines)
-    shelf = EverydayLog(scan.everyday, FileTimes(scan, Berlin()))
+    shelf = RoutineLog(scan.routine, FileTimes(scan, Berlin()))
     expected = [int(at.replace(tzinfo=Berlin.zone).timestamp()) * SECOND for at in stamps for _ in range(every)]
     assert shelf.at.tolist() == expected
 

@@ -5,7 +5,7 @@ import functools
 import numpy as np
 
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SignatureIndex
-from pveforensics.sources.logs.routine.gathered import EverydayCollector, counted_signatures, storms_of
+from pveforensics.sources.logs.routine.gathered import RoutineCollector, counted_signatures, storms_of
 from pveforensics.sources.logs.scan.habits import TO_BE_READ, HabitualLines
 from pveforensics.sources.logs.scan.log_page import Indexes, LogPage, Mask
 from pveforensics.sources.logs.scan.matcher import ALARMING, LEVELED, LITERAL_BITS, REPEATED, SEPARATORS
@@ -42,13 +42,13 @@ class PageHits:
             lines[(literals >= known + SEPARATORS) & (literals < known + ALARMING)]
         ).tolist()
         self.alarming = lines[literals == known + ALARMING]
-        # Tasks yield thousands of time hints, so EverydayChoice examines only one per hour.
+        # Tasks yield thousands of time hints, so RoutineChoice examines only one per hour.
         wanted = (literals < known) & ((literals < len(index.texts)) | (literals >= len(index.texts) + TASK_HINTS))
         self.repeated = lines[literals == known + REPEATED]
         self.lines, self.literals = lines[wanted], literals[wanted]
 
 
-class EverydaySignatures:
+class RoutineSignatures:
     """Lookup tables for routine lines: the signature of each literal, and its required line ending."""
 
     def __init__(self, index: SignatureIndex) -> None:
@@ -59,7 +59,7 @@ class EverydaySignatures:
         }
         alone = (users[0] if len(users) == 1 and users[0] in waits else TO_BE_READ for users in index.users)
         self.by_literal = np.array([*alone, TO_BE_READ], np.int64)  # The last element represents all time hints.
-        self.everyday = np.array([signature.everyday is not None for signature in signatures], np.bool_)
+        self.routine = np.array([signature.everyday is not None for signature in signatures], np.bool_)
         self.storms, self.counted = storms_of(index), counted_signatures(index)
         endings = [(signature.everyday or "").encode("ascii").rjust(LONGEST_ENDING, b"\0") for signature in signatures]
         self.endings = np.array([int.from_bytes(ending, "little") for ending in endings], np.uint64)
@@ -69,15 +69,15 @@ class EverydaySignatures:
         self.tasks = np.array([signature.kind == "task.start" for signature in signatures], np.bool_)
 
 
-everyday_signatures = functools.lru_cache(maxsize=4)(EverydaySignatures)
+routine_signatures = functools.lru_cache(maxsize=4)(RoutineSignatures)
 
 
-class EverydayChoice:
+class RoutineChoice:
     """Stores the routine lines of one file, page by page."""
 
     def __init__(self, scan: TextScan) -> None:
         self._scan = scan
-        self._signatures = everyday_signatures(scan.index)
+        self._signatures = routine_signatures(scan.index)
         self._habits = HabitualLines(scan)
 
     def keep(self, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> dict[int, set[int]]:
@@ -93,14 +93,14 @@ class EverydayChoice:
         part = slice(*np.searchsorted(hits.lines, stretch).tolist())
         due = self._select_hits_to_examine(page, hits.lines[part], hits.literals[part])
         lines, literals = hits.lines[part][due], hits.literals[part][due]
-        if (collector := self._scan.collector.everyday) is not None and len(lines):
+        if (collector := self._scan.collector.routine) is not None and len(lines):
             # A line must be read if a later line continues it or reports repetitions of it.
             may_be_stored = (
                 page.alone[lines]
                 & (shifts[lines] >= 0)
                 & ~np.isin(lines, hits.repeated[:, None] - np.arange(FAR_BEFORE + 1))
             )
-            signatures = self._find_everyday(page, lines, literals, may_be_stored)
+            signatures = self._find_routine(page, lines, literals, may_be_stored)
             writers = self._find_writers(page, lines, signatures, collector)
             is_first_hit = np.diff(lines, prepend=-1) != 0
             has_time_hint = np.isin(lines, lines[literals >= len(self._scan.index.texts)])
@@ -147,7 +147,7 @@ class EverydayChoice:
         due[hints[np.unique(hours, return_index=True)[1]]] = True
         return due
 
-    def _find_everyday(self, page: LogPage, lines: Indexes, literals: Indexes, may_be_stored: Mask) -> Indexes:
+    def _find_routine(self, page: LogPage, lines: Indexes, literals: Indexes, may_be_stored: Mask) -> Indexes:
         """Return the signature number of each line that can be stored unparsed, and `TO_BE_READ` for the others.
 
         `lines` and `literals` pair each line with a search string found in it. A line qualifies if `may_be_stored`
@@ -161,12 +161,10 @@ class EverydayChoice:
         chosen = (signatures >= 0) & may_be_stored & (ends == tables.endings[signatures])
         chosen[1:] &= ~is_same_line
         chosen[:-1] &= ~is_same_line
-        counts = np.bincount(signatures[chosen], minlength=len(tables.everyday))
-        return np.where(chosen & (tables.everyday | (counts >= DENSE))[signatures], signatures, TO_BE_READ)
+        counts = np.bincount(signatures[chosen], minlength=len(tables.routine))
+        return np.where(chosen & (tables.routine | (counts >= DENSE))[signatures], signatures, TO_BE_READ)
 
-    def _find_writers(
-        self, page: LogPage, lines: Indexes, signatures: Indexes, collector: EverydayCollector
-    ) -> Indexes:
+    def _find_writers(self, page: LogPage, lines: Indexes, signatures: Indexes, collector: RoutineCollector) -> Indexes:
         """Return a number for the host and program of each line whose message is repeated in large numbers (a storm).
 
         The repetitions are counted separately for each such number, for example for `pve1 corosync`. Other lines get 0.
