@@ -85,9 +85,9 @@ def add_fence_timing(findings: Sequence[Finding], facts: Facts) -> tuple[Finding
     """Return the findings, with the fencing timing check added to those of the class `fencing`."""
     if not any(finding.class_ == "fencing" for finding in findings):
         return tuple(findings)
-    watch = _FenceTimer(facts)
+    timer = _FenceTimer(facts)
     return tuple(
-        replace(finding, stopwatch=tuple(watch.measure_steps(finding)))
+        replace(finding, stopwatch=tuple(timer.measure_steps(finding)))
         if finding.class_ == "fencing" and finding.nodes
         else finding
         for finding in findings

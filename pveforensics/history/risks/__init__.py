@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.model import Evidence, Interval
 
 
-def time_bomb(topic: str, node: str, what: str, lines: Sequence[Evidence], **facts: object) -> Interval:
+def make_risk(topic: str, node: str, what: str, lines: Sequence[Evidence], **facts: object) -> Interval:
     """Return a configuration risk of a node, or of the whole cluster if `node` is empty.
 
     `facts` become the fields that the rule uses. If a file is missing, pass `present="unknown"` and a reason in `why`.

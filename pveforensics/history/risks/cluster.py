@@ -12,7 +12,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import SERVER_OPTIONS, Configuration, Storage, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.quorum_votes import options_against_qdevice, options_that_stop_corosync
-from pveforensics.history.risks import time_bomb
+from pveforensics.history.risks import make_risk
 from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.totem_timeouts import (
@@ -55,7 +55,7 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
             # The line that identifies the file follows the settings, because stored reports refer to it.
             cited = distinct_lines(*lines[:4], *cluster.evidence[:1])
             for member in cluster.members:  # The configuration belongs to all nodes.
-                yield time_bomb(topic, member.name, what, cited, **facts)
+                yield make_risk(topic, member.name, what, cited, **facts)
         yield from _decisive_nodes(view)
         yield from _shared_networks(view, configuration, cluster)
         yield from _unknown_ha_nodes(view, configuration)
@@ -72,17 +72,17 @@ def _unknown_ha_nodes(view: TimelineIndex, configuration: Configuration) -> Iter
     for each in (*(configuration.groups or {}).values(), *(configuration.rules or ())):
         if strangers := sorted(set(each.nodes) - members):
             lines = lines_of_options(view, each.evidence, "nodes")
-            yield time_bomb("groups", "", each.id, lines, strangers=", ".join(strangers))
+            yield make_risk("groups", "", each.id, lines, strangers=", ".join(strangers))
 
 
 def _faults_of_ha_rules(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
     """Yield the rules that HA ignores, and `half_upgraded` if HA groups exist next to the rules that replace them."""
     for rule, why in configuration.ignored:
         lines = lines_of_options(view, rule.evidence, "resources", "affinity", "nodes")
-        yield time_bomb("rules", "", rule.id, lines, reason=why)
+        yield make_risk("rules", "", rule.id, lines, reason=why)
     if configuration.groups and configuration.rules:
         first_group = next(iter(configuration.groups.values()))
-        yield time_bomb(
+        yield make_risk(
             "rules", "", "half_upgraded", distinct_lines(first_group.evidence, configuration.rules[0].evidence)
         )
 
@@ -119,7 +119,7 @@ def _faults_in_status(view: TimelineIndex) -> Iterator[Interval]:
         if view.timeline.clusters:
             expected = _number(dump.fields, "expected_votes")
             if 0 < expected < (view.cluster.expected_votes or 0):
-                yield time_bomb("expected", dump.node, "lower", line_of_field(dump, "expected_votes"), shown=expected)
+                yield make_risk("expected", dump.node, "lower", line_of_field(dump, "expected_votes"), shown=expected)
         elif dump.at == newest:  # Nodes may have joined or left since an older output.
             yield from _votes_in_status(dump)
 
@@ -128,10 +128,10 @@ def _faults_of_tie_breakers(dump: Snapshot) -> Iterator[Interval]:
     """Yield a `two_node` flag that is left over in a larger cluster, and a QDevice that casts no vote."""
     nodes = _number(dump.fields, "nodes") or len(dump.rows)
     if "2Node" in dump.fields.get("flags", "").split() and nodes > 2:
-        yield time_bomb("flags", dump.node, "two_node", line_of_field(dump, "flags"), nodes=nodes)
+        yield make_risk("flags", dump.node, "two_node", line_of_field(dump, "flags"), nodes=nodes)
     # In the Qdevice column of `pvecm status`, `NV` means that the QDevice casts no vote for that node.
     if not_voting := [row for row in dump.rows if row["local"] == "yes" and "NV" in row["qdevice"].split(",")]:
-        yield time_bomb("votes", dump.node, "silent_qdevice", lines_of_rows(dump, *not_voting))
+        yield make_risk("votes", dump.node, "silent_qdevice", lines_of_rows(dump, *not_voting))
 
 
 def _votes_in_status(dump: Snapshot) -> Iterator[Interval]:
@@ -149,7 +149,7 @@ def _votes_in_status(dump: Snapshot) -> Iterator[Interval]:
     if fault := _risk_of_tie(expected, two_node="2Node" in flags):
         risk, facts = fault
         lines = distinct_lines(*line_of_field(dump, "expected_votes"), *line_of_field(dump, "flags"))
-        yield time_bomb("votes", dump.node, risk, lines, **facts, qdevice_obstacles="unchecked")
+        yield make_risk("votes", dump.node, risk, lines, **facts, qdevice_obstacles="unchecked")
 
 
 def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
@@ -202,7 +202,7 @@ def _decisive_nodes(view: TimelineIndex) -> Iterator[Interval]:
     for member in cluster.members:
         if total - member.votes < total // 2 + 1:
             lines = _conf_lines(view, rf"nodelist\.{re.escape(member.name)}\.quorum_votes")
-            yield time_bomb("votes", member.name, "decisive", lines, votes=member.votes, total=total, others=others)
+            yield make_risk("votes", member.name, "decisive", lines, votes=member.votes, total=total, others=others)
 
 
 def _faults_of_token(view: TimelineIndex) -> Iterator[SharedFault]:
@@ -267,7 +267,7 @@ def _outdated_corosync_confs(view: TimelineIndex) -> Iterator[Interval]:
         first_line_by_node = {view.naming.node_of_path.get(line.path, ""): line for line in reversed(lines)}
         for node, line in sorted(first_line_by_node.items()) if version != newest else ():
             newest_line = versions[newest][0]
-            yield time_bomb(
+            yield make_risk(
                 "copies",
                 node,
                 "older",
@@ -319,7 +319,7 @@ def _old_copies_of_etc_pve(view: TimelineIndex) -> Iterator[Interval]:
             "behind": duration_words(newest_mtime - mtime) if newest_mtime > mtime > 0 else "",
             "missing": join_names(sorted(filter(None, missed)), 5),
         }
-        yield time_bomb("tree", node, "older", (*dump.evidence[:1], *newest.evidence[:1]), **facts)
+        yield make_risk("tree", node, "older", (*dump.evidence[:1], *newest.evidence[:1]), **facts)
 
 
 def _changes_after(version: int, database: Snapshot) -> dict[str, int]:
@@ -359,7 +359,7 @@ def _mixed_versions(view: TimelineIndex) -> Iterator[Interval]:
         nodes.update(by_node)
     cited = distinct_lines(*lines)[:8]
     for node in sorted(nodes):
-        yield time_bomb("versions", node, ", ".join(mixed), cited, installed="; ".join(descriptions))
+        yield make_risk("versions", node, ", ".join(mixed), cited, installed="; ".join(descriptions))
 
 
 def _packages_with_mixed_versions(view: TimelineIndex) -> Iterator[tuple[str, dict[str, _Installed]]]:
@@ -385,7 +385,7 @@ def _shared_networks(view: TimelineIndex, configuration: Configuration, cluster:
             continue
         if configuration.storages is None:
             why = "storage.cfg is not in the bundle"
-            yield time_bomb("network", dump.node, "all_links", (), present="unknown", why=why)
+            yield make_risk("network", dump.node, "all_links", (), present="unknown", why=why)
         for row in dump.rows:
             yield from _networks_of_interface(view, configuration, members[dump.node], dump, row)
     for topic, cidr, user, lines in _networks_with_bulk_traffic(view):
@@ -404,7 +404,7 @@ def _networks_of_interface(
         links = _addresses_in(member.addresses, network)
         if len(links) > 1:
             facts = {"addresses": ", ".join(links), "network": network, "interface": row["iface"]}
-            yield time_bomb("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
+            yield make_risk("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
         storages = [
             each for each in (configuration.storages or {}).values() if _addresses_in(_servers_of(each), network)
         ]
@@ -454,7 +454,7 @@ def _shared_links(
     if links:
         what = "all_links" if len(links) == view.cluster.links else "one_of_several"
         shown = distinct_lines(*_lines_of_links(view, links), *lines)
-        yield time_bomb(topic, member.name, what, shown, addresses=", ".join(links), network=network, user=user)
+        yield make_risk(topic, member.name, what, shown, addresses=", ".join(links), network=network, user=user)
 
 
 def _addresses_in(texts: Iterable[str], network: Network) -> list[str]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration, Guest, is_set, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
-from pveforensics.history.risks import time_bomb
+from pveforensics.history.risks import make_risk
 from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
@@ -39,12 +39,12 @@ def _default_watchdogs(view: TimelineIndex) -> Iterator[Interval]:
     drivers = {dump.node: dump for dump in view.dumps_of_known_nodes("watchdog_identity")}
     for node, driver in drivers.items():
         if driver.fields["identity"] == "Software Watchdog" and not view.events_of(node, "watchdog_driver"):
-            yield time_bomb("watchdog", node, "loaded", driver.evidence)
+            yield make_risk("watchdog", node, "loaded", driver.evidence)
     for dump in view.dumps_of_known_nodes("ha_defaults"):
         is_default = "is_cut" not in dump.fields and dump.fields.get("WATCHDOG_MODULE", "") in ("", "softdog")
         if is_default and dump.node not in drivers and not view.events_of(dump.node, "watchdog_driver"):
             lines = lines_of_settings(view, dump.evidence[0], r"ha_defaults\.WATCHDOG_MODULE")
-            yield time_bomb("watchdog", dump.node, "softdog", lines)
+            yield make_risk("watchdog", dump.node, "softdog", lines)
 
 
 def _guests_outside_ha(configuration: Configuration) -> Iterator[Interval]:
@@ -64,7 +64,7 @@ def _unsafe_caches(configuration: Configuration) -> Iterator[Interval]:
         if disks := [disk for disk in guest.disks if disk.options.get("cache") == "unsafe"]:
             lines = distinct_lines(*(disk.evidence for disk in disks))
             keys = ", ".join(disk.key for disk in disks)
-            yield time_bomb("cache", guest.node, "unsafe", lines, guest=guest.sid, disks=keys)
+            yield make_risk("cache", guest.node, "unsafe", lines, guest=guest.sid, disks=keys)
 
 
 def _disabled_replication(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
@@ -76,7 +76,7 @@ def _disabled_replication(view: TimelineIndex, configuration: Configuration) -> 
         node, sid = (guest.node, guest.sid) if guest is not None else (job.source, "")
         others = [each.target for each in configuration.jobs_of(job.vmid) if not each.disabled and not each.removing]
         lines = lines_of_options(view, job.evidence, "disable")
-        yield time_bomb("replication", node, job.id, lines, guest=sid, target=job.target, others=join_names(others))
+        yield make_risk("replication", node, job.id, lines, guest=sid, target=job.target, others=join_names(others))
 
 
 def _full_root(view: TimelineIndex) -> Iterator[Interval]:
@@ -84,7 +84,7 @@ def _full_root(view: TimelineIndex) -> Iterator[Interval]:
     for dump in view.dumps("df"):
         for row in dump.rows:
             if row["mount"] == "/" and FULL_PERCENT <= _number(row.get("percent", "")) < 100:
-                yield time_bomb("root", dump.node, "nearly_full", lines_of_rows(dump, row), percent=row["percent"])
+                yield make_risk("root", dump.node, "nearly_full", lines_of_rows(dump, row), percent=row["percent"])
 
 
 def _mounts(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
@@ -98,14 +98,14 @@ def _mounts(view: TimelineIndex, configuration: Configuration) -> Iterator[Inter
         for node in filter(storage.is_usable_on, configuration.nodes) if path and not storage.disabled else ():
             if node not in df_by_node:
                 why = f"the `df` output of {node} is missing, so it is unknown whether {path} (storage {storage.id}) is a separate file system"
-                yield time_bomb(
+                yield make_risk(
                     "mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why
                 )
             elif row := next((row for row in df_by_node[node].rows if row["mount"].rstrip("/") == path), None):
                 lines = distinct_lines(
                     *lines_of_options(view, storage.evidence, "path"), evidence_of_row(df_by_node[node], row)
                 )
-                yield time_bomb("mounts", node, "not_marked", lines, storage=storage.id, path=path)
+                yield make_risk("mounts", node, "not_marked", lines, storage=storage.id, path=path)
 
 
 def _full_storages(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
@@ -119,7 +119,7 @@ def _full_storages(view: TimelineIndex, configuration: Configuration) -> Iterato
             storage = row.get("storage", "")
             guests = sum(guest.node == dump.node and _uses(guest, storage) for guest in configuration.guests.values())
             lines = lines_of_rows(dump, row)
-            yield time_bomb(
+            yield make_risk(
                 "capacity", dump.node, "storage", lines, storage=storage, percent=percent, guests=guests or ""
             )
 
@@ -133,7 +133,7 @@ def _full_zfs_pools(view: TimelineIndex) -> Iterator[Interval]:
     for dump in view.dumps_of_known_nodes("zpool_status"):
         percent = dump.fields.get("cap", "").rstrip("%")
         if _number(percent) >= FULL_PERCENT:
-            yield time_bomb("capacity", dump.node, "pool", dump.evidence, storage=dump.fields["pool"], percent=percent)
+            yield make_risk("capacity", dump.node, "pool", dump.evidence, storage=dump.fields["pool"], percent=percent)
 
 
 def _full_thin_pools(view: TimelineIndex) -> Iterator[Interval]:
@@ -149,7 +149,7 @@ def _full_thin_pools(view: TimelineIndex) -> Iterator[Interval]:
             is_nearly_full = data >= FULL_PERCENT or metadata >= _FULL_METADATA_PERCENT
             if is_nearly_full and max(data, metadata) < 100:
                 facts = {"storage": f"{row['vg']}/{row['lv']}", "percent": f"{data:g}", "metadata": f"{metadata:g}"}
-                yield time_bomb("capacity", dump.node, "thin_pool", lines_of_rows(dump, row), **facts)
+                yield make_risk("capacity", dump.node, "thin_pool", lines_of_rows(dump, row), **facts)
 
 
 def _number(text: str) -> float:
@@ -173,7 +173,7 @@ def _backups(view: TimelineIndex, configuration: Configuration) -> Iterator[Inte
             fault = "disabled" if storage is not None else "not defined"
             disabled = lines_of_options(view, storage.evidence, "disable") if storage is not None else ()
             lines = (*lines_of_options(view, evidence_of_row(dump, job), "storage"), *disabled)
-            yield time_bomb("backup", "", "no_storage", lines, job=job["_id"], storage=job["storage"], fault=fault)
+            yield make_risk("backup", "", "no_storage", lines, job=job["_id"], storage=job["storage"], fault=fault)
     if not any(job.get("pool") for job in jobs):
         yield from _guests_without_backup(view, configuration, dump, jobs)
 
@@ -208,7 +208,7 @@ def _by_node(
     """Yield one risk per node that lists its affected guests. Each guest is given with the line to cite."""
     for node, found in sorted(group_by_key((guest.node, (guest, line)) for guest, line in guests).items()):
         lines = (*first_lines, *distinct_lines(*(line for _, line in found))[:6])
-        yield time_bomb(
+        yield make_risk(
             topic, node, what, lines, guests=name_guests([guest for guest, _ in found], 12), count=len(found)
         )
 
@@ -228,9 +228,9 @@ def _journals(view: TimelineIndex) -> Iterator[Interval]:
     for dump in view.dumps_of_known_nodes("journald_conf"):
         if (setting := dump.fields.get("Storage", "")) in ("volatile", "none"):
             lines = lines_of_settings(view, dump.evidence[0], r"journald_conf\.Storage")
-            found.setdefault(dump.node, time_bomb("journal", dump.node, "volatile", lines, setting=setting))
+            found.setdefault(dump.node, make_risk("journal", dump.node, "volatile", lines, setting=setting))
     for source in view.timeline.sources:
         if "run/log/journal/" in source.path and source.node and source.node not in nodes_with_persistent_journal:
             line = Evidence(source.path, 1, source.node, "a journal below /run/log/journal", derived=True)
-            found.setdefault(source.node, time_bomb("journal", source.node, "volatile", (line,)))
-    yield from (bomb for node, bomb in found.items() if node not in nodes_with_syslog)
+            found.setdefault(source.node, make_risk("journal", source.node, "volatile", (line,)))
+    yield from (risk for node, risk in found.items() if node not in nodes_with_syslog)

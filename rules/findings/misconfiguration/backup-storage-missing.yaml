@@ -1,30 +1,30 @@
 id: backup-storage-missing
 class: misconfiguration
-title: "A backup job targets the unusable storage {bomb.fields.storage}"
-summary: "Backup job {bomb.fields.job} writes to storage {bomb.fields.storage}, which is {bomb.fields.fault}."
+title: "A backup job targets the unusable storage {risk.fields.storage}"
+summary: "Backup job {risk.fields.job} writes to storage {risk.fields.storage}, which is {risk.fields.fault}."
 check: "Target storages of backup jobs"
 course: fault
 headline:
-  subject: "Backup job {bomb.fields.job}"
+  subject: "Backup job {risk.fields.job}"
   says: "targeted an unusable storage"
   since: "has targeted an unusable storage"
   now: "targets an unusable storage"
-  because: "storage {bomb.fields.storage} is {bomb.fields.fault}"
+  because: "storage {risk.fields.storage} is {risk.fields.fault}"
   consequence: "The job cannot create backups until the storage is available."
 criticality: medium
 severity_reason: "the job cannot create backups"
 confidence: 0.95
 per: node
 find:
-  - {as: bomb, state: config.backup, where: {what: no_storage}, on: same}
-storages: "{bomb.fields.storage}"
+  - {as: risk, state: config.backup, where: {what: no_storage}, on: same}
+storages: "{risk.fields.storage}"
 look:
   - text: "Check the target storage of the backup job and the defined storages"
     on: "any node"
     command: "cat /etc/pve/jobs.cfg /etc/pve/storage.cfg"
 hold: []
 press:
-  - text: "Enable or define storage {bomb.fields.storage}, or select another storage for the backup job"
+  - text: "Enable or define storage {risk.fields.storage}, or select another storage for the backup job"
     haste: unprotected
 why: |
   A backup job fails on every run while its target storage is unusable, so the latest backup keeps getting older.

@@ -1,7 +1,7 @@
 id: configuration-out-of-date
 class: misconfiguration
 title: "The copy of /etc/pve on {node} is out of date"
-summary: "config.db is at version {bomb.fields.version} on {node} and at version {bomb.fields.newer} on {bomb.fields.other}[[, which is {bomb.fields.behind} ahead]].[[ {node} lacks the latest changes to {bomb.fields.missing}.]] Its guest, storage and HA configuration may be outdated."
+summary: "config.db is at version {risk.fields.version} on {node} and at version {risk.fields.newer} on {risk.fields.other}[[, which is {risk.fields.behind} ahead]].[[ {node} lacks the latest changes to {risk.fields.missing}.]] Its guest, storage and HA configuration may be outdated."
 check: "Outdated copies of /etc/pve among those provided"
 component: cluster
 course: fault
@@ -11,13 +11,13 @@ headline:
   since_many: "have had outdated copies of /etc/pve"
   now: "has an outdated copy of /etc/pve"
   now_many: "have outdated copies of /etc/pve"
-  consequence: "Guest, storage and HA settings there may differ from those on {bomb.fields.other}."
+  consequence: "Guest, storage and HA settings there may differ from those on {risk.fields.other}."
 criticality: medium
 severity_reason: "the node works with an outdated cluster configuration"
 confidence: 0.9
 per: node
 find:
-  - {as: bomb, state: config.tree, where: {what: older}, on: same}
+  - {as: risk, state: config.tree, where: {what: older}, on: same}
 look:
   - text: "Check whether the node has rejoined the cluster, which updates its copy of /etc/pve automatically"
     on: "{node}"

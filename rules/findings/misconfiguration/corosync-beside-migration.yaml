@@ -1,14 +1,14 @@
 id: corosync-beside-migration
 class: misconfiguration
-title: "Corosync shares a network with {bomb.fields.user} traffic on {nodes}"
-summary: "{bomb.fields.what} on {bomb.node} ({bomb.fields.addresses}) is in {bomb.fields.network}, which is also the {bomb.fields.user} network."
+title: "Corosync shares a network with {risk.fields.user} traffic on {nodes}"
+summary: "{risk.fields.what} on {risk.node} ({risk.fields.addresses}) is in {risk.fields.network}, which is also the {risk.fields.user} network."
 check: "Separation of corosync and migration traffic"
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "A large transfer can delay corosync packets on that network."
 phrases:
-  bomb.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
+  risk.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
 criticality: low
 severity_reason: "corosync has another link outside this network"
 criticality_when:
@@ -17,7 +17,7 @@ confidence: 0.85
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.migration, on: same}
+  - {as: risk, state: config.migration, on: same}
 look:
   - text: "Check which networks migration and corosync use"
     on: "any node"

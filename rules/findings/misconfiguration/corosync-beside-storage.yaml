@@ -1,14 +1,14 @@
 id: corosync-beside-storage
 class: misconfiguration
 title: "Corosync shares a network with storage traffic on {nodes}"
-summary: "{bomb.fields.what} on {bomb.node} ({bomb.fields.addresses}) is in {bomb.fields.network}, which is also used by {bomb.fields.user}."
+summary: "{risk.fields.what} on {risk.node} ({risk.fields.addresses}) is in {risk.fields.network}, which is also used by {risk.fields.user}."
 check: "Separation of corosync and storage traffic"
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
   consequence: "Heavy storage traffic can delay corosync packets on that network."
 phrases:
-  bomb.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
+  risk.fields.what: {all_links: "Every corosync link", one_of_several: "A corosync link"}
 criticality: low
 severity_reason: "corosync has another link outside this network"
 criticality_when:
@@ -17,10 +17,10 @@ confidence: 0.8
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
+  - {as: risk, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
 look:
   - text: "Check the addresses of the corosync links and the storages"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "corosync-cfgtool -n; grep -E '^[a-z]|server|portal|monhost' /etc/pve/storage.cfg"
 hold: []
 press: []

@@ -1,7 +1,7 @@
 id: corosync-conf-differs
 class: misconfiguration
-title: "corosync.conf[[ on {nodes}]] is outdated (version {bomb.fields.version})"
-summary: "{bomb.fields.path} has config_version {bomb.fields.version}, but {bomb.fields.newer_path} has {bomb.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version."
+title: "corosync.conf[[ on {nodes}]] is outdated (version {risk.fields.version})"
+summary: "{risk.fields.path} has config_version {risk.fields.version}, but {risk.fields.newer_path} has {risk.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version."
 check: "Differences between the copies of corosync.conf provided"
 component: cluster
 course: fault
@@ -18,19 +18,19 @@ confidence: 0.85
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.copies, where: {what: older}, on: same}
+  - {as: risk, state: config.copies, where: {what: older}, on: same}
 look:
   - text: "Check whether the configuration versions still differ"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
     expect: "all three version numbers are equal."
 hold:
-  - text: "Do not restart corosync on {bomb.node} before both files match, because it would start with the outdated configuration"
+  - text: "Do not restart corosync on {risk.node} before both files match, because it would start with the outdated configuration"
 press:
   - text: "Increase `config_version` in /etc/pve/corosync.conf by one on a quorate node, which distributes the file to all reachable nodes"
     requires:
       text: "Check that corosync accepts the configuration in /etc/pve"
-      on: "{bomb.node}"
+      on: "{risk.node}"
       command: "corosync -t -c /etc/pve/corosync.conf && diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
       expect: "corosync reports no error, and every difference is intended."
       otherwise: "correct the file first, because corosync would not start with it on any node."

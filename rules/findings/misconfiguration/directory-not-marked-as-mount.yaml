@@ -1,7 +1,7 @@
 id: directory-not-marked-as-mount
 class: misconfiguration
-title: "Storage {bomb.fields.storage} is not marked as a mount point"
-summary: "Storage {bomb.fields.storage} uses {bomb.fields.path}, a separate file system on {node}, but `is_mountpoint` is not set. If that file system is not mounted, Proxmox VE writes to the empty directory below it."
+title: "Storage {risk.fields.storage} is not marked as a mount point"
+summary: "Storage {risk.fields.storage} uses {risk.fields.path}, a separate file system on {node}, but `is_mountpoint` is not set. If that file system is not mounted, Proxmox VE writes to the empty directory below it."
 check: "Mount points of directory storages"
 course: fault
 criticality: low
@@ -9,13 +9,13 @@ severity_reason: "it only matters when the file system is not mounted"
 confidence: 0.85
 per: node
 find:
-  - {as: bomb, state: config.mounts, where: {present: "yes"}, on: same}
-storages: "{bomb.fields.storage}"
+  - {as: risk, state: config.mounts, where: {present: "yes"}, on: same}
+storages: "{risk.fields.storage}"
 look:
   - text: "Check that the file system of the storage is mounted"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "findmnt -D"
-    expect: "the path of {bomb.fields.storage} appears in the last column. If it does not, mount it before you set `is_mountpoint`, which would take the storage offline."
+    expect: "the path of {risk.fields.storage} appears in the last column. If it does not, mount it before you set `is_mountpoint`, which would take the storage offline."
 hold: []
 press: []
 later:

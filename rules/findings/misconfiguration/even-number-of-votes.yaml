@@ -1,7 +1,7 @@
 id: even-number-of-votes
 class: misconfiguration
-title: "The cluster has an even number of votes ({bomb.fields.votes})"
-summary: "The cluster has {bomb.fields.votes} votes and no tie-breaker. If it splits into two equal partitions, neither has quorum."
+title: "The cluster has an even number of votes ({risk.fields.votes})"
+summary: "The cluster has {risk.fields.votes} votes and no tie-breaker. If it splits into two equal partitions, neither has quorum."
 check: "Tie-breaker for an even number of votes (more than two nodes)"
 component: cluster
 course: fault
@@ -11,7 +11,7 @@ confidence: 0.97
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.votes, where: {what: even}, on: same}
+  - {as: risk, state: config.votes, where: {what: even}, on: same}
 look:
   - text: "Check the votes of the cluster"
     on: "any node"
@@ -22,9 +22,9 @@ later:
   - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: none}
     caution: "All nodes must be online. This changes the votes of the cluster."
-  - text: "Remove {bomb.fields.qdevice_obstacles} from /etc/pve/corosync.conf and increase `config_version` by one. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+  - text: "Remove {risk.fields.qdevice_obstacles} from /etc/pve/corosync.conf and increase `config_version` by one. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: {not: [none, unchecked]}}
-    caution: "Corosync does not start with both a QDevice and {bomb.fields.qdevice_obstacles}. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
+    caution: "Corosync does not start with both a QDevice and {risk.fields.qdevice_obstacles}. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
   - text: "Check /etc/pve/corosync.conf for `two_node`, `last_man_standing`, `auto_tie_breaker` and `allow_downscale`, and remove any that are set. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: unchecked}
     caution: "Corosync does not start with both a QDevice and one of these options. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."

@@ -1,15 +1,15 @@
 id: expected-votes-in-configuration
 class: misconfiguration
 title: "expected_votes in corosync.conf does not match the configured votes"
-summary: "corosync.conf sets expected_votes to {bomb.fields.expected}, but the configured votes add up to {bomb.fields.votes}."
+summary: "corosync.conf sets expected_votes to {risk.fields.expected}, but the configured votes add up to {risk.fields.votes}."
 check: "expected_votes in corosync.conf"
 component: cluster
 course: fault
 headline:
   subject: "corosync.conf"
-  says: "set expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
-  since: "has set expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
-  now: "sets expected_votes to {bomb.fields.expected} instead of {bomb.fields.votes}"
+  says: "set expected_votes to {risk.fields.expected} instead of {risk.fields.votes}"
+  since: "has set expected_votes to {risk.fields.expected} instead of {risk.fields.votes}"
+  now: "sets expected_votes to {risk.fields.expected} instead of {risk.fields.votes}"
   consequence: "Quorum may be calculated from the wrong number of votes."
 criticality: medium
 severity_reason: "quorum may be calculated from the wrong number of votes"
@@ -17,7 +17,7 @@ confidence: 0.95
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.flags, where: {what: expected_votes}, on: same}
+  - {as: risk, state: config.flags, where: {what: expected_votes}, on: same}
 look:
   - text: "Check the current number of expected votes"
     on: "any node"

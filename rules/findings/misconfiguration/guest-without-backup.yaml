@@ -1,17 +1,17 @@
 id: guest-without-backup
 class: misconfiguration
-title: "No backup job covers {bomb.fields.count} of the guests on {nodes}"
-summary: "No enabled backup job in jobs.cfg covers {bomb.fields.guests}."
+title: "No backup job covers {risk.fields.count} of the guests on {nodes}"
+summary: "No enabled backup job in jobs.cfg covers {risk.fields.guests}."
 check: "Backup coverage of guests"
 course: fault
 phrases:
-  bomb.fields.count: {"1": "one"}
+  risk.fields.count: {"1": "one"}
 criticality: low
 severity_reason: "it only matters when a guest has to be restored"
 confidence: 0.75
 per: node
 find:
-  - {as: bomb, state: config.backup, where: {what: none}, on: same}
+  - {as: risk, state: config.backup, where: {what: none}, on: same}
 look:
   - text: "List the guests that no backup job covers"
     on: "any node"

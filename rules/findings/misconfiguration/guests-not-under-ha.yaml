@@ -1,18 +1,18 @@
 id: guests-not-under-ha
 class: misconfiguration
-title: "HA does not manage {bomb.fields.count} of the guests on {nodes}"
-summary: "HA manages other guests, but not {bomb.fields.guests}. If {nodes} fails, guests without HA are not restarted on another node."
+title: "HA does not manage {risk.fields.count} of the guests on {nodes}"
+summary: "HA manages other guests, but not {risk.fields.guests}. If {nodes} fails, guests without HA are not restarted on another node."
 check: "HA coverage of guests that start at boot"
 component: ha
 course: fault
 phrases:
-  bomb.fields.count: {"1": "one"}
+  risk.fields.count: {"1": "one"}
 criticality: info
 severity_reason: "leaving guests out of HA is often intended"
 confidence: 0.95
 per: node
 find:
-  - {as: bomb, state: config.unwatched, on: same}
+  - {as: risk, state: config.unwatched, on: same}
 look:
   - text: "List the guests that HA manages"
     on: "any node"

@@ -10,7 +10,7 @@ severity_reason: "HA completes the migration once all nodes are upgraded, online
 confidence: 0.85
 per: node
 find:
-  - {as: bomb, state: config.rules, where: {what: half_upgraded}, on: same}
+  - {as: risk, state: config.rules, where: {what: half_upgraded}, on: same}
 look:
   - text: "Check the Proxmox VE version of each node"
     on: "each node"

@@ -1,22 +1,22 @@
 id: ha-names-strangers
 class: misconfiguration
-title: "HA group or rule {bomb.fields.what} lists nodes that are not in the cluster"
-summary: "HA group or rule {bomb.fields.what} lists {bomb.fields.strangers}, which corosync.conf does not contain. HA silently skips such nodes."
+title: "HA group or rule {risk.fields.what} lists nodes that are not in the cluster"
+summary: "HA group or rule {risk.fields.what} lists {risk.fields.strangers}, which corosync.conf does not contain. HA silently skips such nodes."
 check: "Node names in HA groups and rules"
 component: ha
 course: fault
 headline:
-  subject: "HA group or rule {bomb.fields.what}"
-  says: "listed nodes outside the cluster ({bomb.fields.strangers})"
-  since: "has listed nodes outside the cluster ({bomb.fields.strangers})"
-  now: "lists nodes outside the cluster ({bomb.fields.strangers})"
+  subject: "HA group or rule {risk.fields.what}"
+  says: "listed nodes outside the cluster ({risk.fields.strangers})"
+  since: "has listed nodes outside the cluster ({risk.fields.strangers})"
+  now: "lists nodes outside the cluster ({risk.fields.strangers})"
   consequence: "HA has fewer failover targets than its configuration suggests."
 criticality: medium
 severity_reason: "HA has fewer failover targets than its configuration suggests"
 confidence: 0.9
 per: node
 find:
-  - {as: bomb, state: config.groups, on: same}
+  - {as: risk, state: config.groups, on: same}
 look:
   - text: "Compare the cluster nodes with the nodes in the HA groups and rules"
     on: "any node"

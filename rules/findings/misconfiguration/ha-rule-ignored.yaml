@@ -1,23 +1,23 @@
 id: ha-rule-ignored
 class: misconfiguration
-title: "HA ignores rule {bomb.fields.what}"
-summary: "HA ignores rule {bomb.fields.what} because {bomb.fields.reason}."
+title: "HA ignores rule {risk.fields.what}"
+summary: "HA ignores rule {risk.fields.what} because {risk.fields.reason}."
 check: "Conflicts between HA rules"
 component: ha
 course: fault
 headline:
   subject: "HA"
-  says: "ignored rule {bomb.fields.what}"
-  since: "has ignored rule {bomb.fields.what}"
-  now: "ignores rule {bomb.fields.what}"
-  because: "{bomb.fields.reason}"
+  says: "ignored rule {risk.fields.what}"
+  since: "has ignored rule {risk.fields.what}"
+  now: "ignores rule {risk.fields.what}"
+  because: "{risk.fields.reason}"
   consequence: "HA can place guests contrary to this rule."
 criticality: medium
 severity_reason: "HA can place guests contrary to the rule"
 confidence: 0.85
 per: node
 find:
-  - {as: bomb, state: config.rules, where: {what: {not: half_upgraded}}, on: same}
+  - {as: risk, state: config.rules, where: {what: {not: half_upgraded}}, on: same}
 look:
   - text: "Check which rules HA ignores"
     on: "any node"

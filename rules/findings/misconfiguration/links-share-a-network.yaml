@@ -1,7 +1,7 @@
 id: links-share-a-network
 class: misconfiguration
 title: "Several corosync links of {nodes} share one network"
-summary: "Several corosync links on {bomb.node} ({bomb.fields.addresses}) are in the same network, {bomb.fields.network} on {bomb.fields.interface}. A failure of that network affects all of them."
+summary: "Several corosync links on {risk.node} ({risk.fields.addresses}) are in the same network, {risk.fields.network} on {risk.fields.interface}. A failure of that network affects all of them."
 check: "Independence of corosync links"
 component: cluster
 course: fault
@@ -13,10 +13,10 @@ confidence: 0.9
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.paths, where: {what: one_network}, on: same}
+  - {as: risk, state: config.paths, where: {what: one_network}, on: same}
 look:
   - text: "Check the network of each corosync link"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "corosync-cfgtool -n; ip -br address"
 hold: []
 press: []

@@ -13,7 +13,7 @@ confidence: 0.95
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.links, where: {what: one_link}, on: same}
+  - {as: risk, state: config.links, where: {what: one_link}, on: same}
 look:
   - text: "List the corosync links"
     on: "any node"

@@ -1,29 +1,29 @@
 id: one-node-decides
 class: misconfiguration
-title: "The cluster has no quorum without {bomb.node}"
-summary: "{bomb.node} has {bomb.fields.votes} of {bomb.fields.total} votes. Without it, the other {bomb.fields.others} nodes have no quorum."
+title: "The cluster has no quorum without {risk.node}"
+summary: "{risk.node} has {risk.fields.votes} of {risk.fields.total} votes. Without it, the other {risk.fields.others} nodes have no quorum."
 check: "Distribution of quorum votes"
 component: cluster
 course: fault
 headline:
   subject: "Quorum"
-  says: "depended on {bomb.node}"
-  since: "has depended on {bomb.node}"
-  now: "depends on {bomb.node}"
-  because: "that node has {bomb.fields.votes} of {bomb.fields.total} votes"
-  consequence: "If {bomb.node} fails or reboots, all other nodes lose quorum."
+  says: "depended on {risk.node}"
+  since: "has depended on {risk.node}"
+  now: "depends on {risk.node}"
+  because: "that node has {risk.fields.votes} of {risk.fields.total} votes"
+  consequence: "If {risk.node} fails or reboots, all other nodes lose quorum."
 criticality: medium
 severity_reason: "the loss of this one node costs the whole cluster its quorum"
 confidence: 0.97
 per: node
 find:
-  - {as: bomb, state: config.votes, where: {what: decisive}, on: same}
+  - {as: risk, state: config.votes, where: {what: decisive}, on: same}
 look:
   - text: "Check the votes of each node"
     on: "any node"
     command: "pvecm nodes; pvecm status"
 hold:
-  - text: "Do not reboot {bomb.node} without preparation. The other nodes would lose quorum, and those with active HA guests would be fenced"
+  - text: "Do not reboot {risk.node} without preparation. The other nodes would lose quorum, and those with active HA guests would be fenced"
 press: []
 later:
   - text: "Set `quorum_votes` to 1 for every node in /etc/pve/corosync.conf and increase `config_version` by one"

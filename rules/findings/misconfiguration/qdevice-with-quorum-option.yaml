@@ -1,15 +1,15 @@
 id: qdevice-with-quorum-option
 class: misconfiguration
-title: "corosync.conf combines a QDevice with {bomb.fields.options}"
-summary: "Corosync refuses a QDevice together with {bomb.fields.options}. A running corosync uses only one of them, and it exits with a configuration error at its next start."
+title: "corosync.conf combines a QDevice with {risk.fields.options}"
+summary: "Corosync refuses a QDevice together with {risk.fields.options}. A running corosync uses only one of them, and it exits with a configuration error at its next start."
 check: "Quorum options that exclude a QDevice"
 component: qdevice
 course: fault
 headline:
   subject: "The corosync configuration"
-  says: "combined a QDevice with {bomb.fields.options}"
-  since: "has combined a QDevice with {bomb.fields.options}"
-  now: "combines a QDevice with {bomb.fields.options}"
+  says: "combined a QDevice with {risk.fields.options}"
+  since: "has combined a QDevice with {risk.fields.options}"
+  now: "combines a QDevice with {risk.fields.options}"
   consequence: "Corosync does not start with this configuration, so a node cannot rejoin the cluster after a reboot."
 criticality: medium
 severity_reason: "no node can rejoin the cluster after a reboot"
@@ -17,7 +17,7 @@ confidence: 0.97
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.flags, where: {what: against_qdevice}, on: same}
+  - {as: risk, state: config.flags, where: {what: against_qdevice}, on: same}
 look:
   - text: "Check whether corosync currently uses the QDevice"
     on: "any node"
@@ -26,7 +26,7 @@ look:
 hold:
   - text: "Do not reboot a node or restart corosync until corosync.conf is corrected"
 press:
-  - text: "Remove {bomb.fields.options} from /etc/pve/corosync.conf and increase `config_version` by one"
+  - text: "Remove {risk.fields.options} from /etc/pve/corosync.conf and increase `config_version` by one"
     caution: "Edit a copy, compare it with the original, and then move it into place. On a node where corosync no longer starts, make the same change in /etc/corosync/corosync.conf."
 later:
   - text: "If the QDevice still does not vote after that change, restart corosync and corosync-qdevice on one node at a time"

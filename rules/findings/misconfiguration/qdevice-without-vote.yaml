@@ -12,13 +12,13 @@ headline:
   now: "casts no vote[[ (corosync-{server.fields.server} is not running)]]"
   consequence: "The loss of one more node can cost the cluster its quorum."
   reason: "the QDevice cast no vote[[ for {elsewhere}]]"
-proof: [bomb, server]
+proof: [risk, server]
 criticality: medium
 severity_reason: "the cluster tolerates fewer node failures without the QDevice's vote"
 confidence: 0.95
 per: node
 find:
-  - {as: bomb, state: config.votes, where: {what: silent_qdevice}, on: same}
+  - {as: risk, state: config.votes, where: {what: silent_qdevice}, on: same}
   - {as: server, event: qnetd_not_running, on: any, optional: true}
 look:
   - text: "Check that {node} can reach the QDevice host"

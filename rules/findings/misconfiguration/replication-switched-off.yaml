@@ -1,7 +1,7 @@
 id: replication-switched-off
 class: misconfiguration
-title: "Replication job {bomb.fields.what}[[ of {bomb.fields.guest}]] is disabled"
-summary: "Replication job {bomb.fields.what} is disabled, so it does not update the replica on {bomb.fields.target}.[[ The guest is still replicated to {bomb.fields.others}.]]"
+title: "Replication job {risk.fields.what}[[ of {risk.fields.guest}]] is disabled"
+summary: "Replication job {risk.fields.what} is disabled, so it does not update the replica on {risk.fields.target}.[[ The guest is still replicated to {risk.fields.others}.]]"
 check: "Disabled replication jobs"
 component: replication
 course: fault
@@ -12,29 +12,29 @@ confidence: 0.95
 per: node
 merge: 0s
 find:
-  - {as: bomb, state: config.replication, on: same}
-guests: "{bomb.fields.guest}"
-jobs: "{bomb.fields.what}"
+  - {as: risk, state: config.replication, on: same}
+guests: "{risk.fields.guest}"
+jobs: "{risk.fields.what}"
 look:
   - text: "Check the age of the replica"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "pvesr status"
     expect: "`LastSync` shows when the replica was last updated."
 hold: []
 press:
-  - text: "Enable replication job {bomb.fields.what} again, unless it is meant to stay disabled"
+  - text: "Enable replication job {risk.fields.what} again, unless it is meant to stay disabled"
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
-    command: "pvesr enable {bomb.fields.what}"
+    command: "pvesr enable {risk.fields.what}"
     requires: replica-unchanged
     while: lasting
     where: {others: ""}
     haste: unprotected
 later:
-  - text: "Enable replication job {bomb.fields.what} once the reason for disabling it is resolved"
+  - text: "Enable replication job {risk.fields.what} once the reason for disabling it is resolved"
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
-    command: "pvesr enable {bomb.fields.what}"
+    command: "pvesr enable {risk.fields.what}"
     requires: replica-unchanged
     while: lasting
     where: {others: {not: ""}}

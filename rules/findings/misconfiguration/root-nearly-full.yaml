@@ -17,7 +17,7 @@ severity_reason: "a full root file system stops pmxcfs and logging"
 confidence: 0.95
 per: node
 find:
-  - {as: bomb, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
+  - {as: risk, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
   - {as: row, state: config.root, on: same, optional: true}
 look:
   - text: "Find the largest directories on the root file system, including those hidden below mount points"

@@ -1,9 +1,9 @@
 id: software-watchdog-only
 class: misconfiguration
-title: "HA on {node} {bomb.fields.what} the software watchdog"
-summary: "HA on {node} {bomb.fields.what} the kernel's software watchdog (softdog)[[, as logged at {bomb.at}]]."
+title: "HA on {node} {risk.fields.what} the software watchdog"
+summary: "HA on {node} {risk.fields.what} the kernel's software watchdog (softdog)[[, as logged at {risk.at}]]."
 phrases:
-  bomb.fields.what: {softdog: "likely uses", loaded: "uses", "": "uses"}
+  risk.fields.what: {softdog: "likely uses", loaded: "uses", "": "uses"}
 check: "Software watchdog on nodes with active HA"
 component: ha
 course: fault
@@ -14,12 +14,12 @@ confidence: 0.9
 per: node
 merge: {within: 3650d, on: any}
 find:
-  - as: bomb
+  - as: risk
     any:
       - {event: watchdog_driver, where: {identity: "Software Watchdog"}, on: same}
       - {state: config.watchdog, on: same}
   - as: current
-    absence: {event: watchdog_driver, where: {identity: {not: "Software Watchdog"}}, on: same, between: [bomb.start, bomb.start + 3650d]}
+    absence: {event: watchdog_driver, where: {identity: {not: "Software Watchdog"}}, on: same, between: [risk.start, risk.start + 3650d]}
     coverage: best_effort
   - {as: used, state: ha.armed, on: same}
 look:

@@ -1,14 +1,14 @@
 id: storage-nearly-full
 class: misconfiguration
-title: "Storage {bomb.fields.storage} on {bomb.node} is nearly full"
-summary: "Storage {bomb.fields.storage} is {bomb.fields.percent}% full[[, and its metadata is {bomb.fields.metadata}% full]].[[ It holds disks of {bomb.fields.guests} of the guests on {bomb.node}.]]"
+title: "Storage {risk.fields.storage} on {risk.node} is nearly full"
+summary: "Storage {risk.fields.storage} is {risk.fields.percent}% full[[, and its metadata is {risk.fields.metadata}% full]].[[ It holds disks of {risk.fields.guests} of the guests on {risk.node}.]]"
 check: "Nearly full storages in the storage status"
 course: fault
 headline:
-  subject: "Storage {bomb.fields.storage}[[ on {node}]]"
-  says: "was {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
-  since: "has been {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
-  now: "is {bomb.fields.percent}% full[[ (metadata {bomb.fields.metadata}%)]]"
+  subject: "Storage {risk.fields.storage}[[ on {node}]]"
+  says: "was {risk.fields.percent}% full[[ (metadata {risk.fields.metadata}%)]]"
+  since: "has been {risk.fields.percent}% full[[ (metadata {risk.fields.metadata}%)]]"
+  now: "is {risk.fields.percent}% full[[ (metadata {risk.fields.metadata}%)]]"
   consequence: "Writes that need new space fail once it fills up."
 criticality: medium
 severity_reason: "writes fail once the storage is full"
@@ -16,14 +16,14 @@ confidence: 0.95
 per: node
 merge: 0s
 find:
-  - {as: bomb, state: config.capacity, on: same}
-storages: "{bomb.fields.storage}"
+  - {as: risk, state: config.capacity, on: same}
+storages: "{risk.fields.storage}"
 look:
   - text: "Check the current usage of the storage"
-    on: "{bomb.node}"
+    on: "{risk.node}"
     command: "timeout -k 5 20 pvesm status; lvs -a -o+data_percent,metadata_percent"
 hold:
-  - text: "Do not create snapshots on {bomb.fields.storage}, and do not restore or replicate to it"
+  - text: "Do not create snapshots on {risk.fields.storage}, and do not restore or replicate to it"
 press:
   - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
     caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."

@@ -16,7 +16,7 @@ severity_reason: "an unsynchronized clock drifts"
 confidence: 0.9
 per: node
 find:
-  - {as: bomb, snapshot: timedatectl, where: {system_clock_synchronized: "no", ntp_service: [inactive, n/a]}, on: same}
+  - {as: risk, snapshot: timedatectl, where: {system_clock_synchronized: "no", ntp_service: [inactive, n/a]}, on: same}
 look:
   - text: "Check that a time service is installed and has a time source"
     on: "{node}"

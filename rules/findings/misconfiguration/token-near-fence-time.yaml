@@ -1,15 +1,15 @@
 id: token-near-fence-time
 class: misconfiguration
 title: "The corosync timeouts are too long for HA fencing"
-summary: "With {bomb.fields.nodes} nodes, corosync needs about {bomb.fields.seconds} s to form a new membership after it loses a node (token {bomb.fields.runtime} ms, plus consensus {bomb.fields.consensus} ms). The HA watchdog expires after 60 s."
+summary: "With {risk.fields.nodes} nodes, corosync needs about {risk.fields.seconds} s to form a new membership after it loses a node (token {risk.fields.runtime} ms, plus consensus {risk.fields.consensus} ms). The HA watchdog expires after 60 s."
 check: "Upper limit of the corosync token timeout"
 component: cluster
 course: fault
 headline:
   subject: "Corosync"
-  says: "needed about {bomb.fields.seconds} s to handle a node failure"
-  since: "has needed about {bomb.fields.seconds} s to handle a node failure"
-  now: "needs about {bomb.fields.seconds} s to handle a node failure"
+  says: "needed about {risk.fields.seconds} s to handle a node failure"
+  since: "has needed about {risk.fields.seconds} s to handle a node failure"
+  now: "needs about {risk.fields.seconds} s to handle a node failure"
   consequence: "With HA active, the loss of one node can cause healthy nodes to be fenced."
 criticality: medium
 severity_reason: "the loss of one node can cause healthy HA nodes to be fenced"
@@ -17,7 +17,7 @@ confidence: 0.85
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.token, where: {what: long}, on: same}
+  - {as: risk, state: config.token, where: {what: long}, on: same}
 look:
   - text: "Check the effective corosync token timeout"
     on: "any node"
@@ -29,7 +29,7 @@ later:
   - text: "Remove `token` from /etc/pve/corosync.conf to restore the default of 3000 ms, and increase `config_version` by one"
     where: {too_high: {has: token}}
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
-  - text: "Lower the token coefficient from {bomb.fields.coefficient} ms per node with `token_coefficient: 125` in the `totem` section of /etc/pve/corosync.conf, and increase `config_version` by one"
+  - text: "Lower the token coefficient from {risk.fields.coefficient} ms per node with `token_coefficient: 125` in the `totem` section of /etc/pve/corosync.conf, and increase `config_version` by one"
     where: {too_high: {has: token_coefficient}}
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
   - text: "Remove `consensus` from /etc/pve/corosync.conf so that corosync derives it from the token timeout, and increase `config_version` by one"

@@ -1,15 +1,15 @@
 id: token-too-small
 class: misconfiguration
-title: "The corosync token timeout is very short ({bomb.fields.runtime} ms)"
-summary: "With {bomb.fields.nodes} nodes, the token timeout is {bomb.fields.runtime} ms (totem.token {bomb.fields.token}, coefficient {bomb.fields.coefficient}). A short pause of a node or switch can break the membership."
+title: "The corosync token timeout is very short ({risk.fields.runtime} ms)"
+summary: "With {risk.fields.nodes} nodes, the token timeout is {risk.fields.runtime} ms (totem.token {risk.fields.token}, coefficient {risk.fields.coefficient}). A short pause of a node or switch can break the membership."
 check: "Lower limit of the corosync token timeout"
 component: cluster
 course: fault
 headline:
   subject: "The corosync token timeout"
-  says: "was only {bomb.fields.runtime} ms"
-  since: "has been only {bomb.fields.runtime} ms"
-  now: "is only {bomb.fields.runtime} ms"
+  says: "was only {risk.fields.runtime} ms"
+  since: "has been only {risk.fields.runtime} ms"
+  now: "is only {risk.fields.runtime} ms"
   consequence: "A short pause of a node or switch can break the cluster membership."
 criticality: medium
 severity_reason: "a short pause can break the cluster membership"
@@ -17,7 +17,7 @@ confidence: 0.85
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.token, where: {what: small}, on: same}
+  - {as: risk, state: config.token, where: {what: small}, on: same}
 look:
   - text: "Check the effective corosync token timeout"
     on: "any node"

@@ -1,15 +1,15 @@
 id: two-node-flag-left-over
 class: misconfiguration
-title: "two_node is set in a cluster of {bomb.fields.nodes} nodes"
-summary: "The two_node flag is meant for clusters of two nodes, but this cluster has {bomb.fields.nodes}."
+title: "two_node is set in a cluster of {risk.fields.nodes} nodes"
+summary: "The two_node flag is meant for clusters of two nodes, but this cluster has {risk.fields.nodes}."
 check: "two_node flag in larger clusters"
 component: cluster
 course: fault
 headline:
   subject: "The two_node flag"
-  says: "was set in a cluster of {bomb.fields.nodes} nodes"
-  since: "has been set in a cluster of {bomb.fields.nodes} nodes"
-  now: "is set in a cluster of {bomb.fields.nodes} nodes"
+  says: "was set in a cluster of {risk.fields.nodes} nodes"
+  since: "has been set in a cluster of {risk.fields.nodes} nodes"
+  now: "is set in a cluster of {risk.fields.nodes} nodes"
   consequence: "The flag is meant only for clusters of two nodes."
 criticality: medium
 severity_reason: "the flag changes the quorum rules and is meant only for two nodes"
@@ -17,7 +17,7 @@ confidence: 0.9
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.flags, where: {what: two_node}, on: same}
+  - {as: risk, state: config.flags, where: {what: two_node}, on: same}
 look:
   - text: "Check the quorum flags"
     on: "any node"

@@ -1,16 +1,16 @@
 id: two-nodes-without-qdevice
 class: misconfiguration
 title: "The two-node cluster has no QDevice"
-summary: "The cluster has two nodes and no QDevice as a tie-breaker. {bomb.fields.what}."
+summary: "The cluster has two nodes and no QDevice as a tie-breaker. {risk.fields.what}."
 check: "Tie-breaker of a two-node cluster"
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
-  consequence: "{bomb.fields.what}."
+  consequence: "{risk.fields.what}."
 phrases:
-  bomb.fields.what:
+  risk.fields.what:
     two_nodes: "If either node fails, the other loses quorum"
-    two_nodes_one_decides: "If {bomb.fields.decisive} fails, the other node loses quorum"
+    two_nodes_one_decides: "If {risk.fields.decisive} fails, the other node loses quorum"
     two_node_flag: "The two_node flag lets each node stay quorate alone, so a link failure causes a split-brain"
 criticality: medium
 severity_reason: "two nodes alone cannot safely survive every node or link failure"
@@ -18,7 +18,7 @@ confidence: 0.97
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.votes, where: {what: [two_nodes, two_nodes_one_decides, two_node_flag]}, on: same}
+  - {as: risk, state: config.votes, where: {what: [two_nodes, two_nodes_one_decides, two_node_flag]}, on: same}
 look:
   - text: "Check the votes of the cluster"
     on: "any node"
@@ -29,9 +29,9 @@ later:
   - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: none}
     caution: "All nodes must be online. This changes the votes of the cluster."
-  - text: "Remove {bomb.fields.qdevice_obstacles} from /etc/pve/corosync.conf and increase `config_version` by one. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+  - text: "Remove {risk.fields.qdevice_obstacles} from /etc/pve/corosync.conf and increase `config_version` by one. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: {not: [none, unchecked]}}
-    caution: "Corosync does not start with both a QDevice and {bomb.fields.qdevice_obstacles}. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
+    caution: "Corosync does not start with both a QDevice and {risk.fields.qdevice_obstacles}. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
   - text: "Check /etc/pve/corosync.conf for `two_node`, `last_man_standing`, `auto_tie_breaker` and `allow_downscale`, and remove any that are set. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     where: {qdevice_obstacles: unchecked}
     caution: "Corosync does not start with both a QDevice and one of these options. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."

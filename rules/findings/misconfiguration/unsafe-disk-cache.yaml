@@ -1,7 +1,7 @@
 id: unsafe-disk-cache
 class: misconfiguration
-title: "{bomb.fields.guest} uses cache=unsafe"
-summary: "cache=unsafe is set for {bomb.fields.disks} of {bomb.fields.guest}, so QEMU ignores the guest's flush requests. Data that is still in the memory of {bomb.node} is lost if the node resets."
+title: "{risk.fields.guest} uses cache=unsafe"
+summary: "cache=unsafe is set for {risk.fields.disks} of {risk.fields.guest}, so QEMU ignores the guest's flush requests. Data that is still in the memory of {risk.node} is lost if the node resets."
 check: "Cache mode of guest disks"
 course: fault
 headline:
@@ -19,11 +19,11 @@ confidence: 0.95
 per: node
 merge: 0s
 find:
-  - {as: bomb, state: config.cache, on: same}
-guests: "{bomb.fields.guest}"
+  - {as: risk, state: config.cache, on: same}
+guests: "{risk.fields.guest}"
 look:
   - text: "List the disks that have a cache mode set"
-    on: "the node of {bomb.fields.guest}"
+    on: "the node of {risk.fields.guest}"
     command: "qm config {vmid} | grep cache="
 hold: []
 press: []

@@ -1,7 +1,7 @@
 id: versions-differ
 class: misconfiguration
-title: "Cluster package versions differ between nodes ({bomb.fields.what})"
-summary: "The installed versions are {bomb.fields.installed}."
+title: "Cluster package versions differ between nodes ({risk.fields.what})"
+summary: "The installed versions are {risk.fields.installed}."
 check: "Versions of the cluster packages"
 component: cluster
 course: fault
@@ -11,7 +11,7 @@ confidence: 0.95
 per: node
 merge: {within: 0s, on: any}
 find:
-  - {as: bomb, state: config.versions, on: same}
+  - {as: risk, state: config.versions, on: same}
 look:
   - text: "Check the package versions on each node"
     on: "each node"

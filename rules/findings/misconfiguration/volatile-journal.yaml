@@ -1,7 +1,7 @@
 id: volatile-journal
 class: misconfiguration
 title: "The journal of {node} is not stored on disk"
-summary: "The journal of {node} is not persistent[[ (journald.conf sets Storage={bomb.fields.setting})]], so its messages are lost at every reboot or reset."
+summary: "The journal of {node} is not persistent[[ (journald.conf sets Storage={risk.fields.setting})]], so its messages are lost at every reboot or reset."
 check: "Persistence of the journal"
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
@@ -11,7 +11,7 @@ severity_reason: "the messages that would explain a reset are lost with it"
 confidence: 0.9
 per: node
 find:
-  - {as: bomb, state: config.journal, on: same}
+  - {as: risk, state: config.journal, on: same}
 look:
   - text: "Save the journal of {node} before the next reboot, because it is stored only in memory"
     on: "{node}"

@@ -8,7 +8,7 @@ from pve import case, corosync, findings_of, fired, pack, tree, vm
 from pveforensics.authoring.remedy_lint import why_dangerous
 from pveforensics.model import Criticality
 
-BOMBS = {
+RULE_OF_RISK = {
     "two nodes without QDevice": "two-nodes-without-qdevice",
     "even votes": "even-number-of-votes",
     "one node decides": "one-node-decides",
@@ -51,12 +51,12 @@ RULES = {rule.id: rule for rule in pack().rules}
 
 
 def test_every_configuration_risk_has_a_rule():
-    assert set(BOMBS.values()) <= set(RULES)
+    assert set(RULE_OF_RISK.values()) <= set(RULES)
 
 
-@pytest.mark.parametrize("name", BOMBS)
+@pytest.mark.parametrize("name", RULE_OF_RISK)
 def test_a_configuration_risk_gives_its_reason_and_fix(name):
-    rule = RULES[BOMBS[name]]
+    rule = RULES[RULE_OF_RISK[name]]
     assert rule.why.strip()
     assert any(each.step in ("press", "later") for each in rule.remedies)
     assert all(each.caution for each in rule.remedies if why_dangerous(each.command))
