@@ -50,6 +50,7 @@ _SECONDS_UNTIL_RESET = {
     "kernel_panic": 0,
 }
 """The events after which a node cannot keep running, with the longest time that it has left."""
+_FENCE_WARNINGS = ("ha_lock_lost", "watchdog_expired", "watchdog_client_died")
 
 
 class NodeCondition(enum.StrEnum):
@@ -365,6 +366,21 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> boo
     return is_stopping(view, node, at) or any(
         back is None or at.us <= max(back.us, end_us + _HA_REPORT_DELAY_US) for end_us, back in begun_downtimes
     )
+
+
+def was_up_when_lost(view: TimelineIndex, boot: Boot, fenced: Instant) -> bool:
+    """Return whether a boot is known to have been running already when the failure began for which HA fenced its node.
+
+    If its log begins later, it may be the boot that followed the reset. The evidence is that its peers lost the node
+    during this boot, or that the boot itself logged the loss of its HA lock or of its watchdog updates.
+    """
+    first_us = fenced.us - _TREATED_AS_DOWN_US
+    losses = [loss.start for loss in losses_of_node(view, boot.node) if loss.start is not None]
+    for at, event in view.events_between(boot.node, first_us, fenced.us, "lrm_status_changed", *_FENCE_WARNINGS):
+        if event.kind in _FENCE_WARNINGS or event.fields.get("to") == "lost_agent_lock":
+            losses.append(at)
+    recent_losses = (at for at in losses if first_us <= at.us <= fenced.us)
+    return any(state_at(view, boot.node, at).boot is boot for at in recent_losses)
 
 
 def unproven_fence(view: TimelineIndex, manager: str, node: str, at: Instant) -> ForcedSplit | None:

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.nodes import unproven_fence, went_down
+from pveforensics.history.nodes import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
@@ -344,25 +344,19 @@ def _boot_that_survived(
     """Return the boot of a guest's old node if that node kept running while HA started the guest elsewhere.
 
     `taken` is HA's recovery of the guest, `start` its start on the new node, and `on_old_node` its changes on the old
-    node. The boot must have lasted until clearly after `start`. It must also be old enough to have been running the
-    guest: it began before the guest's last start there, or more than 15 minutes before the recovery, or at an unknown
-    time.
+    node. The boot must have lasted until clearly after `start`. It must also be shown to be old enough to have been
+    running the guest: it was up at the guest's last start there, or 15 minutes before the recovery. If its start is
+    unknown, it is also enough that it was up when the node was lost.
     """
+    status = state_at(view, taken.was, start.at.plus(SLACK_S))
+    boot = status.boot
+    if boot is None or not status.is_alive:
+        return None
     # HA recovers the guests of a lost node minutes later. By then the node may be up again, without them.
-    guest_started_us = max(
-        (
-            change.at.us
-            for change in on_old_node
-            if change.what == GuestChangeKind.STARTED and change.at.us < taken.at.us
-        ),
-        default=0,
-    )
-    for boot in view.boots_of(taken.was):
-        is_current = boot.next_start is None or boot.next_start.us > start.at.us
-        is_older = boot.start is None or boot.start.us < max(taken.at.us - RECOVERY_US, guest_started_us)
-        if is_current and is_older and boot.end is not None and boot.end.seconds_since(start.at) > SLACK_S:
-            return boot
-    return None
+    starts = (change.at for change in on_old_node if change.what == GuestChangeKind.STARTED)
+    earlier_times = [Instant(taken.at.us - RECOVERY_US), *(at for at in starts if at.us < taken.at.us)]
+    is_older = state_at(view, taken.was, max(earlier_times)).boot is boot
+    return boot if is_older or (boot.start is None and was_up_when_lost(view, boot, taken.at)) else None
 
 
 def _doubled_by_recovery(

@@ -6,7 +6,7 @@ from nodelog import event
 
 from pveforensics.history.nodes import corosync_at, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import guests, lost_votes
+from pveforensics.history.trackers import guest_changes, guests, lost_votes
 from pveforensics.history.trackers.node_life import find_boots
 from pveforensics.model import Cluster, Coverage, Member, Timeline
 
@@ -138,3 +138,21 @@ def test_a_peer_was_running_at_its_loss_only_if_its_log_covers_that_time(own, ho
     alone = ((500, "corosync:   [QUORUM] Members[1]: 2"), (500, "pmxcfs: [status] notice: node lost quorum"))
     view = view_of(alpha=own, beta=(0, 900, (100, "corosync:   [QUORUM] Members[2]: 1 2"), *loss, *alone))
     assert [lost.fields["how"] for lost in lost_votes.track(view)] == [how]
+
+
+@pytest.mark.parametrize(
+    ("own", "is_doubled"),
+    [
+        ((1090, 2000), False),  # The log begins after the time of the reset.
+        ((1090, 2000, (1100, "pve-ha-lrm: status change startup => wait_for_agent_lock")), False),
+        ((1300, 2000), False),
+        ((0, 2000), True),
+        ((900, 2000), True),
+        ((1005, 2000, (1010, "pve-ha-lrm: status change active => lost_agent_lock")), True),
+        ((1040, 2000, (1050, EXPIRED)), True),
+    ],
+)
+def test_a_fenced_node_kept_its_guests_only_if_its_boot_is_older_than_the_reset(own, is_doubled):
+    recovered = "pve-ha-crm: recover service 'vm:140' from fenced node 'alpha' to node 'beta'"
+    peer = (0, 2000, *joins(100), *vanishes(1000), (1120, FENCED), (1120, recovered), (1130, GUEST_STARTED))
+    assert bool(guest_changes.track(view_of(alpha=own, beta=peer))) == is_doubled
