@@ -1,4 +1,4 @@
-"""How names, counts and times are written, in one way for the rules, the account and every output."""
+"""How names, counts and times are written, in one way for the rules, the summary and every output."""
 
 import datetime
 import re

@@ -127,7 +127,7 @@ def sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> di
 
 
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
-    """Return a report with the account and the actions of the case that was restored from it."""
+    """Return a report with the incident summary and the actions of the case that was restored from it."""
     cited = CitedLines(document.evidence)
     parts = {
         name: _for_document(getattr(case, name), cited) for name in ("summary", "at_end", "impact", "story", "steps")

@@ -56,7 +56,7 @@ def action_of(
 
 
 class ReportContent:
-    """A JSON report with its account, and lookups into it. Raises UsageError if the report is damaged."""
+    """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
         self.doc = doc = describe_unnamed_nodes(complete_document(parse_document(document)))

@@ -272,7 +272,7 @@ def failover_targets(report: ReportContent) -> Fold:
 
 
 def postmortem_template(report: ReportContent) -> Fold:
-    """Return the usual fields of a post-mortem, filled from the account of the leading incident."""
+    """Return the usual fields of a post-mortem, filled from the summary of the leading incident."""
     summary, lead = report.summary, report.lead
     fold = Fold("post-mortem", "Post-mortem template", "Filled in as far as the logs allow", [])
     if lead is None or summary.root_cause is None:

@@ -1,4 +1,4 @@
-"""Keeps accepted findings out of the account, and says so wherever their absence would read as good news."""
+"""Keeps accepted findings out of the summary, and says so wherever their absence would read as good news."""
 
 from msgspec.structs import replace
 
@@ -9,7 +9,7 @@ from pveforensics.wording import count_words
 
 
 def without_accepted(case: Case) -> Case:
-    """Return the case that the account is written from. An accepted misconfiguration can still explain an outage."""
+    """Return the case that the summary is written from. An accepted misconfiguration can still explain an outage."""
     hidden = {finding.id for finding in case.findings if finding.accepted}
     if hidden and findings_of_outages(case):
         hidden -= {finding.id for finding in case.findings if finding.class_ == "misconfiguration"}

@@ -1,4 +1,4 @@
-"""Puts the account together: chooses what leads the report, and fills the first screen, the impact and the story."""
+"""Assembles the summary: chooses what leads the report, and fills the first screen, the impact and the story."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
@@ -42,7 +42,7 @@ from pveforensics.timebase import Instant
 from pveforensics.wording import name_guests
 
 
-class IncidentAccount:
+class IncidentAssessment:
     """Everything that is worked out about one incident."""
 
     def __init__(self, index: CaseIndex, view: IncidentView) -> None:
@@ -54,7 +54,7 @@ class IncidentAccount:
         self.story = write_story(index, view, self.root)
 
 
-ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAccount]], Opening]
+ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAssessment]], Opening]
 
 
 def add_summary(case: Case) -> Case:
@@ -63,51 +63,55 @@ def add_summary(case: Case) -> Case:
 
 
 def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
-    """Return a case whose causes are settled with its account, led by the opening that `choose_opening` returns."""
+    """Return a case whose causes are settled with its summary, led by the opening that `choose_opening` returns."""
     index = CaseIndex(without_accepted(case))
     times = TimePhrases(index.clock, index.start, index.end)
-    accounts = {view: IncidentAccount(index, view) for view in view_incidents(index)}
-    opening = choose_opening(index, times, accounts)
+    assessments = {view: IncidentAssessment(index, view) for view in view_incidents(index)}
+    opening = choose_opening(index, times, assessments)
     if accepted_failures(case):
         opening = admit_accepted_failures(opening)
-    if opening.view is not None and opening.view not in accounts:
-        accounts[opening.view] = IncidentAccount(index, opening.view)
-        accounts[opening.view].status = opening.status
-    lead = accounts[opening.view] if opening.view else None
-    status = overall_status(index, opening.status, [each.status for each in accounts.values()])
+    if opening.view is not None and opening.view not in assessments:
+        assessments[opening.view] = IncidentAssessment(index, opening.view)
+        assessments[opening.view].status = opening.status
+    lead = assessments[opening.view] if opening.view else None
+    status = overall_status(index, opening.status, [each.status for each in assessments.values()])
     leading = list(opening.view.findings if opening.view else opening.findings)
     statement, detail = write_status_line(index, status, leading)
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
-    summary = _summarize(index, times, opening, status, lead, list(accounts.values()))
+    summary = _summarize(index, times, opening, status, lead, list(assessments.values()))
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
         at_end=replace(index.case.at_end, statement=statement, detail=detail),
-        impact=tuple(row for each in accounts.values() for row in each.impact),
-        story=_merge_stories(index, opening, list(accounts.values())),
+        impact=tuple(row for each in assessments.values() for row in each.impact),
+        story=_merge_stories(index, opening, list(assessments.values())),
         steps=order_actions(case.steps, case.findings, {each.id for each in leading}, case.at_end),
     )
 
 
-def _choose_opening(index: CaseIndex, times: TimePhrases, accounts: Mapping[IncidentView, IncidentAccount]) -> Opening:
+def _choose_opening(
+    index: CaseIndex, times: TimePhrases, assessments: Mapping[IncidentView, IncidentAssessment]
+) -> Opening:
     """Return the headline of the leading incident, or one without a failure if there was at most planned work."""
-    views = [view for view in accounts if not is_planned_work(view, index.case.at_end.ongoing)]
+    views = [view for view in assessments if not is_planned_work(view, index.case.at_end.ongoing)]
     view = choose_leading_incident(views)
     if view is None:
-        return open_without_failure(index, times, has_side_effects=bool(accounts))
-    if accounts[view].status is Status.RECOVERED:
+        return open_without_failure(index, times, has_side_effects=bool(assessments))
+    if assessments[view].status is Status.RECOVERED:
         view = prefer_ongoing(index, view, views)
     else:
         view = prefer_later_outage(index, view, views)
-    lead = accounts[view]
+    lead = assessments[view]
     headline = write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
     return Opening(headline, lead.status, view)
 
 
-def _merge_stories(index: CaseIndex, opening: Opening, accounts: Sequence[IncidentAccount]) -> tuple[StoryRow, ...]:
+def _merge_stories(
+    index: CaseIndex, opening: Opening, assessments: Sequence[IncidentAssessment]
+) -> tuple[StoryRow, ...]:
     """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
-    rows = [*opening.story, *(row for each in accounts for row in each.story)]
-    in_incidents = {finding.id for each in accounts for finding in each.view.findings}
+    rows = [*opening.story, *(row for each in assessments for row in each.story)]
+    in_incidents = {finding.id for each in assessments for finding in each.view.findings}
     if loose := [each for each in opening.findings if each.id not in in_incidents]:
         rows += [replace(row, incident="") for row in write_story(index, view_alone(loose), loose[0])]
     return tuple(sorted(rows, key=lambda row: row.at.us if row.at else 0))
@@ -118,8 +122,8 @@ def _summarize(
     times: TimePhrases,
     opening: Opening,
     status: Status,
-    lead: IncidentAccount | None,
-    accounts: Sequence[IncidentAccount],
+    lead: IncidentAssessment | None,
+    assessments: Sequence[IncidentAssessment],
 ) -> Summary:
     """Return the first screen. It names a root cause and an impact only if the leading incident is a failure."""
     findings = _findings_behind_headline(opening, lead)
@@ -135,8 +139,10 @@ def _summarize(
         clock=times.clock,
         node_count=index.size.nodes,
         is_node_count_exact=index.size.is_exact,
-        facts=tuple(_key_facts(index, lead, [each.view for each in accounts])),
-        incidents=tuple(summarize_incident(index, each.view, each.root, each.status, each.impact) for each in accounts),
+        facts=tuple(_key_facts(index, lead, [each.view for each in assessments])),
+        incidents=tuple(
+            summarize_incident(index, each.view, each.root, each.status, each.impact) for each in assessments
+        ),
     )
     if lead is None:
         return summary
@@ -149,7 +155,7 @@ def _summarize(
     )
 
 
-def _findings_behind_headline(opening: Opening, lead: IncidentAccount | None) -> list[Finding]:
+def _findings_behind_headline(opening: Opening, lead: IncidentAssessment | None) -> list[Finding]:
     """Return the findings that the headline rests on, each once: the main failure, its root, then the rest."""
     if lead is None:
         return list(opening.findings)
@@ -171,7 +177,7 @@ def _time_of_collection(index: CaseIndex) -> Instant | None:
     return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
 
 
-def _key_facts(index: CaseIndex, lead: IncidentAccount | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
+def _key_facts(index: CaseIndex, lead: IncidentAssessment | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
     """Yield the key facts in their order on the page. Only a failure has a root cause and a risk of recurrence."""
     if lead is None or is_risk(lead.view.head):
         if lead is None and (risk := key_facts.describe_configuration_risk(index)):

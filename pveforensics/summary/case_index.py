@@ -1,4 +1,4 @@
-"""Lookups in a case that all parts of the account share."""
+"""Lookups in a case that all parts of the incident summary share."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property

@@ -22,7 +22,7 @@ from pveforensics.model import (
     StoryRow,
 )
 from pveforensics.summary.accepted_findings import describe_accepted
-from pveforensics.summary.assemble import IncidentAccount, write_summary
+from pveforensics.summary.assemble import IncidentAssessment, write_summary
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of
 from pveforensics.summary.downtime import row_of_hits
@@ -39,11 +39,11 @@ from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
 from pveforensics.wording import count_words, guest_label
 
-_Accounts = Mapping[IncidentView, IncidentAccount]
+_Assessments = Mapping[IncidentView, IncidentAssessment]
 
 
 def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
-    """Return the finished case `advised` with the account of one guest in place of that of the whole cluster.
+    """Return the finished case `advised` with the summary of one guest in place of that of the whole cluster.
 
     `unadvised` is the same case before its remedies were adapted, from which the steps are chosen again. Raises
     UsageError unless `given` names exactly one guest.
@@ -129,7 +129,7 @@ def _narrow_incident(incident: Incident, ids: Collection[str], guest: str) -> In
 
 
 class _StoryWriter:
-    """Works out what the account says about one guest. `index` is that of the whole case."""
+    """Works out what the summary says about one guest. `index` is that of the whole case."""
 
     def __init__(self, index: CaseIndex, state: GuestAtEnd, outages: Sequence[GuestOutage]) -> None:
         self._index = index
@@ -188,9 +188,9 @@ class _StoryWriter:
             history=replace(case.history, changes=changes),
         )
 
-    def open(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
+    def open(self, index: CaseIndex, times: TimePhrases, assessments: _Assessments) -> Opening:
         """Return the opening about the guest, with its migrations in the timeline."""
-        opening = self._choose_opening(index, times, accounts)
+        opening = self._choose_opening(index, times, assessments)
         incident = opening.view.incident.id if opening.view else ""
         return replace(opening, story=(*opening.story, *self._migration_rows(incident)))
 
@@ -201,32 +201,32 @@ class _StoryWriter:
                 text = f"{guest_label(self._guest)} was migrated{f' from {source}' if source else ''} to {node}."
                 yield StoryRow(stay.start, incident, "", text, (node,), (self._guest,), evidence=lines[:1])
 
-    def _choose_opening(self, index: CaseIndex, times: TimePhrases, accounts: _Accounts) -> Opening:
+    def _choose_opening(self, index: CaseIndex, times: TimePhrases, assessments: _Assessments) -> Opening:
         """Return the opening: an unplanned downtime, or else another effect, a planned stop, or no downtime."""
         headline = GuestHeadline(self._index, times, self._state, self._node)
-        affected = [view for view, each in accounts.items() if any(map(_has_known_effect, each.impact))]
+        affected = [view for view, each in assessments.items() if any(map(_has_known_effect, each.impact))]
         has_unplanned = any(not each.hit.planned for each in self._outages)
         if not has_unplanned and (view := choose_leading_incident(affected)):
-            return Opening(headline.about_effect(accounts[view].impact[0], view), accounts[view].status, view)
+            return Opening(headline.about_effect(assessments[view].impact[0], view), assessments[view].status, view)
         if self._outages:
-            return self._open_with_downtime(index, headline, accounts)
-        if view := choose_leading_incident(list(accounts)):
+            return self._open_with_downtime(index, headline, assessments)
+        if view := choose_leading_incident(list(assessments)):
             # The recovery of a node says nothing about a guest that may have gone down with it.
-            is_in_doubt = accounts[view].status is Status.RECOVERED and bool(headline.end_of_node())
-            status = Status.UNKNOWN if is_in_doubt else accounts[view].status
+            is_in_doubt = assessments[view].status is Status.RECOVERED and bool(headline.end_of_node())
+            status = Status.UNKNOWN if is_in_doubt else assessments[view].status
             return Opening(headline.without_downtime(view.group), status, view)
         status = Status.UNKNOWN if headline.doubt() else Status.NO_FAILURE
         return Opening(headline.without_downtime(()), status, findings=index.case.findings)
 
-    def _open_with_downtime(self, index: CaseIndex, headline: GuestHeadline, accounts: _Accounts) -> Opening:
+    def _open_with_downtime(self, index: CaseIndex, headline: GuestHeadline, assessments: _Assessments) -> Opening:
         """Lead with the last unplanned downtime, or else the last one that may be unplanned, or else the last stop."""
         ranks = {False: 0, None: 1, True: 2}
         pairs = list(zip(self._outages, self._rows, strict=True))
         main, row = min(reversed(pairs), key=lambda pair: ranks[pair[0].hit.planned])
         sentence = headline.about_downtime(main, row, self._outages)
-        if not main.hit.planned and (view := _view_of_outage(main, accounts)):
-            return Opening(sentence, accounts[view].status, view)
-        in_incidents = {finding.id for view in accounts for finding in view.findings}
+        if not main.hit.planned and (view := _view_of_outage(main, assessments)):
+            return Opening(sentence, assessments[view].status, view)
+        in_incidents = {finding.id for view in assessments for finding in view.findings}
         loose = [each for each in index.case.findings if each.id not in in_incidents]
         rows = tuple(each for outage in self._outages for each in self._timeline_rows(outage))
         return Opening(sentence, _status_without_incident(main, row), findings=loose, story=rows)
@@ -276,12 +276,12 @@ def _has_known_effect(row: ImpactRow) -> bool:
     return row.effect != "unknown" or row.restart == "doubled"
 
 
-def _view_of_outage(outage: GuestOutage, accounts: _Accounts) -> IncidentView | None:
+def _view_of_outage(outage: GuestOutage, assessments: _Assessments) -> IncidentView | None:
     """Return the incident that has the cause of a downtime, or else the one during which it began."""
     causes = {each.id for each in outage.causes[:1]}
-    with_cause = (view for view in accounts if any(each.id in causes for each in view.findings))
+    with_cause = (view for view in assessments if any(each.id in causes for each in view.findings))
     incident = outage.incident.id if outage.incident else None
-    return next(with_cause, None) or next((view for view in accounts if view.incident.id == incident), None)
+    return next(with_cause, None) or next((view for view in assessments if view.incident.id == incident), None)
 
 
 def _status_without_incident(outage: GuestOutage, row: ImpactRow) -> Status:

@@ -1,4 +1,4 @@
-"""Page, ticket and terminal show what the account says, and add no conclusion of their own."""
+"""Page, ticket and terminal show what the incident summary says, and add no conclusion of their own."""
 
 import html
 import re
@@ -55,7 +55,7 @@ def with_head(document, **changes):
     return replace(document, findings=[replace(f, **changes) if f.id == head else f for f in document.findings])
 
 
-def test_every_output_repeats_the_account_whatever_the_findings_say(fenced):
+def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
     fact = schema.KeyFact(topic="root_cause", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
     changed = with_summary(
         replace(fenced, at_end=replace(fenced.at_end, statement="All is odd.", detail="vm:7 floats.")),

@@ -1,4 +1,4 @@
-"""Small cases for the account, built from findings and intervals. Times are seconds after 02:00 UTC on 14 March 2026."""
+"""Small cases for the summary, built from findings and intervals. Times are seconds after 02:00 UTC on 14 March 2026."""
 
 from msgspec.structs import replace
 

@@ -1,4 +1,4 @@
-"""A JSON report of an earlier release gets the account that it lacks."""
+"""A JSON report of an earlier release gets the incident summary that it lacks."""
 
 import json
 
@@ -9,7 +9,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.migration import complete_document
 
-ACCOUNT = ("summary", "at_end", "impact", "story")
+SUMMARY_KEYS = ("summary", "at_end", "impact", "story")
 NEW_FINDING_KEYS = ("course", "ending", "intermittent", "severity_reason", "impact", "proof")
 OLD_HEADLINE_KEYS = ("subject", "says", "many", "reason", "weight", "detail", "known")
 
@@ -20,7 +20,7 @@ def current(scenarios):
 
 
 def as_second_release(document):
-    old = json.loads(json.dumps({key: value for key, value in document.items() if key not in ACCOUNT}))
+    old = json.loads(json.dumps({key: value for key, value in document.items() if key not in SUMMARY_KEYS}))
     for finding in old["findings"]:
         for key in NEW_FINDING_KEYS:
             del finding[key]
