@@ -47,7 +47,7 @@ class GuestChangeKind(enum.StrEnum):
     STATE = "state"  # Its HA service went from `was` to `to`.
     RECOVERED = "recovered"  # HA took it from a fenced node.
     PLACED = "placed"  # HA began to manage it.
-    STARTED = "started"  # `to` is `boot` if it started with its node.
+    STARTED = "started"  # `to` is `boot` if it started with its node, and `ha` if the LRM started it.
     FAILED = "failed"  # HA could not start it.
     ORDER = "order"  # `to` says whether a `stop`, a `move` or a `backup` was requested.
     STOPPED = "stopped"  # A requested stop finished.
@@ -167,10 +167,10 @@ def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestCha
             return replace(change, what=GuestChangeKind.RECOVERED, node=target, was=source, to=target)
         case "ha_service_added":
             return replace(change, what=GuestChangeKind.PLACED, node=view.resolve(fields.get("node", "")))
+        case "ha_service_started" if fields.get("state") == "started":
+            return replace(change, what=GuestChangeKind.STARTED, to="ha")
         case "ha_service_started":
-            return replace(
-                change, what=GuestChangeKind.STARTED if fields.get("state") == "started" else GuestChangeKind.STOPPED
-            )
+            return replace(change, what=GuestChangeKind.STOPPED)
     what, to = _FIXED_MEANINGS[kind]
     return replace(change, what=what, to=to)
 

@@ -105,25 +105,30 @@ def find_stays(changes: Sequence[GuestChange]) -> Iterator[Interval]:
     has no start. `came_from` is the previous node, if that is known.
     """
     for guest_changes in group_by_key((change.guest, change) for change in changes).values():
-        yield from _stays_of_guest(guest_changes)
+        sources = {change.node for change in guest_changes if change.what in _MIGRATION_OUTCOMES}
+        if located := _from_first_location(guest_changes, sources):
+            yield from _stays_of_guest(located, sources)
 
 
-def _stays_of_guest(changes: Sequence[GuestChange]) -> Iterator[Interval]:
-    located = _from_first_location(changes)
-    if not located:
-        return
+def _stays_of_guest(located: Sequence[GuestChange], sources: Container[str]) -> Iterator[Interval]:
+    """Yield the stays of one guest. The first change shows its node, and `sources` logged the end of a migration."""
     first = located[0]
     whereabouts = _Whereabouts(first)
-    came_from = first.was if first.what is GuestChangeKind.RECOVERED else ""
-    stay = _stay_from(first, first.node, came_from, _kind_of_arrival(first))
+    stay = _first_stay(first)
     for change in located:
+        if whereabouts.migration == "done" and _starts_migration(change, sources):
+            # The target of the last migration logged no start, but it is the source of the next one.
+            yield stay
+            fields = {"node": change.node, "arrived_by": "migration", "came_from": stay.fields["node"]}
+            stay = replace(stay, start=stay.end, end=None, fields=fields, evidence=stay.evidence[-1:])
+            whereabouts.arrives(change)
         was_migrating = bool(whereabouts.migration)
         whereabouts.take(change)
         if change.what is GuestChangeKind.RECOVERED:
             whereabouts.arrives(change)
         node, previous = whereabouts.arrival.node, stay.fields["node"]
         if stay.end is None and (node != previous or whereabouts.migration == "done"):
-            stay = replace(stay, end=change.at)
+            stay = replace(stay, end=change.at, evidence=(*stay.evidence, *change.evidence))
         if stay.end is None or (node == previous and whereabouts.migration):
             continue
         yield stay
@@ -132,16 +137,19 @@ def _stays_of_guest(changes: Sequence[GuestChange]) -> Iterator[Interval]:
     yield stay
 
 
-def _from_first_location(changes: Sequence[GuestChange]) -> Sequence[GuestChange]:
+def _from_first_location(changes: Sequence[GuestChange], sources: Container[str]) -> Sequence[GuestChange]:
     """Return the changes of a guest from the first one that shows its node."""
-    sources = {change.node for change in changes if change.what in _MIGRATION_OUTCOMES}
     return list(dropwhile(lambda change: not _shows_node(change, sources), changes))
+
+
+def _starts_migration(change: GuestChange, sources: Container[str]) -> bool:
+    return change.what is GuestChangeKind.ORDER and change.to == "move" and change.node in sources
 
 
 def _shows_node(change: GuestChange, sources: Container[str]) -> bool:
     """Return whether a change shows where a guest is. Any node can log a request, so only a migration's source counts."""
     if change.what is GuestChangeKind.ORDER:
-        return change.to == "move" and change.node in sources
+        return _starts_migration(change, sources)
     return bool(change.node) and change.what not in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
 
 
@@ -152,6 +160,11 @@ def _kind_of_arrival(change: GuestChange, *, was_migrating: bool = False) -> str
     if was_migrating or (change.what is GuestChangeKind.STATE and change.was in _MOVING_STATES):
         return "migration"
     return "start" if change.what is GuestChangeKind.STARTED else ""
+
+
+def _first_stay(change: GuestChange) -> Interval:
+    came_from = change.was if change.what is GuestChangeKind.RECOVERED else ""
+    return _stay_from(change, change.node, came_from, _kind_of_arrival(change))
 
 
 def _stay_from(change: GuestChange, node: str, came_from: str, arrived_by: str) -> Interval:

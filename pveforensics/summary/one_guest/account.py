@@ -224,7 +224,8 @@ class _StoryWriter:
         pairs = list(zip(self._outages, self._rows, strict=True))
         main, row = min(reversed(pairs), key=lambda pair: ranks[pair[0].hit.planned])
         sentence = headline.about_downtime(main, row, self._outages)
-        if not main.hit.planned and (view := _view_of_outage(main, assessments)):
+        view = _view_of_obstacle(main, assessments) if main.hit.planned else _view_of_outage(main, assessments)
+        if view is not None:
             return Opening(sentence, assessments[view].status, view)
         in_incidents = {finding.id for view in assessments for finding in view.findings}
         loose = [each for each in index.case.findings if each.id not in in_incidents]
@@ -282,6 +283,12 @@ def _view_of_outage(outage: GuestOutage, assessments: _Assessments) -> IncidentV
     with_cause = (view for view in assessments if any(each.id in causes for each in view.findings))
     incident = outage.incident.id if outage.incident else None
     return next(with_cause, None) or next((view for view in assessments if view.incident.id == incident), None)
+
+
+def _view_of_obstacle(outage: GuestOutage, assessments: _Assessments) -> IncidentView | None:
+    """Return the ongoing incident that can keep a guest from starting after a planned stop."""
+    ongoing = (view for view, assessment in assessments.items() if assessment.status is Status.ONGOING)
+    return next((view for view in ongoing if any(finding in outage.obstacles for finding in view.findings)), None)
 
 
 def _status_without_incident(outage: GuestOutage, row: ImpactRow) -> Status:

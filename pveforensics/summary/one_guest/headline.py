@@ -176,6 +176,9 @@ class GuestHeadline:
     def _migrations(self) -> Sentence:
         """Return a sentence on the migrations of the guest, or nothing if there are none."""
         targets = [stay.fields["node"] for stay in self._record.migrations]
+        if self._record.stays and self._record.current_stay is None:
+            source = self._record.stays[-1].fields["node"]
+            return (Phrase(f" It was {'last ' if targets else ''}migrated away from {source}."),)
         if len(targets) > 2:
             return (Phrase(f" It was migrated {len(targets)} times, most recently to {targets[-1]}."),)
         return (Phrase(f" It was migrated to {' and then to '.join(targets)}."),) if targets else ()

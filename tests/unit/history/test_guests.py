@@ -419,3 +419,21 @@ def test_a_guest_changes_its_node_only_when_the_migration_succeeds(status, stays
         (40, "alpha", "task.end", task("qmigrate", "101", status=status)),
     )
     assert [(stay.fields["node"], stay.start, stay.end, stay.fields["arrived_by"]) for stay in found] == stays
+
+
+def test_the_source_of_a_migration_was_the_target_of_the_one_before():
+    found = tracked(
+        "hosted",
+        (10, "alpha", "task.start", task("qmigrate", "101")),
+        (40, "alpha", "task.end", task("qmigrate", "101", status="OK")),
+        (500, "beta", "task.start", task("qmigrate", "101")),
+        (540, "beta", "task.end", task("qmigrate", "101", status="OK")),
+    )
+    stays = [(stay.fields["node"], stay.start, stay.end) for stay in found]
+    assert stays == [("alpha", None, at(40)), ("beta", at(40), at(540))]
+
+
+def test_a_guest_that_ha_starts_after_the_boot_went_down_with_its_node():
+    assert down(lrm_start(200, "alpha"), deaths=[(100, "alpha")]) == [("guest:vm:101", 100, 200, "no", "alpha")]
+    requested = service_state(190, "stopped", "started", "alpha")
+    assert not down(requested, lrm_start(200, "alpha"), deaths=[(100, "alpha")])

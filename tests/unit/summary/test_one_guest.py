@@ -216,3 +216,12 @@ def test_a_failed_ha_master_on_another_node_keeps_a_guest_down(unit, is_obstacle
     crash = finding("beta", 100, None, class_="service_failure", subject=f"service:{unit}@beta")
     case = story("105", crash, intervals=downtime("vm:105", 1600, None, state="fence"))
     assert (crash.id in case.guest_story.findings) is is_obstacle
+
+
+def test_a_planned_reboot_does_not_hide_the_failure_that_prevents_the_start():
+    reboot = finding(rule="reboot", class_="planned_shutdown", course=Course.EVENT)
+    agent = finding(start=800, end=None, class_="service_failure", subject="service:pve-ha-lrm@alpha")
+    stop = downtime("vm:105", 610, None, state="stopped", planned="yes")
+    case = story("105", reboot, agent, intervals=stop, nodes=[rebooted("alpha")])
+    assert (case.summary.status, case.summary.findings) == (Status.ONGOING, (agent.id,))
+    assert "no unplanned downtime" not in case.summary.headline
