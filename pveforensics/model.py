@@ -321,11 +321,11 @@ class Cluster(Struct, frozen=True):
 
 
 class BootManner(enum.StrEnum):
-    """How a boot ended according to the log markers alone."""
+    """How a boot ended according to the log markers alone. A stored report with another value gets the first."""
 
+    UNKNOWN = "unknown"  # The boot ended, but the log cannot show how.
     CLEAN = "clean"  # The log has shutdown messages.
     UNCLEAN = "unclean"  # A later boot follows without them, in a log that would show them.
-    UNKNOWN = "unknown"  # The boot ended, but the log cannot show how.
     OPEN = "open"  # The log ends first.
 
 

@@ -15,10 +15,70 @@ from pveforensics.timebase import MINUTE, SECOND, Instant, longest_pause_us
 PROOF_LINES = 3
 _BACKGROUND_US = 10 * MINUTE
 
-_INTERRUPTIONS = frozenset(
-    {ClosedBy.BOOT_END, ClosedBy.END_OF_BOOT, ClosedBy.STOPPED, ClosedBy.KILL, ClosedBy.AGAIN, ClosedBy.RESTARTED}
+_CLOSED_BY_ENDING = {
+    Ending.RECOVERY: (
+        ClosedBy.ALIVE,
+        ClosedBy.BACK,
+        ClosedBy.CHANGE,
+        ClosedBy.CLOSED,
+        ClosedBy.CORRECTED,
+        ClosedBy.DUMP,
+        ClosedBy.GAINED,
+        ClosedBy.IDLE,
+        ClosedBy.JOINED,
+        ClosedBy.SEEN,
+        ClosedBy.STARTED,
+        ClosedBy.SUCCEEDED,
+        ClosedBy.SYNCED,
+        ClosedBy.UP,
+    ),
+    Ending.SILENCE: (ClosedBy.QUIET,),
+    Ending.INTERRUPTED: (
+        ClosedBy.AGAIN,
+        ClosedBy.BOOT_END,
+        ClosedBy.END_OF_BOOT,
+        ClosedBy.FREEZE,
+        ClosedBy.IGNORED,
+        ClosedBy.KILL,
+        ClosedBy.REQUEST_STOP,
+        ClosedBy.RESTART,
+        ClosedBy.RESTARTED,
+        ClosedBy.STOPPED,
+    ),
+    Ending.LAST_MESSAGE: (
+        ClosedBy.NOTHING,
+        ClosedBy.LAST_MESSAGE,
+        ClosedBy.LAST_WORD,
+        ClosedBy.LINES_MISSING,
+        ClosedBy.RESILVERED,
+    ),
+}
+ENDINGS: Mapping[str, Ending] = {value: ending for ending, values in _CLOSED_BY_ENDING.items() for value in values}
+"""What the end of a state stands for, for every value of its `closed_by` field."""
+
+_OVER_AT_THEIR_END = frozenset(
+    {
+        "ceph.nearfull",
+        "guest.doubled",
+        "guest.error",
+        "ha.disarmed",
+        "link.down",
+        "node.ended",
+        "node.fence_claimed",
+        "node.hung",
+        "node.join_aborted",
+        "node.no_log",
+        "node.paused",
+        "node.quorum_forced",
+        "node.stopping",
+        "node.switch_lost",
+        "node.unreachable",
+        "node.up_since",
+        "node.watchdog_expiring",
+        "service.down",
+    }
 )
-"""The values of a state's `closed_by` field that mean that the observer stopped, not that the problem did."""
+"""The states that can lack `closed_by` because their trackers give them an end only if a line shows that it is over."""
 
 
 def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Ending]:
@@ -48,7 +108,8 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         return None, Ending.RECOVERY if is_undated_recovery else Ending.OPEN
     # Only a tracked state has a subject, and it records what closed it.
     if match.subject:
-        return end, ending_of_state(match.fields.get("closed_by", ""), has_length=match.start != match.end)
+        closed_by = match.fields.get("closed_by", "")
+        return end, ending_of_state(match.subject, match.what, closed_by, has_length=match.start != match.end)
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
 
 
@@ -69,20 +130,15 @@ def _is_recovery_step(rule: Rule, name: str) -> bool:
     return any(step.name == name and not isinstance(step.clause, ThresholdClause) for step in rule.find[1:])
 
 
-def ending_of_state(closed_by: str, *, has_length: bool) -> Ending:
-    """Return how a state ended, from the value of its `closed_by` field.
+def ending_of_state(subject: str, state: str, closed_by: str, *, has_length: bool) -> Ending:
+    """Return how a state of a subject, such as `node:alpha`, ended. An unknown `closed_by` is never a recovery.
 
-    Its messages can have stopped (`SILENCE`), the observing service or boot can have ended (`INTERRUPTED`), or the end
-    is just its last message. Anything else is a recovery. `has_length` is False if the state starts and ends at once.
+    `has_length` is False if the state starts and ends at once. It is then a single message, which proves no recovery.
     """
-    if closed_by == ClosedBy.QUIET:
-        return Ending.SILENCE
-    if closed_by in _INTERRUPTIONS:
-        return Ending.INTERRUPTED
-    # A state with neither a stated end nor a duration is a single message, which proves no recovery.
-    if closed_by in (ClosedBy.LAST_MESSAGE, ClosedBy.RESILVERED) or not (closed_by or has_length):
-        return Ending.LAST_MESSAGE
-    return Ending.RECOVERY
+    kind = subject.partition(":")[0]
+    if not closed_by and has_length and f"{kind}.{state}" in _OVER_AT_THEIR_END:
+        return Ending.RECOVERY
+    return ENDINGS.get(closed_by, Ending.LAST_MESSAGE)
 
 
 def is_intermittent(rule: Rule, primary: FactMatch) -> bool:

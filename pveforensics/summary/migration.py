@@ -81,7 +81,10 @@ def _find_ending(finding: Finding, intervals: Sequence[Interval]) -> Ending:
         return Ending.OPEN
     for interval in intervals:
         if interval.end == finding.end and not set(interval.evidence).isdisjoint(finding.evidence):
-            return ending_of_state(interval.fields.get("closed_by", ""), has_length=interval.start != interval.end)
+            closed_by = interval.fields.get("closed_by", "")
+            return ending_of_state(
+                interval.subject, interval.state, closed_by, has_length=interval.start != interval.end
+            )
     return Ending.LAST_MESSAGE
 
 
