@@ -909,12 +909,14 @@ class Check(Struct, frozen=True):
 
 
 class Benign(Struct, frozen=True):
-    """An alarming line that is harmless, and the reason."""
+    """An alarming line that is harmless or only a side effect of a finding, and the reason."""
 
     text: str
     why: str
     evidence: tuple[Evidence, ...] = ()
     rule: str = ""
+    places: frozenset[tuple[str, int]] = frozenset()
+    """The path and number of every line that the rule accepts. A case that was restored from a report has none."""
 
 
 class Verdicts(Struct, frozen=True):

@@ -30,7 +30,7 @@ from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.incidents import order_incidents
-from pveforensics.findings.unexplained import drop_lines_of_successful_tasks, find_unexplained_lines
+from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.known_secrets import KnownSecrets
@@ -133,10 +133,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     )
     line_count = sum(log.lines for log in sources.logs)
     cut_paths = {log.path for log in sources.logs if log.is_cut}
-    unexplained = find_unexplained_lines(
-        alarms, line_count, timeline.events, verdicts, history.boots, pack.signatures, pack.alarms, cut_paths
-    )
-    verdicts = replace(verdicts, unexplained=unexplained)
+    verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
     case = add_state_at_end(case)

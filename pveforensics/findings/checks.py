@@ -4,7 +4,7 @@ A rule that has neither `check` nor `component` keeps the plain outcome of its s
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -101,6 +101,23 @@ def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matc
     if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(_TABLES["task_checks"].get(rule.id, ()), run.index):
         return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
     return tuple(_credit_command_output(check, run.index) for check in checks)
+
+
+def withhold_contradicted_passes(
+    checks: Sequence[Check], contradicted: Collection[str], rules: Iterable[Rule], nodes: Sequence[str]
+) -> tuple[Check, ...]:
+    """Return the checks, with "not applicable" in place of "passed" for the rules whose errors are in the logs.
+
+    A rule can miss such an error, for example because the tracker that it reads does not use this message.
+    """
+    withheld = {rule.id for rule in rules if rule.id in contradicted and _has_check_or_component(rule)}
+    searched = _searched_by_rule(checks, nodes)
+    return tuple(
+        replace(check, outcome=Outcome.NOT_APPLICABLE, reason=_LOGGED_WITHOUT_FINDING, searched=searched[check.rule])
+        if check.outcome is Outcome.CLEAR and check.rule in withheld
+        else check
+        for check in checks
+    )
 
 
 def _logged_without_finding(rule: Rule, checks: Sequence[Check], index: FactIndex) -> Check:

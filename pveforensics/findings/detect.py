@@ -113,4 +113,5 @@ def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:
     extent = [f"at least {count_words(times, 'line')}"] if is_countable else []
     extent += [f"on {nodes}"] if nodes else []
     text = wording.fill(rule.text) + (f" ({' '.join(extent)})" if extent else "")
-    return Verdicts(benign=(Benign(text, wording.fill(rule.why), first_evidence(explained), rule.id),))
+    places = frozenset((line.path, line.line) for match in explained for line in match.evidence)
+    return Verdicts(benign=(Benign(text, wording.fill(rule.why), first_evidence(explained), rule.id, places),))

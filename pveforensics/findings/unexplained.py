@@ -1,16 +1,24 @@
-"""Finds the unrecognized errors: alarming lines that belong to no finding and that no rule explains as benign."""
+"""Accounts for the lines that look like errors: each ends in a finding, as a benign message or as an unexplained one.
+
+An error that a signature recognizes is never dropped. A line that only contains an alarm word is, if it is expected.
+"""
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
+from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Boot, BootManner, Event, Evidence, Finding, Snapshot, Verdicts
+from pveforensics.model import Benign, Boot, BootManner, Event, Evidence, Facts, Finding, Snapshot, Verdicts, join_names
+from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spans
+from pveforensics.wording import sort_names
 
 _BEFORE_S, _AFTER_S = 60, 120  # The errors that accompany a finding are logged this long before and after it.
 
@@ -83,58 +91,166 @@ class _Alarm(NamedTuple):
         return self.event.program.lower(), self.signature or " ".join(_VARYING.sub("#", self.message).split())[:200]
 
 
-def find_unexplained_lines(
+def account_for_errors(
     alarming: Sequence[Event],
     lines: int,
-    events: Sequence[Event],
     verdicts: Verdicts,
-    boots: Iterable[Boot],
-    signatures: Sequence[Signature],
-    vocabulary: AlarmWords,
+    facts: Facts,
+    pack: RulePack,
     cut: Container[str] = (),
-) -> tuple[Event, ...]:
-    """Return one event for each kind of error that nothing explains, the most severe first.
+) -> Verdicts:
+    """Return the verdicts with a place for every error, and without the passed checks that an error contradicts.
 
-    `alarming` holds the lines with an alarm word, and `events` holds those that a signature matched. `lines` is the
-    number of lines in all logs, and `cut` has the paths of the logs whose lines are truncated.
+    `unexplained` gets one event for each kind of error that nothing explains, the most severe first. `alarming` holds
+    the lines with an alarm word. `lines` is the number of lines in all logs, and `cut` has the paths of the logs whose
+    lines are truncated.
     """
     # In a short excerpt without a failure, a warning is worth reporting, although a full log may show it every day.
     is_excerpt = lines <= _QUOTED_LINES and all(finding.class_ in _NO_NOISE for finding in verdicts.findings)
-    by_id = {signature.id: signature for signature in signatures}
-    explained = _ExplainedTimes(verdicts, events, boots)
+    events = facts.events
+    by_id = {signature.id: signature for signature in pack.signatures}
+    explained = _ExplainedTimes(verdicts, events, facts.history.boots)
+    ledger = _ErrorLedger(verdicts.findings, explained, pack, cut)
 
-    recognized = [event for event in events if event.signature in by_id]
-    known = set() if is_excerpt else _places(line for event in recognized for line in event.evidence)
-    unknown = (
-        line
-        for line in _outside_normal_runs(alarming, events)
-        if not explained.is_near(line) and known.isdisjoint(_places(line.evidence))
+    known: set[tuple[str, int]] = set()
+    for event in events:
+        signature = by_id.get(event.signature)
+        if signature is None or not event.evidence:
+            continue
+        ledger.enter(_Alarm(event, _CERTAIN, signature.id, says=signature.says), signature)
+        if signature.is_error or not is_excerpt:
+            known |= _places(event.evidence)
+
+    unknown = (line for line in _outside_normal_runs(alarming, events) if known.isdisjoint(_places(line.evidence)))
+    unrecognized = []
+    for alarm in _find_alarms(unknown, SignatureIndex(pack.signatures), pack.alarms, quoted=is_excerpt):
+        if alarm.signature and by_id[alarm.signature].is_error:
+            ledger.enter(alarm, by_id[alarm.signature])
+        elif not explained.covers(alarm):
+            unrecognized.append(alarm)
+
+    kinds = group_by_key((alarm.kind, alarm) for alarm in (*ledger.unexplained, *unrecognized))
+    return replace(
+        verdicts,
+        findings=ledger.findings_with_errors(),
+        benign=(*verdicts.benign, *ledger.benign_messages()),
+        unexplained=_rows_not_quoted(sorted(kinds.values(), key=_most_severe_first), verdicts.findings),
+        checks=withhold_contradicted_passes(verdicts.checks, ledger.contradicted_rules, pack.rules, facts.nodes),
     )
-    alarms = [
-        *_recognized_errors(recognized, by_id, cut),
-        *_find_alarms(unknown, SignatureIndex(signatures), vocabulary, quoted=is_excerpt),
-    ]
-    kinds = group_by_key((alarm.kind, alarm) for alarm in alarms if not explained.covers(alarm))
-    return _rows_not_quoted(sorted(kinds.values(), key=_most_severe_first), verdicts.findings)
+
+
+class _ErrorLedger:
+    """The place in the report of each recognized error that no finding or benign rule already shows.
+
+    `contradicted_rules` has the IDs of the rules that are about an error which is not known to be harmless.
+    """
+
+    def __init__(
+        self, findings: Sequence[Finding], explained: "_ExplainedTimes", pack: RulePack, cut: Container[str]
+    ) -> None:
+        self._findings = findings
+        dated = (finding for finding in findings if finding.start is not None and finding.class_ not in _NO_NOISE)
+        self._failures_by_node = group_by_key((node, finding) for finding in dated for node in finding.nodes)
+        self._explained = explained
+        self._cut = cut
+        self._paths = pack.consequences
+        self._class_of_rule = {rule.id: rule.class_ for rule in pack.rules}
+        self._added_lines: dict[str, dict[tuple[str, str], Evidence]] = defaultdict(dict)
+        self._benign: dict[tuple[str, str], list[_Alarm]] = defaultdict(list)
+        self.unexplained: list[_Alarm] = []
+        self.contradicted_rules: set[str] = set()
+
+    def enter(self, alarm: _Alarm, signature: Signature) -> None:
+        """Give an error its place. A milder sign of trouble needs none, but also keeps its checks from passing."""
+        event = alarm.event
+        if not (signature.is_error or signature.rules) or self._explained.is_benign(event):
+            return
+        is_shown = not signature.is_error or self._explained.is_in_finding(alarm)
+        why_routine = self._why_routine(alarm)
+        if not why_routine:
+            self.contradicted_rules.update(signature.rules)
+        if is_shown:
+            return
+        if why_routine:
+            self._benign[signature.id, why_routine].append(alarm)
+            return
+        finding = self._find_explanation(alarm, signature)
+        if finding is None:
+            self.unexplained.append(alarm)
+        elif _reports_other_failures(event):
+            why = f"It coincides with the finding “{finding.title}” and is likely a side effect of that problem."
+            self._benign[signature.id, why].append(alarm)
+        else:
+            self._added_lines[finding.id].setdefault((signature.id, event.node), event.evidence[0])
+
+    def _why_routine(self, alarm: _Alarm) -> str:
+        """Return why an error is part of normal operation, or an empty string if it is not."""
+        event = alarm.event
+        if self._explained.restarts.explain(event):
+            return "This is expected while corosync stops or starts."
+        if self._explained.is_of_startup_or_shutdown(alarm):
+            return "It was logged during a startup or shutdown, when errors of cluster services are common."
+        if event.evidence[0].path in self._cut and _is_cluster_service(event):
+            return "The lines of this log are truncated, and cluster services also log such errors during a clean stop."
+        return ""
+
+    def _find_explanation(self, alarm: _Alarm, signature: Signature) -> Finding | None:
+        """Return the most severe finding that was in progress on the node and can have caused the error, or None."""
+        event = alarm.event
+        if not self._explained.is_during_failure(alarm):  # This also covers the last line of a repeated error.
+            return None
+        on_node = self._failures_by_node.get(event.node, ())
+        candidates = [finding for finding in on_node if _is_in_progress(finding, event)]
+        subjects = {self._class_of_rule[rule] for rule in signature.rules if rule in self._class_of_rule}
+        # The time alone does not tie an error to a finding about something else, such as a disk error to a lost link.
+        if subjects and not _reports_other_failures(event):
+            candidates = [finding for finding in candidates if self._is_related(finding.class_, subjects)]
+        return max(candidates, key=lambda finding: finding.criticality.rank, default=None)
+
+    def _is_related(self, class_: str, subjects: set[str]) -> bool:
+        """Return whether a class of findings describes, causes or follows from a problem of one of these classes."""
+        related = overlapping_classes(class_)
+        for path in self._paths:
+            if class_ in path.causes:
+                related.update(path.effects)
+            if class_ in path.effects:
+                related.update(path.causes)
+        return not related.isdisjoint(subjects)
+
+    def findings_with_errors(self) -> tuple[Finding, ...]:
+        """Return the findings, each with the first line of every further error that belongs to it."""
+        return tuple(
+            replace(finding, evidence=(*finding.evidence, *self._added_lines[finding.id].values()))
+            for finding in self._findings
+        )
+
+    def benign_messages(self) -> Iterator[Benign]:
+        """Yield one message for the routine lines or side effects that share a signature and a reason."""
+        for (_, why), alarms in self._benign.items():
+            by_node = group_by_key((alarm.event.node, alarm.event.evidence[0]) for alarm in alarms)
+            nodes = join_names(sort_names(by_node.keys() - {"", UNKNOWN_NODE}), most=None)
+            text = alarms[0].says.removesuffix(".") + (f" (on {nodes})" if nodes else "")
+            yield Benign(text, why, tuple(lines[0] for lines in by_node.values()))
+
+
+def _reports_other_failures(event: Event) -> bool:
+    """Return whether a program logs errors about the failure of something else, as systemd and cluster services do."""
+    return _is_cluster_service(event) or event.program == "systemd"
+
+
+def _is_in_progress(finding: Finding, event: Event) -> bool:
+    """Return whether a finding was in progress when an error was first logged."""
+    if event.at is None or finding.start is None or event.at.us < finding.start.us - _BEFORE_S * SECOND:
+        return False
+    # Cluster services keep logging their known errors for as long as a failure on their node lasts.
+    if finding.end is None and finding.class_ in _LASTING and _is_cluster_service(event):
+        return True
+    return event.at.us <= (finding.end or finding.start).us + _AFTER_S * SECOND
 
 
 def _places(lines: Iterable[Evidence]) -> set[tuple[str, int]]:
     """Return the path and number of each line."""
     return {(line.path, line.line) for line in lines}
-
-
-def _recognized_errors(
-    events: Iterable[Event], signatures: Mapping[str, Signature], cut: Container[str]
-) -> Iterator[_Alarm]:
-    """Yield an alarm for each event whose signature has the level of an error."""
-    for event in events:
-        signature = signatures[event.signature]
-        if not signature.is_alarming or not event.evidence:
-            continue
-        # Cluster services also log errors during a clean stop, and a truncated line may lack the words that show it.
-        is_ambiguous = event.evidence[0].path in cut and _is_cluster_service(event)
-        if not is_ambiguous:
-            yield _Alarm(event, _CERTAIN, event.signature, says=signature.says)
 
 
 def _is_cluster_service(event: Event) -> bool:
@@ -201,7 +317,7 @@ def _find_alarms(
         if known is None:
             if not _is_resolved_at_once(line, message, vocabulary):
                 yield _Alarm(line, weight, "", message)
-        elif known.timeline and known.is_alarming:  # Long logs are not searched for this signature.
+        elif known.timeline and known.is_error:  # Long logs are not searched for this signature.
             yield _Alarm(line, _CERTAIN, known.id, message, known.says)
         elif quoted and known.severity == "warning" and known.kind != _TASK_END:
             yield _Alarm(line, weight, known.id, message, known.says)
@@ -242,13 +358,18 @@ class _ExplainedTimes:
     """The lines that findings and benign rules cite, and the periods in which errors are expected."""
 
     def __init__(self, verdicts: Verdicts, events: Sequence[Event], boots: Iterable[Boot]) -> None:
-        cited = list(_cited_lines(verdicts))
+        cited = [*_lines_of_findings(verdicts.findings), *(line for row in verdicts.benign for line in row.evidence)]
         self._lines = _places(cited)
         self._texts = group_by_key(((line.node, line.at.us // SECOND), line.text) for line in cited if line.at)
-        self._signatures = {(event.signature, event.node) for event in events if self._cites(event)}
+        self._benign_lines = {place for benign in verdicts.benign for place in benign.places}
+        # A finding cites only some of the lines that it is about. A benign rule knows all that it accepts.
+        in_findings = _places(_lines_of_findings(verdicts.findings))
+        self._signatures = {
+            (event.signature, event.node) for event in events if not in_findings.isdisjoint(_places(event.evidence))
+        }
         self._spans = _spans_around_findings(verdicts.findings)
         self._failing_since = _starts_of_open_failures(verdicts.findings)
-        self._restarts = _CorosyncRestarts(events)
+        self.restarts = _CorosyncRestarts(events)
         self._transitions = _startups_and_shutdowns(boots)
 
     def _cites(self, event: Event) -> bool:
@@ -271,23 +392,35 @@ class _ExplainedTimes:
         return any(begin.us <= first and last <= end.us for begin, end in spans) or self._cites(event)
 
     def covers(self, alarm: _Alarm) -> bool:
-        """Return whether a finding, a restart of corosync, a startup or a shutdown explains the line."""
+        """Return whether a finding, a benign rule, a restart of corosync, a startup or a shutdown explains the line."""
+        if self.is_benign(alarm.event) or self.is_in_finding(alarm) or self.is_during_failure(alarm):
+            return True
+        return self.restarts.explain(alarm.event) or self.is_of_startup_or_shutdown(alarm)
+
+    def is_benign(self, event: Event) -> bool:
+        """Return whether a benign rule accepts the line."""
+        return not self._benign_lines.isdisjoint(_places(event.evidence))
+
+    def is_in_finding(self, alarm: _Alarm) -> bool:
+        """Return whether a finding cites the line, a copy of it, or the same message from the same node."""
         event = alarm.event
-        if (alarm.signature, event.node) in self._signatures or self.is_near(event) or self._restarts.explain(event):
+        return self._cites(event) or (alarm.signature, event.node) in self._signatures or self._cites_copy(alarm)
+
+    def is_during_failure(self, alarm: _Alarm) -> bool:
+        """Return whether findings were in progress on the node from the first to the last of the lines."""
+        event = alarm.event
+        if self.is_near(event):
             return True
-        if self._cites_copy(alarm):
-            return True
-        if event.at is None:
-            return False
-        is_cluster_service = _is_cluster_service(event)
         failing_since = self._failing_since.get(event.node)
-        is_during_failure = failing_since is not None and event.at.us >= failing_since
-        # Cluster services keep logging their known errors for as long as a failure on their node lasts.
-        if is_cluster_service and alarm.signature and is_during_failure:
-            return True
-        # A startup or shutdown explains any error of a cluster service, but not the gravest errors of other programs.
-        may_be_routine = is_cluster_service or alarm.weight <= _STRONG
-        return may_be_routine and self._is_at_startup_or_shutdown(event, event.at)
+        if event.at is None or failing_since is None:
+            return False
+        return _is_cluster_service(event) and bool(alarm.signature) and event.at.us >= failing_since
+
+    def is_of_startup_or_shutdown(self, alarm: _Alarm) -> bool:
+        """Return whether a startup or shutdown explains the line. It explains grave errors only of cluster services."""
+        event = alarm.event
+        may_be_routine = _is_cluster_service(event) or alarm.weight <= _STRONG
+        return may_be_routine and event.at is not None and self._is_at_startup_or_shutdown(event, event.at)
 
     def _is_at_startup_or_shutdown(self, event: Event, first: Instant) -> bool:
         """Return whether a startup or shutdown of the node explains a possibly repeated error message.
@@ -328,15 +461,13 @@ class _CorosyncRestarts:
         return (event.node, event.at.us // _RESTART_US) in self._time_slots
 
 
-def _cited_lines(verdicts: Verdicts) -> Iterator[Evidence]:
-    """Yield the evidence of the findings, of the reasons for and against their causes, and of the benign messages."""
-    for finding in verdicts.findings:
+def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:
+    """Yield the evidence of the findings, and of the reasons for and against their causes."""
+    for finding in findings:
         yield from finding.evidence
         for cause in finding.causes:
             for reason in (*cause.speaks_for, *cause.speaks_against):
                 yield from reason.evidence
-    for benign in verdicts.benign:
-        yield from benign.evidence
 
 
 def _spans_around_findings(findings: Iterable[Finding]) -> dict[str, Sequence[tuple[Instant, Instant]]]:

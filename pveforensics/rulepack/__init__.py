@@ -98,10 +98,10 @@ def load_pack(extra: Sequence[str] = (), *, examples: bool = True) -> RulePack:
 
 def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
-    from pveforensics.rulepack import load, single_files  # noqa: PLC0415 - Only a cache miss needs YAML.
+    from pveforensics.rulepack import load, single_files, verdicts  # noqa: PLC0415 - Only a cache miss needs YAML.
 
     pack = RulePack(
-        load.load_signatures(folders),
+        verdicts.add_verdicts(load.load_signatures(folders), folders[0]),
         single_files.add_known_faults(load.load_folder(folders, "findings"), single_files.load_known_faults(folders)),
         load.load_folder(folders, "questions"),
         load.load_folder(folders, "benign"),

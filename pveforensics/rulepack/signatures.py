@@ -75,6 +75,10 @@ class Signature(Struct, frozen=True):
     short_forms: tuple[ShortForm, ...] = ()
     is_shortened: bool = False
     """True for the copy of a signature that matches one of its short forms."""
+    is_trouble: bool = False
+    """True if its verdict is `trouble`, whatever the fields of the line."""
+    rules: tuple[str, ...] = ()
+    """For an error or other trouble, the finding rules that its verdict names. Their checks cannot pass next to it."""
 
     @property
     def pattern(self) -> re.Pattern[str]:
@@ -85,6 +89,12 @@ class Signature(Struct, frozen=True):
     def is_alarming(self) -> bool:
         """Whether the program logs the message at the level of an error or higher."""
         return self.severity in ("err", "crit", "alert", "emerg")
+
+    @property
+    def is_error(self) -> bool:
+        """Whether a report must show the message: it is alarming, or it is trouble that no rule would report."""
+        is_overlooked = self.is_trouble and self.timeline and not self.unused_because
+        return self.is_alarming or is_overlooked
 
     def may_be_tried(self, program: str, pid: str) -> bool:
         """Return whether the signature applies to a program and pid. Unless `tagged`, a missing program is accepted."""

@@ -1,6 +1,6 @@
 """Loads `verdicts.yaml` and `looks.yaml`, which say whether a message is harmless and what to check.
 
-Only `explain` and `rules lint` read these files, so they are not part of the cached pack that an analysis loads.
+`explain` and `rules lint` read these files. An analysis uses only what `add_verdicts` takes from the shipped pack.
 """
 
 import enum
@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack import fields
@@ -83,6 +84,22 @@ def load_verdicts(folders: Sequence[Path]) -> tuple[VerdictEntry, ...]:
     looks = load_looks(folders)
     paths = rule_files([*folders[1:], folders[0]], VERDICTS_FILE)
     return tuple(_parse_verdict(data, origin, looks) for path in paths for data, origin in file_entries(path))
+
+
+def add_verdicts(signatures: Sequence[Signature], folder: Path) -> tuple[Signature, ...]:
+    """Return the signatures with `is_trouble` and `rules` from the verdicts of the pack in `folder`."""
+    entries = load_verdicts([folder])
+
+    def with_verdict(signature: Signature) -> Signature:
+        own = [entry for entry in entries if entry.covers(signature)]
+        general = next((entry for entry in own if not entry.where), None)
+        if general is None:
+            return signature
+        is_trouble = all(entry.verdict is LineVerdict.TROUBLE for entry in own[: own.index(general) + 1])
+        rules = general.rules if is_trouble or signature.is_alarming else ()
+        return replace(signature, is_trouble=is_trouble, rules=rules)
+
+    return tuple(map(with_verdict, signatures))
 
 
 def _parse_verdict(data: Any, origin: YamlPlace, looks: Mapping[str, LookEntry]) -> VerdictEntry:

@@ -4,6 +4,8 @@ import itertools
 
 import pytest
 from cases import first_sentence
+from invariants import every_recognized_error_is_accounted_for
+from msgspec.structs import replace
 from pve import case_on_disk, excerpt
 
 from pveforensics.case.document import make_document
@@ -160,3 +162,77 @@ def test_a_timeout_that_expired_or_could_not_be_set_is_an_error(message):
 )
 def test_passthrough_errors_are_distinguished_from_routine_notices(tmp_path, message, is_reported):
     assert bool(case_on_disk(tmp_path, excerpt(f"02:10:07 {message}")).unexplained) is is_reported
+
+
+def case_of(folder, *lines, pack=PACK):
+    """Return the case of a quiet log of alpha that continues with these lines of 14 March."""
+    (folder / "alpha").mkdir()
+    (folder / "alpha" / "syslog").write_text(QUIET + "".join(f"Mar 14 {line}\n" for line in lines))
+    return analyze([str(folder)], pack, Options(year=2026))
+
+
+def without_rules(*classes):
+    """Return the pack as if the rules of these classes missed their messages, which they must not hide."""
+    blind = next(rule for rule in PACK.rules if rule.id == "kernel-oops").find
+    return PACK._replace(
+        rules=tuple(replace(rule, find=blind) if rule.class_ in classes else rule for rule in PACK.rules)
+    )
+
+
+SEND_FAILED = "alpha pmxcfs[1411]: [status] crit: cpg_send_message failed: 6"
+NON_PRIMARY = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
+LOST_QUORUM = (
+    f"06:02:00 alpha corosync[1500]:   {NON_PRIMARY}",
+    "06:02:00 alpha pmxcfs[1411]: [status] notice: node lost quorum",
+)
+BOOT = "alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
+READ_FAILED = "alpha kernel: I/O error, dev sdq, sector 81920 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2"
+
+
+def test_a_side_effect_of_a_finding_is_listed_as_such_and_raises_no_alarm(tmp_path):
+    case = case_of(tmp_path, *LOST_QUORUM, f"06:02:11 {SEND_FAILED}")
+    (row,) = (row for row in case.benign if "cpg_send_message" in row.evidence[0].text)
+    assert "side effect" in row.why
+    assert case.findings[0].title in row.why
+    assert not case.unexplained
+    assert not list(every_recognized_error_is_accounted_for(case))
+    assert list(every_recognized_error_is_accounted_for(replace(case, benign=())))
+
+
+def test_an_error_of_a_startup_is_benign(tmp_path):
+    case = case_of(tmp_path, f"06:02:00 {BOOT}", f"06:02:31 {SEND_FAILED}")
+    assert any("cpg_send_message" in line.text for row in case.benign for line in row.evidence)
+    assert not case.unexplained
+
+
+def test_a_benign_line_does_not_hide_the_same_error_at_another_time(tmp_path):
+    error = "alpha kernel: watchdog: watchdog0: watchdog did not stop!"
+    reboot = (
+        "06:02:00 alpha systemd-logind[702]: System is rebooting.",
+        "06:02:10 alpha systemd[1]: Reached target reboot.target - System Reboot.",
+        f"06:02:11 {error}",
+        f"06:04:30 {BOOT}",
+    )
+    case = case_of(tmp_path, *reboot, f"09:40:00 {error}", pack=without_rules("ha_failure"))
+    assert [line.line for row in case.benign for line in row.evidence] == [8]
+    assert [line.line for row in case.unexplained for line in row.evidence] == [10]
+
+
+def test_an_error_that_its_rule_misses_is_not_hidden_by_an_unrelated_finding(tmp_path):
+    step = "06:02:00 alpha chronyd[800]: System clock was stepped by 4000.000000 seconds"
+    case = case_of(tmp_path, step, f"06:02:11 {READ_FAILED}", pack=without_rules("hardware_error"))
+    assert [finding.class_ for finding in case.findings] == ["clock_jump"]
+    assert ["sdq" in row.fields["text"] for row in case.unexplained] == [True]
+
+
+@pytest.mark.parametrize(("error", "outcome"), [("", "clear"), ("replication: unable to open file", "not_applicable")])
+def test_trouble_that_no_rule_reports_keeps_its_check_from_passing(tmp_path, error, outcome):
+    lines = [
+        f"05:20:00 {BOOT}",
+        *(f"05:30:{second:02} alpha systemd[1]: Started session-{second}.scope." for second in range(60)),
+        "05:40:00 alpha pvescheduler[1501]: 100-0: start replication job",
+        "05:40:09 alpha pvescheduler[1501]: 100-0: end replication job",
+        f"05:41:00 alpha pvescheduler[1502]: {error or 'starting server'}",
+    ]
+    case = case_of(tmp_path, *lines)
+    assert [check.outcome for check in case.checks if check.rule == "job-failed"] == [outcome]
