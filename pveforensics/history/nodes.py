@@ -40,6 +40,10 @@ _HA_REPORT_DELAY_US = 10 * MINUTE
 """HA may log the consequences of a shutdown this long after it."""
 _LOSS_NOTICED_US = 30 * SECOND
 """Corosync forms a membership without a dead node within this time, unless its token timeout is unusually long."""
+_WRITES_UNTIL_RESET_US = 3 * MINUTE
+"""A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
+_LEAVE_SEEN_US = 3 * SECOND
+"""Peers log a clean leave within this time after the last line of the node's corosync."""
 _RETRY_US = 10 * SECOND
 """While corosync is not running, pmxcfs fails to connect to it at least this often."""
 _SECONDS_UNTIL_RESET = {
@@ -153,6 +157,25 @@ def went_down(view: TimelineIndex, node: str, start: Instant, end: Instant | Non
         if down.since is not None and start.us <= down.since.us and (end is None or down.since.us <= end.us):
             return down
     return None
+
+
+def may_have_gone_down(view: TimelineIndex, node: str, since: Instant) -> bool:
+    """Return whether a node went down after that time, or left the cluster while no log shows that it stayed up."""
+    if went_down(view, node, since) is not None or view.starts_of_boots(node).after(since.us) is not None:
+        return True
+    last_sign = view.last_sign(node)
+    losses = (loss for loss in losses_of_node(view, node) if not _is_logged_leave(loss, last_sign))
+    departures = (loss.start for loss in losses if loss.start is not None)
+    # A node that kept logging long after it left the cluster survived that departure, so only later ones count.
+    earliest_fatal_us = last_sign.us - _WRITES_UNTIL_RESET_US if last_sign is not None else 0
+    return any(departure.us > since.us and departure.us >= earliest_fatal_us for departure in departures)
+
+
+def _is_logged_leave(loss: Interval, last_sign: Instant | None) -> bool:
+    """Return whether a node stopped corosync within its own log, which would also show a stop of its guests."""
+    if loss.fields["manner"] != "clean" or loss.start is None or last_sign is None:
+        return False
+    return last_sign.us >= loss.start.us - _LEAVE_SEEN_US
 
 
 @remembered
@@ -412,8 +435,8 @@ def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the quorate partition had lost contact with a node at that time."""
     return any(
         gone.start is not None and gone.start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
-        for gone in unreachable_nodes(view)
-        if gone.node == node and gone.fields["side"] == "quorate"
+        for gone in losses_of_node(view, node)
+        if gone.fields["side"] == "quorate"
     )
 
 
@@ -525,8 +548,8 @@ def _death_seen_by_peers(view: TimelineIndex, gone: Interval, own: list[NodeDeat
         for at, _ in view.dated_events(node)
         if start.us - _BEFORE_RING_US <= at.us and (end is None or at.us < end.us)
     ]
-    # An isolated node keeps logging for at most three minutes before its watchdog resets it.
-    if any(at.us > start.us + 3 * MINUTE for at in own_line_times) or _kept_running_while_absent(view, gone, start):
+    has_outlived_reset = any(at.us > start.us + _WRITES_UNTIL_RESET_US for at in own_line_times)
+    if has_outlived_reset or _kept_running_while_absent(view, gone, start):
         return None
     last_contact, evidence = _last_contact(view, gone, start)
     last_sign = last_contact.meant_as(Meaning.PEER_REPORT)

@@ -7,20 +7,15 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.nodes import may_have_gone_down
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import DOWN, GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest_listings import listed_as_stopped, undated_listings
-from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.model import BootManner, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.model import Interval
 
 _MOVING_STATES = ("migrate", "relocate")
 _MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
-_WRITES_UNTIL_RESET_US = 3 * MINUTE
-"""A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
-_LEAVE_SEEN_US = 3 * SECOND
-"""Peers log a clean leave within this time after the last line of the node's corosync."""
 
 
 class _Whereabouts(Struct):
@@ -193,7 +188,7 @@ def running_at_end(
             whereabouts.take(word)
         arrival = whereabouts.arrival
         has_left_node = whereabouts.migration == "done"
-        if whereabouts.is_running and (has_left_node or not _has_node_ended(view, arrival.node, arrival.at)):
+        if whereabouts.is_running and (has_left_node or not may_have_gone_down(view, arrival.node, arrival.at)):
             fields = {"node": "" if whereabouts.migration else arrival.node, "basis": _basis(arrival)}
             yield Interval(f"guest:{start.guest}", "running", arrival.at, None, fields, arrival.evidence)
 
@@ -211,7 +206,7 @@ def listed_at_end(
     stopped = [(listing, "stopped") for listing in listed_as_stopped(view) if listing.guest not in seen_running]
     for listing, status in (*running, *stopped):
         is_latest = listing.at.us > last_change_us.get(listing.guest, 0)
-        if is_latest and not _has_node_ended(view, listing.node, listing.at):
+        if is_latest and not may_have_gone_down(view, listing.node, listing.at):
             fields = {"node": listing.node, "status": status}
             yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
     yield from undated_listings(view)
@@ -230,24 +225,3 @@ def _basis(arrival: GuestChange) -> str:
     if arrival.what == GuestChangeKind.SEEN:
         return "seen_running"
     return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
-
-
-def _is_logged_leave(gone: Interval, last_sign: Instant | None) -> bool:
-    """Return whether a node stopped corosync within its own log, which would also show a stop of its guests."""
-    if gone.fields["manner"] != "clean" or gone.start is None or last_sign is None:
-        return False
-    return last_sign.us >= gone.start.us - _LEAVE_SEEN_US
-
-
-def _has_node_ended(view: TimelineIndex, node: str, since: Instant) -> bool:
-    """Return whether the node went down after that time, or left the cluster while no log shows that it stayed up."""
-    if view.starts_of_boots(node).after(since.us) is not None:
-        return True
-    if view.ends_of_boots(node, BootManner.CLEAN, BootManner.UNCLEAN).after(since.us - 1) is not None:
-        return True
-    last_sign = view.last_sign(node)
-    losses = (gone for gone in unreachable_nodes(view) if gone.node == node and not _is_logged_leave(gone, last_sign))
-    departures = (gone.start for gone in losses if gone.start is not None)
-    # A node that kept logging long after it left the cluster survived that departure, so only later ones count.
-    earliest_fatal_us = last_sign.us - _WRITES_UNTIL_RESET_US if last_sign is not None else 0
-    return any(departure.us > since.us and departure.us >= earliest_fatal_us for departure in departures)
