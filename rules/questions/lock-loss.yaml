@@ -31,6 +31,7 @@ hypotheses:
       - {weight: 5.0, because: "the node lost quorum when another node went down, according to that node's BMC", all: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start - 30s]}, {state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}]}
       - {weight: 7.0, stated: true, because: "the node lost quorum when other nodes went down or left the cluster as planned", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
       - {weight: 3.0, because: "one vote was already missing when the node lost contact with another node", all: [{state: node.votes_lost, where: {how: unknown, faults: several}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
+      - {weight: 5.5, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: all}, on: same, between: [end.start - 2m, end.start]}
     decided_by: "the logs of the node that went down first, and the votes of each node (`pvecm status`)"
   - name: storage-stall
     cause: storage_stall
@@ -118,7 +119,7 @@ hypotheses:
     cause: operator
     prior: -2.0
     for:
-      - {weight: 4.0, because: "corosync was stopped cleanly shortly before", state: service.down, on: same, where: {unit: corosync, ended: clean}, between: [end.start - 5m, end.start]}
+      - {weight: 4.0, because: "corosync was stopped cleanly shortly before, and stayed stopped", state: service.down, on: same, where: {unit: corosync, ended: clean}, min: 30s, between: [end.start - 90s, end.start]}
     excluded_by:
       - {because: "corosync was running again, but its key did not match", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the shell history and the task log of the node"

@@ -5,7 +5,7 @@ import random
 
 import compose
 import pytest
-from cluster_story import write_tree
+from cluster_story import Story, write_tree
 from less_evidence import find_other_stories
 from stories_split import fenced_twice, forced_split
 
@@ -58,3 +58,107 @@ def test_less_evidence_does_not_change_the_conclusion(name, tmp_path):
     full = case_of("full", files) if reduced_bundles else None
     faults = {label: find_other_stories(full, case_of(label, reduced)) for label, reduced in reduced_bundles.items()}
     assert {label: found for label, found in faults.items() if found} == {}
+
+
+def start_cluster():
+    story = Story("oak", "elm", "ash")
+    story.start_all(ha=story.names, master="oak")
+    story.quiet(100, 590, every=20)
+    return story
+
+
+def begin_logs_at(story, second):
+    """Drop all earlier lines, and add other programs so that the rest counts as a complete log."""
+    for node in story.names:
+        story.lines[node] = [line for line in story.lines[node] if line[0] >= second]
+        for program in ("systemd", "sshd", "rsyslogd", "kernel"):
+            story.say(node, second, program, "routine message")
+
+
+def analyze_story(story, folder, without=()):
+    write_tree(story.tree(without=without), folder)
+    return analyze([str(folder)], PACK)
+
+
+def likely_causes(case):
+    return {cause.cause for finding in case.findings for cause in finding.causes if cause.confidence >= 0.75}
+
+
+def finding_of(case, rule):
+    (finding,) = (finding for finding in case.findings if finding.rule == rule)
+    return finding
+
+
+def test_a_node_whose_log_ends_before_its_loss_is_not_blamed_on_the_network(tmp_path):
+    story = start_cluster()
+    story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
+    case = analyze_story(story, tmp_path)
+    assert "network" not in likely_causes(case)
+    assert finding_of(case, "lost-on-the-network").nodes == ("ash",)
+
+
+def test_a_running_node_whose_corosync_logs_nothing_is_not_blamed_on_the_network(tmp_path):
+    story = start_cluster()
+    story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
+    story.quiet(600, 640, every=10)
+    case = analyze_story(story, tmp_path)
+    assert "network" not in likely_causes(case)
+    assert "ash was running, but its own corosync logged no errors" in finding_of(case, "lost-on-the-network").summary
+
+
+@pytest.mark.parametrize(("without", "is_likely"), [(("oak", "elm"), False), (("oak",), True)])
+def test_the_network_is_a_likely_cause_only_if_a_lost_peer_is_shown_running(tmp_path, without, is_likely):
+    story = start_cluster()
+    formed = story.lose((("oak", "elm"), ("ash",)), 600, quorate=("oak", "elm"))
+    story.expire("ash", formed, 600)
+    story.quiet(620, 900, nodes=("oak", "elm"), every=60)
+    case = analyze_story(story, tmp_path, without)
+    assert ("network" in likely_causes(case)) is is_likely
+
+
+def test_a_corosync_crash_is_recognized_although_the_log_lacks_its_start(tmp_path):
+    story = start_cluster()
+    story.say("ash", 600, "pmxcfs", "[quorum] crit: quorum_dispatch failed: CS_ERR_LIBRARY")
+    for second in range(601, 640, 6):
+        story.say("ash", second, "pmxcfs", "[quorum] crit: quorum_initialize failed: 2")
+    story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
+    begin_logs_at(story, 400)
+    case = analyze_story(story, tmp_path)
+    assert finding_of(case, "corosync-crashed").nodes == ("ash",)
+    assert "network" not in likely_causes(case)
+
+
+def test_a_membership_that_never_took_effect_is_no_loss_of_quorum(tmp_path):
+    story = start_cluster()
+    for node in story.names:
+        others = " ".join(str(story.id(other)) for other in story.names if other != node)
+        story.corosync(node, 600, "QUORUM", f"Sync members[1]: {story.id(node)}")
+        story.corosync(node, 600, "QUORUM", f"Sync left[2]: {others}")
+    story.join(story.names, 603, joined={})
+    story.quiet(620, 900, every=60)
+    begin_logs_at(story, 400)
+    assert not any(finding.class_ == "quorum_loss" for finding in analyze_story(story, tmp_path).findings)
+
+
+def test_a_young_boot_that_ends_without_any_error_is_not_blamed_on_the_watchdog(tmp_path):
+    story = Story("oak", "elm", "ash")
+    story.start_all(ha=story.names, master="oak")
+    story.quiet(60, 100, every=10)
+    formed = story.lose((("oak", "elm"),), 100, quorate=("oak", "elm"))
+    story.fence_seen("oak", "ash", formed, 100)
+    story.rejoin("ash", 400, dirty=True)
+    case = analyze_story(story, tmp_path)
+    assert finding_of(case, "boot-without-shutdown").nodes == ("ash",)
+    assert not any(finding.class_ == "fencing" for finding in case.findings)
+
+
+def test_an_earlier_restart_of_corosync_does_not_blame_an_administrator_for_a_reset(tmp_path):
+    story = start_cluster()
+    story.corosync("ash", 400, "MAIN", "Node was shut down by a signal")
+    story.corosync("ash", 401, "MAIN", "Corosync Cluster Engine exiting normally")
+    story.start_corosync("ash", 403)
+    story.join(story.names, 406, joined={"ash": ("oak", "elm")}, gained=("ash",))
+    story.expire("ash", 600, 600)
+    story.rejoin("ash", 800, dirty=True)
+    fence = finding_of(analyze_story(story, tmp_path), "self-fence")
+    assert all(cause.confidence < 0.1 for cause in fence.causes if cause.cause == "operator")

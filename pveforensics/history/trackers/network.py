@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -29,6 +30,7 @@ from pveforensics.wording import sort_names
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
 _STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
 _NEAR_A_PAUSE_US = 5 * MINUTE  # Whatever starves one node of CPU time tends to recur within minutes.
+_NOTICED_S = 10  # By then a running corosync has logged that it lost its links or the token.
 _HARM_KINDS = ("corosync_quorum_lost", "watchdog_about_to_expire", "watchdog_expired")
 
 
@@ -354,17 +356,37 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
     peers = _lost_peers(view, episode)
     nic = next((sign.card for sign in signs if sign.card and sign.reporter == node), "")
     is_brief = end is not None and end.us - start.us <= _TOO_SHORT_FOR_A_REBOOT_US
-    is_one_silent_peer = len(peers) == 1 and peers[0] not in reporters and peers[0] not in view.nodes
+    is_peer_alive = any(peer in reporters or state_at(view, peer, start.plus(_NOTICED_S)).is_alive for peer in peers)
+    is_one_sided = bool(peers) and not is_peer_alive and not nic
+    peer_may_be_down = "no"
+    if is_one_sided and not is_brief:
+        peer_may_be_down = "yes" if len(peers) == 1 else "all"
     return {
         "reporters": _sorted_names(reporters),
         "reporter_names": join_names(sort_names(reporters - {"unknown"}), most=None),
-        "one_sided": "yes" if is_one_silent_peer and not nic else "no",
+        "one_sided": "yes" if is_one_sided else "no",
         "peers": _sorted_names(peers),
         "peer_names": join_names(peers, most=None),
         "nic": nic,
         "own_log": "yes" if node in reporters else "no",
-        "peer_may_be_down": "yes" if is_one_silent_peer and not nic and not is_brief else "no",
+        "presence": "alive" if node in reporters else _presence_without_report(view, node, start),
+        "peer_may_be_down": peer_may_be_down,
     }
+
+
+def _presence_without_report(view: TimelineIndex, node: str, start: Instant) -> str:
+    """Return what is known of a node whose loss only its peers logged: `alive`, `silent`, `down` or `unseen`.
+
+    To its peers, a dead node looks like a dead network, so only `alive` supports a network fault. A `silent` node was
+    running, but its corosync was not, or logged nothing in a log that would show its errors.
+    """
+    noticed = start.plus(_NOTICED_S)
+    status = state_at(view, node, noticed)
+    if not status.is_alive:
+        return "down" if status.condition is NodeCondition.DOWN else "unseen"
+    would_show_errors = view.covered(node, start, noticed) and not view.is_cut(node)
+    is_corosync_down = corosync_at(view, node, noticed).is_running is False
+    return "silent" if would_show_errors or is_corosync_down else "alive"
 
 
 def _lost_peers(view: TimelineIndex, episode: _NetworkEpisode) -> list[str]:

@@ -44,6 +44,12 @@ causes:
       - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], where: {state: {not: up}}, on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
     decided_by: "the switch logs, the port counters and `ethtool -S` of the cluster interfaces"
+  - name: others-down
+    cause: others_down
+    prior: -4.0
+    for:
+      - {weight: 5.0, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: [all, "yes"]}, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the journal of a peer that was lost"
   - name: starved-host
     cause: starved_host
     prior: -1.0

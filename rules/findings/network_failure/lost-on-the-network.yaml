@@ -3,8 +3,16 @@ class: network_failure
 check: "Nodes that stopped responding to corosync"
 component: cluster
 title: "Corosync lost contact with {trouble.node}"
-summary: "Corosync[[ on {trouble.fields.reporter_names}]] lost contact with {trouble.node}[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] No log of {trouble.node} was found for that time.[[ {trouble.fields.closed_by}]]"
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] lost contact with {trouble.node}[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] {trouble.fields.presence}[[ {trouble.fields.closed_by}]]"
 phrases:
+  trouble.fields.presence:
+    unseen: "No log of {trouble.node} was found for that time."
+    down: "{trouble.node} was down at that time."
+    silent: "{trouble.node} was running, but its own corosync logged no errors, as it would have after a network failure."
+  own.fields.presence:
+    unseen: "The node's own log is needed to determine why."
+    down: "The node was down."
+    silent: "The node was running, but its corosync did not respond."
   trouble.fields.closed_by:
     up: "The node was reachable again by {trouble.end}."
     boot_end: "No recovery was detected."
@@ -19,7 +27,7 @@ headline:
   now: "is unreachable"
   now_many: "are unreachable"
   recovered: "responded again"
-  consequence: "The node's own log is needed to determine why."
+  consequence: "{own.fields.presence}"
   reason: "the node[[ {elsewhere}]] became unreachable"
 criticality: high
 severity_reason: "the cluster could not reach the node"
@@ -31,8 +39,8 @@ course: outage
 intermittent: {repeated: {above: 1}}
 per: node
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: ""}, on: same}
-  - {as: blind, absence: {state: node.running, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
+  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: "", presence: {not: alive}}, on: same}
+  - {as: own, state: node.network_trouble, where: {presence: "{trouble.fields.presence}"}, on: same, between: [trouble.start, trouble.start]}
   - {as: unexplained, absence: {state: node.unreachable, where: {meanwhile: [ran_on, restarted]}, on: same, between: [trouble.start - 1m, trouble.start + 1m]}, coverage: best_effort}
   - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
 start: lost.start
@@ -45,7 +53,15 @@ causes:
     for:
       - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], where: {state: {not: up}}, on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.5, because: "the node responded again too soon to have rebooted", state: node.network_trouble, where: {closed_by: up}, max: 30s, on: same, between: [trouble.start, trouble.start]}
+    excluded_by:
+      - {because: "the node was down", state: node.network_trouble, where: {presence: down}, on: same, between: [trouble.start, trouble.start]}
+      - {because: "the node was running, and its corosync logged no link or token errors", state: node.network_trouble, where: {presence: silent}, on: same, between: [trouble.start, trouble.start]}
     decided_by: "the log of the node's switch port"
+  - name: corosync-hang
+    cause: service_hang
+    where: {presence: silent}
+    prior: 1.0
+    decided_by: "the state of the corosync process (`systemctl status corosync`)"
   - name: starved-host
     cause: starved_host
     prior: -1.0
@@ -73,13 +89,20 @@ look:
     on: "any node"
     command: "corosync-cfgtool -n"
     expect: "every link to {trouble.node} shows `connected`."
+  - text: "Check that corosync is running on {trouble.node}"
+    where: {presence: silent}
+    on: "{trouble.node}"
+    command: "systemctl status corosync --no-pager; corosync-quorumtool -s"
+    expect: "the service is `active (running)`, and the second command responds at once."
 hold:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
 press:
   - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
+    where: {presence: {not: silent}}
     acts: ["power on {trouble.node}"]
     while: lasting
   - text: "Collect the logs of {trouble.node} and analyze them together with these"
+    where: {presence: unseen}
     on: "your own machine"
     command: "pveforensics collect | ssh root@{trouble.node} sh -s -- -o - > {trouble.node}.tgz"
     reaches: "{trouble.node}"

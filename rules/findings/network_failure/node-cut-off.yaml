@@ -36,8 +36,7 @@ intermittent: {repeated: {above: 1}}
 per: node
 merge: {within: 5s, on: any, edges: both}
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: ""}, on: same}
-  - {as: alive, state: node.running, on: same, between: [trouble.start - 1m, trouble.start + 1m]}
+  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: "", presence: alive}, on: same}
 causes:
   - name: network
     cause: network
@@ -51,7 +50,8 @@ causes:
     prior: -4.0
     for:
       - {weight: 5.2, because: "only one peer was lost, and that peer may have been down", state: node.network_trouble, where: {peer_may_be_down: "yes"}, on: same, between: [trouble.start, trouble.start]}
-    decided_by: "the journal of the peer that was lost"
+      - {weight: 5.0, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: all}, on: same, between: [trouble.start, trouble.start]}
+    decided_by: "the journal of a peer that was lost"
   - name: unknown
     cause: unknown
     prior: -4.0

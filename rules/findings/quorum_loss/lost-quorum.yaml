@@ -122,6 +122,7 @@ causes:
     prior: -1.5
     for:
       - {weight: 5.0, because: "the BMC of another node recorded a power, reset or failure event at that time", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [loss.start - 1m, loss.start + 2s]}
+      - {weight: 4.0, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: all}, on: same, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the logs of the node that went down, and the votes of each (`pvecm status`)"
   - name: other-ended
     cause: others_down
