@@ -12,7 +12,7 @@ from pveforensics.summary.exposed_guests import rows_of_exposed_guests
 from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.guests_at_end import paused_guests
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.times import bounded_duration, joint_duration
+from pveforensics.summary.times import bound_of, bounded_duration, joint_duration
 from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_guests, list_nodes, name_guests, sort_names
 
@@ -158,9 +158,13 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     if is_shared or not index.is_from_logs(finding):
         return row
     start = failure_time(finding)
-    if start is not None and start.meaning is Meaning.TASK_START and finding.end is None:
-        return replace(row, start=start, start_bound="earliest")
-    return _with_span_of(finding, replace(row, start=start))
+    meaning = start.meaning if start else Meaning.ITSELF
+    row = replace(row, start=start, start_bound=bound_of(meaning))
+    # A span whose start is only the earliest possible one gives no lower bound.
+    if meaning.is_earliest:
+        return row
+    row = _with_span_of(finding, row)
+    return replace(row, bound="at_least") if meaning.is_latest and row.end else row
 
 
 def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:

@@ -3,7 +3,7 @@
 import pytest
 from small_cases import account, finding
 
-from pveforensics.model import Course, ImpactRow
+from pveforensics.model import Course, GuestEffect, ImpactRow
 from pveforensics.summary.times import duration_of, joint_duration
 
 
@@ -48,3 +48,8 @@ def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys,
     case = account(finding(**keys))
     assert in_headline in case.summary.headline
     assert case.story[0].text.endswith(in_timeline)
+
+
+def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detected_late():
+    case = account(finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung")))
+    assert [(row.start_bound, duration_of(row)) for row in case.impact] == [("latest", "at least 60 s")]
