@@ -47,6 +47,8 @@ def _meaning_of_start(index: CaseIndex, finding: Finding, start: Instant) -> Mea
     can_be_older = finding.class_ in _LOGGED_AFTER_CHECK and finding.course is not Course.EVENT
     if not can_be_older or start.meaning is not Meaning.ITSELF or not index.is_from_logs(finding):
         return start.meaning
+    if finding.class_ == "hardware_error" and _is_logged_by_kernel(index, finding, start):
+        return Meaning.ITSELF
     is_outage = finding.course is Course.OUTAGE
     if is_outage and _is_in_first_poll(index, finding, start):
         return Meaning.LOG_START
@@ -65,6 +67,12 @@ def _meaning_of_fence(index: CaseIndex, finding: Finding, start: Instant) -> Mea
 def _is_state_in_output(index: CaseIndex, finding: Finding) -> bool:
     """Return whether a finding is a state that has no end and cites no log, such as a pool in `zpool status`."""
     return finding.course is not Course.EVENT and finding.end is None and not index.is_from_logs(finding)
+
+
+def _is_logged_by_kernel(index: CaseIndex, finding: Finding, start: Instant) -> bool:
+    """Return whether the kernel wrote the first line. It logs an error at once, whereas daemons such as smartd poll."""
+    lines = index.lines_at(start, finding.evidence)
+    return any(event.program == "kernel" for line in lines for event in index.events_with_line(line))
 
 
 def _is_in_first_poll(index: CaseIndex, finding: Finding, start: Instant) -> bool:

@@ -3,7 +3,7 @@
 import pytest
 from small_cases import account, finding
 
-from pveforensics.model import Course, GuestEffect, ImpactRow
+from pveforensics.model import Course, Event, GuestEffect, ImpactRow
 from pveforensics.summary.times import duration_of, joint_duration
 
 
@@ -53,3 +53,10 @@ def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys,
 def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detected_late():
     case = account(finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung")))
     assert [(row.start_bound, duration_of(row)) for row in case.impact] == [("latest", "at least 60 s")]
+
+
+@pytest.mark.parametrize(("program", "words"), [("kernel", "since 02:10"), ("smartd", "since at least 02:10")])
+def test_only_a_hardware_fault_that_a_check_found_may_be_older_than_its_line(program, words):
+    fault = finding(class_="hardware_error", course=Course.FAULT, end=None)
+    event = Event("disk_error", "alpha", fault.start, evidence=fault.evidence, program=program)
+    assert words in account(fault, events=(event,)).summary.headline
