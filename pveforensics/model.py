@@ -1198,7 +1198,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
 
     @property
     def counted_findings(self) -> tuple[Finding, ...]:
-        """The findings that count for the account, the steps and `--fail-on`."""
+        """The findings that count for the summary, the steps and `--fail-on`."""
         counted = (finding for finding in self.findings if finding.accepted is None)
         if self.guest_story is None:
             return tuple(counted)

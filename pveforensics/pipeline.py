@@ -44,7 +44,7 @@ from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
-from pveforensics.summary.one_guest.account import restrict_to_guest
+from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 if TYPE_CHECKING:
     from pveforensics.inventory.stock import Inventory

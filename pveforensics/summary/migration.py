@@ -1,4 +1,4 @@
-"""Brings the JSON report of an earlier release up to date, by deriving its account from what it holds."""
+"""Brings the JSON report of an earlier release up to date, by deriving its summary from what it holds."""
 
 import re
 from collections import Counter

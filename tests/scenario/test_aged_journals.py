@@ -8,7 +8,7 @@ import pytest
 from aged_journals import filtered, logs_of, rotated, time_of, vacuumed
 from cluster_story import write_tree
 from collected_state import manifest, output
-from invariants import ACCOUNT_CHECKS
+from invariants import SUMMARY_CHECKS
 from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
 
 from pveforensics.pipeline import analyze
@@ -40,7 +40,7 @@ def failures(case):
 def invented_claims(full, aged):
     """Return what a case claims about boots and nodes although the complete logs show otherwise."""
     faults = [*no_node_goes_down_that_kept_running(full, aged)]
-    faults += (fault for check in ACCOUNT_CHECKS for fault in check(aged))
+    faults += (fault for check in SUMMARY_CHECKS for fault in check(aged))
     for node in aged.nodes:
         real_manners = [boot.manner for boot in full.history.boots if boot.node == node.name]
         manners = [boot.manner for boot in aged.history.boots if boot.node == node.name]

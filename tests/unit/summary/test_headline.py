@@ -3,7 +3,7 @@
 import itertools
 
 import pytest
-from invariants import ACCOUNT_CHECKS
+from invariants import SUMMARY_CHECKS
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, NODES, account, downtime, fact, finding, line, node, rebooted, reset
 
@@ -117,7 +117,7 @@ def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_c
     findings = [nic_hang()] * has_cause + [finding(name, *span) for name in NODES[:size]]
     intervals = [each for number in range(guests) for each in downtime(f"vm:{100 + number}", 600, 681)]
     case = account(*findings, intervals=intervals)
-    assert [fault for check in ACCOUNT_CHECKS for fault in check(case)] == []
+    assert [fault for check in SUMMARY_CHECKS for fault in check(case)] == []
     if span == (600, None):
         assert (" have had " if size > 1 else " has had ") in case.summary.headline
 

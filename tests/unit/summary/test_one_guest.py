@@ -11,8 +11,8 @@ from pveforensics.errors import UsageError
 from pveforensics.model import Course, Downtime, Event, GuestEffect, Headline, Remedy, Status
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
-from pveforensics.summary.one_guest.account import restrict_to_guest
 from pveforensics.summary.one_guest.mentions import numbers_in_event
+from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 NAMES = {"vm:105": "ledger", "vm:1050": "builder", "vm:110": "intranet", "ct:201": "test", "ct:202": "test"}
 HOMES = {"vm:105": "beta", "vm:1050": "beta", "vm:110": "gamma", "ct:201": "alpha", "ct:202": "beta"}
