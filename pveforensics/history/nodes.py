@@ -58,7 +58,11 @@ _FENCE_WARNINGS = ("ha_lock_lost", "watchdog_expired", "watchdog_client_died")
 
 
 class NodeCondition(enum.StrEnum):
-    """What a node was doing. `ABSENT` means that its peers had lost it, and nothing shows whether it was running."""
+    """What a node was doing.
+
+    `DOWN` means that its own log shows its end, and nothing shows a return by then. `ABSENT` means that its peers had
+    lost it, and nothing shows whether it was running.
+    """
 
     UP = "up"
     STOPPING = "stopping"
@@ -289,9 +293,10 @@ def _rejoins(view: TimelineIndex, node: str) -> list[Instant]:
 
 
 def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
-    """Return the node as absent if its peers had lost it, or as down once HA had fenced it.
+    """Return the node as absent if its peers had lost it.
 
-    An isolated node sees all others vanish, which says nothing about them.
+    A fence shows that the node went down, but it may have booted again and still be cut off. An isolated node sees all
+    others vanish, which says nothing about them.
     """
     for loss in losses_of_node(view, node):
         if loss.start is None or loss.fields["side"] == "inquorate":
@@ -299,9 +304,7 @@ def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | 
         if at.us < loss.start.us or (loss.end is not None and loss.end.us <= at.us):
             continue
         is_planned = loss.fields["manner"] == "clean"
-        is_fenced = _was_fenced_during(view, replace(loss, end=at), loss.start)
-        condition = NodeCondition.DOWN if is_fenced else NodeCondition.ABSENT
-        return NodeStatus(condition, loss.start, loss.evidence[:1], is_planned)
+        return NodeStatus(NodeCondition.ABSENT, loss.start, loss.evidence[:1], is_planned)
     return None
 
 

@@ -65,7 +65,7 @@ def test_own_log_shows_a_node_only_from_its_first_line_to_its_last(second, condi
         (200, "up", True),
         (495, "unknown", None),  # It may have died seconds before its peers noticed.
         (550, "absent", None),
-        (650, "down", False),
+        (650, "absent", None),  # After the fence, it may have booted and still be cut off.
         (850, "up", True),
         (990, "unknown", None),  # The peer's log ends too early to show a loss.
     ],
@@ -76,6 +76,12 @@ def test_peers_show_the_state_of_a_node_without_a_log(second, condition, is_coro
     assert status.condition == condition
     assert bool(status.evidence) == (condition != "unknown")
     assert corosync_at(view, "alpha", at(second)).is_running is is_corosync_running
+
+
+def test_a_node_without_a_log_is_known_to_have_gone_down_only_if_it_was_fenced():
+    loss = (0, 1000, *joins(100), *vanishes(500))
+    assert went_down(view_of(beta=loss), "alpha", at(0)) is None
+    assert went_down(view_of(beta=(*loss, (620, FENCED))), "alpha", at(0)).since == at(500)
 
 
 def test_a_node_that_logs_while_its_peers_miss_it_is_up():
