@@ -165,23 +165,22 @@ class _ErrorLedger:
         event = alarm.event
         if not (signature.is_error or signature.rules) or self._explained.is_benign(event):
             return
-        is_shown = not signature.is_error or self._explained.is_in_finding(alarm)
         why_routine = self._why_routine(alarm)
         if not why_routine:
             self.contradicted_rules.update(signature.rules)
-        if is_shown:
+        if not signature.is_error or self._explained.is_in_finding(alarm):
             return
-        if why_routine:
+        subjects = {self._class_of_rule[rule] for rule in signature.rules if rule in self._class_of_rule}
+        finding = self._find_explanation(alarm, subjects)
+        if finding is not None and (finding.class_ in subjects or not _reports_other_failures(event)):
+            self._added_lines[finding.id].setdefault((signature.id, event.node), event.evidence[0])
+        elif why_routine:
             self._benign[signature.id, why_routine].append(alarm)
-            return
-        finding = self._find_explanation(alarm, signature)
-        if finding is None:
-            self.unexplained.append(alarm)
-        elif _reports_other_failures(event):
+        elif finding is not None:
             why = f"It coincides with the finding “{finding.title}” and is likely a side effect of that problem."
             self._benign[signature.id, why].append(alarm)
         else:
-            self._added_lines[finding.id].setdefault((signature.id, event.node), event.evidence[0])
+            self.unexplained.append(alarm)
 
     def _why_routine(self, alarm: _Alarm) -> str:
         """Return why an error is part of normal operation, or an empty string if it is not."""
@@ -194,18 +193,21 @@ class _ErrorLedger:
             return "The lines of this log are truncated, and cluster services also log such errors during a clean stop."
         return ""
 
-    def _find_explanation(self, alarm: _Alarm, signature: Signature) -> Finding | None:
-        """Return the most severe finding that was in progress on the node and can have caused the error, or None."""
+    def _find_explanation(self, alarm: _Alarm, subjects: set[str]) -> Finding | None:
+        """Return a finding that was in progress on the node and can explain the error, or None.
+
+        `subjects` has the classes of the rules that are about the error. A finding of such a class comes first, and
+        then the most severe one.
+        """
         event = alarm.event
         if not self._explained.is_during_failure(alarm):  # This also covers the last line of a repeated error.
             return None
         on_node = self._failures_by_node.get(event.node, ())
         candidates = [finding for finding in on_node if _is_in_progress(finding, event)]
-        subjects = {self._class_of_rule[rule] for rule in signature.rules if rule in self._class_of_rule}
         # The time alone does not tie an error to a finding about something else, such as a disk error to a lost link.
         if subjects and not _reports_other_failures(event):
             candidates = [finding for finding in candidates if self._is_related(finding.class_, subjects)]
-        return max(candidates, key=lambda finding: finding.criticality.rank, default=None)
+        return max(candidates, key=lambda finding: (finding.class_ in subjects, finding.criticality.rank), default=None)
 
     def _is_related(self, class_: str, subjects: set[str]) -> bool:
         """Return whether a class of findings describes, causes or follows from a problem of one of these classes."""
@@ -367,6 +369,7 @@ class _ExplainedTimes:
         self._signatures = {
             (event.signature, event.node) for event in events if not in_findings.isdisjoint(_places(event.evidence))
         }
+        self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
@@ -393,7 +396,9 @@ class _ExplainedTimes:
 
     def covers(self, alarm: _Alarm) -> bool:
         """Return whether a finding, a benign rule, a restart of corosync, a startup or a shutdown explains the line."""
-        if self.is_benign(alarm.event) or self.is_in_finding(alarm) or self.is_during_failure(alarm):
+        # Unlike an error, a warning is also explained by a benign line with the same signature.
+        is_benign = self.is_benign(alarm.event) or (alarm.signature, alarm.event.node) in self._benign_signatures
+        if is_benign or self.is_in_finding(alarm) or self.is_during_failure(alarm):
             return True
         return self.restarts.explain(alarm.event) or self.is_of_startup_or_shutdown(alarm)
 

@@ -236,3 +236,24 @@ def test_trouble_that_no_rule_reports_keeps_its_check_from_passing(tmp_path, err
     ]
     case = case_of(tmp_path, *lines)
     assert [check.outcome for check in case.checks if check.rule == "job-failed"] == [outcome]
+
+
+def test_a_warning_of_planned_work_is_explained_by_a_benign_one_of_its_kind(tmp_path):
+    flags = "1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set"
+    messages = [
+        f"[WRN] Health check failed: {flags} (OSD_FLAGS)",
+        "[INF] osd.7 marked itself down and dead",
+        "[WRN] Health check failed: 1 osds down (OSD_DOWN)",
+        "[INF] Health check cleared: OSD_DOWN (was: 1 osds down)",
+        f"[INF] Health check cleared: OSD_FLAGS (was: {flags})",
+        "[INF] Cluster is now healthy",
+    ]
+    form = "2026-03-14T06:02:1{0}.000000+0000 mon.alpha (mon.0) 4{0} : cluster {1}\n"
+    (tmp_path / "alpha").mkdir()
+    (tmp_path / "alpha" / "ceph.log").write_text("".join(form.format(*line) for line in enumerate(messages)))
+    (tmp_path / "alpha" / "syslog").write_text(
+        "2026-03-14T06:02:11+00:00 alpha systemd[1]: Stopping ceph-osd@7.service - Ceph object storage daemon osd.7...\n"
+    )
+    case = analyze([str(tmp_path)], PACK)
+    assert case.benign
+    assert not case.unexplained
