@@ -171,12 +171,8 @@ class SentenceWords:
         if not part:
             word = self._values.get(name, "") or self._fill_phrase(self._phrases.get(name, {}).get("", ""))
             return word or (THIS_NODE if name in ("node", "nodes") else "unknown"), bool(word)
-        if part in ("start", "at", "end"):
-            moment = self.moment(name, part)
-            return clock_time(moment, dated=self._dated), moment is not None
-        if part == "when":
-            moment = self.moment(name, "start")
-            return when_words(moment, dated=self._dated), moment is not None
+        if part in ("start", "at", "end", "when"):
+            return self._time_in_words(name, part)
         if part == "duration":
             if match is None or match.start is None or match.end is None:
                 return UNKNOWN_TIME, False
@@ -191,6 +187,14 @@ class SentenceWords:
             return (quote_line(match.evidence[0]), True) if match.evidence else ("unknown", False)
         text_by_part = {"node": match.node, "count": str(match.count), "state": match.fields.get("state", "")}
         return text_by_part[part] or "unknown", True
+
+    def _time_in_words(self, name: str, part: str) -> tuple[str, bool]:
+        """Return a time of a step, and whether it is known. `when` is the start with its preposition."""
+        if part == "when":
+            start = self.moment(name, "start")
+            return when_words(start, dated=self._dated), start is not None
+        moment = self.moment(name, part)
+        return clock_time(moment, dated=self._dated), moment is not None
 
     def _field_in_words(self, placeholder: str, value: str) -> tuple[str, bool]:
         """Return the phrase for a field's value, and whether it is known. `*` is the phrase for any other value."""

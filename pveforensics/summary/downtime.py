@@ -8,7 +8,7 @@ from pveforensics.model import Finding, GuestImpact, GuestState, ImpactRow, Inte
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.timebase import Meaning
+from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_nodes
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
@@ -116,20 +116,25 @@ def _with_start(findings: Sequence[Finding], row: ImpactRow, down: Interval, *, 
     if start.meaning is Meaning.ITSELF and not is_presumed:
         return replace(row, start=start)
     if lag_s and row.end is None and start.meaning is not Meaning.FENCE_ORDER:
-        return replace(row, start=start, start_bound="about")
+        return replace(row, start=start.meant_as(Meaning.PEER_REPORT), start_bound="about")
     if start.meaning.is_latest or (lag_s and row.end_bound == "earliest"):
         # An isolated node keeps running its guests until its watchdog fires.
         return replace(row, start=start.plus(lag_s).meant_as(Meaning.DETECTED), start_bound="latest")
     if row.ongoing:
         return replace(row, start=start, start_bound="about")
+    is_fenced = any(finding.class_ == "fencing" for finding in findings)
+    return _with_node_end(row, start, is_fenced=is_fenced, is_presumed=is_presumed, has_gaps=has_gaps)
+
+
+def _with_node_end(row: ImpactRow, start: Instant, *, is_fenced: bool, is_presumed: bool, has_gaps: bool) -> ImpactRow:
+    """Return the row of a guest that went down with its node, whose last sign of life is `start`."""
     if start.meaning is Meaning.PEER_REPORT:
         # The gaps between several downtimes outweigh the seconds that peers need to notice a loss.
         return replace(row, start=start, start_bound="about" if has_gaps else "detected", bound="at_most")
-    is_fenced = any(finding.class_ == "fencing" for finding in findings)
     is_end_near = is_fenced or start.meaning is Meaning.LAST_LINE_BEFORE_LOSS
     if is_end_near and not is_presumed:
-        return replace(row, start=start, start_bound="about", bound="at_most")
-    return replace(row, start=start, start_bound="earliest")
+        return replace(row, start=start.meant_as(Meaning.LAST_LINE_BEFORE_LOSS), start_bound="about", bound="at_most")
+    return replace(row, start=start.meant_as(Meaning.LAST_LINE), start_bound="earliest")
 
 
 def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:

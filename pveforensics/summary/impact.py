@@ -157,6 +157,11 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
     if is_shared or not index.is_from_logs(finding):
         return row
+    return _with_times_of(finding, row)
+
+
+def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the times of its finding, with the bounds that follow from the meaning of its start."""
     start = failure_time(finding)
     meaning = start.meaning if start else Meaning.ITSELF
     row = replace(row, start=start, start_bound=bound_of(meaning))

@@ -47,6 +47,11 @@ def _meaning_of_start(index: CaseIndex, finding: Finding, start: Instant) -> Mea
     can_be_older = finding.class_ in _LOGGED_AFTER_CHECK and finding.course is not Course.EVENT
     if not can_be_older or start.meaning is not Meaning.ITSELF or not index.is_from_logs(finding):
         return start.meaning
+    return _meaning_of_first_line(index, finding, start)
+
+
+def _meaning_of_first_line(index: CaseIndex, finding: Finding, start: Instant) -> Meaning:
+    """Return the meaning of the first line of a lasting failure that can be older than that line."""
     if finding.class_ == "hardware_error" and _is_logged_by_kernel(index, finding, start):
         return Meaning.ITSELF
     is_outage = finding.course is Course.OUTAGE

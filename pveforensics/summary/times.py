@@ -138,9 +138,9 @@ class TimePhrases:
         """Return ` before 02:16` or ` before 14 Mar 02:16`, which leaves the day open."""
         return (Phrase(f" before {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
-    def since(self, moment: Instant, *, is_latest: bool = False) -> Sentence:
+    def since(self, moment: Instant) -> Sentence:
         """Return ` since 02:16` or ` since 14 Mar 02:16`, and ` since at least 02:16` for the latest possible start."""
-        word = "since at least" if is_latest or moment.meaning.is_latest else "since"
+        word = "since at least" if moment.meaning.is_latest else "since"
         return (Phrase(f" {word} {self._date_and_time(moment)}", strong=True), *self._in_utc(moment))
 
     def as_of(self, moment: Instant) -> Sentence:

@@ -19,8 +19,6 @@ from pveforensics.summary.root_cause import Explanation
 from pveforensics.summary.times import Sentence, TimePhrases, duration_of
 from pveforensics.wording import count_words, guest_label
 
-_WORDS_BEFORE_START = {"exact": "at", "earliest": "at or after", "latest": "at or before"}
-
 _LOGGED_REASONS = {
     "killed": " because the OOM killer terminated it",
     "crashed": " because its process crashed",
@@ -82,9 +80,9 @@ class GuestHeadline:
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
         if row.ongoing:
-            since = self._times.since(row.start, is_latest=row.start_bound == "latest")
+            since = self._times.since(row.start)
             return (Phrase(f"{self._label} has{presumably} been down", strong=True), *since)
-        when = self._times.at(_WORDS_BEFORE_START.get(row.start_bound, "at about"), row.start)
+        when = self._times.when(row.start)
         if row.duration_s is None and outage.hit.planned:
             return (Phrase(f"{self._label} was{presumably} stopped", strong=True), *when)
         if row.duration_s is None:
