@@ -52,7 +52,11 @@ def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[Gu
     row = _with_end(index, row, downs[-1])
     has_gaps = len(downs) > 1 and row.end is not None
     first = downs[0] if has_gaps else downs[-1]
-    row = _with_bound(_with_start(findings, row, first, has_gaps=has_gaps), has_gaps=has_gaps)
+    if row.ongoing and _is_presumed(findings, first):
+        row = _with_presumed_start(index, row, first)
+    else:
+        row = _with_start(findings, row, first, has_gaps=has_gaps)
+    row = _with_bound(row, has_gaps=has_gaps)
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(downs[-1]))
     return replace(row, text=_describe_effect(row, hits, first, findings))
@@ -101,6 +105,17 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
     if down.fields.get("unseen_on"):
         return replace(row, restart="unknown")
     return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
+
+
+def _with_presumed_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+    """Start a downtime that is only presumed when the watchdog of the lost node must have fired.
+
+    The guest may run until then, so the row has no start if the logs end earlier.
+    """
+    if down.start is None or index.end is None:
+        return row
+    latest = down.start.plus(int(down.fields["lag_s"])).meant_as(Meaning.DETECTED)
+    return replace(row, start=latest, start_bound="latest") if latest.us < index.end.us else row
 
 
 def _with_start(findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:

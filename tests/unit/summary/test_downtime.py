@@ -1,5 +1,6 @@
 """The impact table claims only the starts and durations that the logs show."""
 
+import pytest
 from small_cases import account, at, finding, interval, node, reset
 
 from pveforensics.model import Course
@@ -48,3 +49,12 @@ def test_a_presumed_downtime_is_presumed_in_the_table_the_impact_and_the_status(
     assert case.impact[0].text == "Presumably down"
     assert case.summary.impact == "VM 100 is presumably still down."
     assert "VM 100 is presumably down." in case.at_end.statement
+
+
+@pytest.mark.parametrize(("lost_at", "duration_s"), [(3550, None), (3500, 40)])
+def test_a_presumed_downtime_does_not_count_the_time_until_the_watchdog_fires(lost_at, duration_s):
+    gone = interval("node:alpha", "unreachable", lost_at, None, manner="vanished")
+    down = interval("guest:vm:100", "down", lost_at, None, node_before="alpha", planned="no", state="fence", lag_s="60")
+    lost = finding(class_="node_lost", guests=("vm:100",), start=lost_at, end=None)
+    (row,) = account(lost, intervals=[gone, down], nodes=[node("alpha", log_end=lost_at)]).impact
+    assert (row.ongoing, row.duration_s) == (True, duration_s)
