@@ -242,8 +242,9 @@ def _had_exited(view: TimelineIndex, node: str, own_lines: Sequence[tuple[Instan
 def _read_lost_connection(view: TimelineIndex, reader: _RunReader, at: Instant, event: Event) -> None:
     """End the run of a corosync that exited without a message, which only pmxcfs noticed."""
     # A healthy corosync logs nothing for weeks, so the lost connection may be its first trace. Only a complete log
-    # would have shown a clean stop instead.
-    if view.covered(reader.node, at.plus(-1), at):
+    # would have shown the last lines of a clean stop, which follow the lost connection.
+    is_shutting_down = view.ends_of_boots(reader.node, "clean").any_between(at.us, at.us + 2 * MINUTE)
+    if view.covered(reader.node, at, at.plus(1)) and not is_shutting_down:
         reader.assume_running(event)
     if reader.open is not None:
         reader.finish(at, "unknown" if reader.is_cut else "crash", event)

@@ -356,8 +356,7 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
     peers = _lost_peers(view, episode)
     nic = next((sign.card for sign in signs if sign.card and sign.reporter == node), "")
     is_brief = end is not None and end.us - start.us <= _TOO_SHORT_FOR_A_REBOOT_US
-    is_peer_alive = any(peer in reporters or state_at(view, peer, start.plus(_NOTICED_S)).is_alive for peer in peers)
-    is_one_sided = bool(peers) and not is_peer_alive and not nic
+    is_one_sided = not nic and _is_no_peer_shown_alive(view, peers, reporters, start)
     peer_may_be_down = "no"
     if is_one_sided and not is_brief:
         peer_may_be_down = "yes" if len(peers) == 1 else "all"
@@ -372,6 +371,12 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
         "presence": "alive" if node in reporters else _presence_without_report(view, node, start),
         "peer_may_be_down": peer_may_be_down,
     }
+
+
+def _is_no_peer_shown_alive(view: TimelineIndex, peers: list[str], reporters: set[str], start: Instant) -> bool:
+    """Return whether peers were lost, and nothing shows that one of them kept running."""
+    noticed = start.plus(_NOTICED_S)
+    return bool(peers) and not any(peer in reporters or state_at(view, peer, noticed).is_alive for peer in peers)
 
 
 def _presence_without_report(view: TimelineIndex, node: str, start: Instant) -> str:
