@@ -162,3 +162,11 @@ def test_an_earlier_restart_of_corosync_does_not_blame_an_administrator_for_a_re
     story.rejoin("ash", 800, dirty=True)
     fence = finding_of(analyze_story(story, tmp_path), "self-fence")
     assert all(cause.confidence < 0.1 for cause in fence.causes if cause.cause == "operator")
+
+
+def test_a_dead_node_whose_link_only_one_peer_reports_is_not_a_broken_path(tmp_path):
+    story = start_cluster()
+    story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
+    story.lines["elm"] = [line for line in story.lines["elm"] if line[0] < 600 or "KNET" not in line[3]]
+    story.quiet(620, 700, nodes=("oak", "elm"), every=20)
+    assert "network" not in likely_causes(analyze_story(story, tmp_path))

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.history.nodes import state_at
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -79,6 +80,12 @@ class _ErrorPeriod(Struct, frozen=True):
             return False
         logs_links = bool(self.view.events_of(node, *links.KINDS)) or self.view.covered(node, start, start.plus(10))
         return logs_links and any(sign.reporter == node and sign.kind in _RING_SIGNS for sign in self.onset)
+
+    def has_fallen_silent(self, node: str) -> bool:
+        """Return whether a node's log shows neither these errors nor that the node outlived their start."""
+        if self.view.last_sign(node) is None or any(sign.reporter == node for sign in self.onset):
+            return False
+        return not state_at(self.view, node, self.onset[0].at.plus(_SUSTAINED_US / SECOND)).is_alive
 
     def is_reachable(self, one: str, other: str) -> bool:
         """Return whether a log shows that the links between two nodes stayed up. Knet tests both directions."""
@@ -183,7 +190,8 @@ def _broken_path(picture: _ErrorPeriod) -> NetworkFault | None:
     ends = sort_names({name for pair in pairs for name in pair})
     others = set(members_before(picture.view, picture.onset)).difference(ends)
     via = sort_names(node for node in others if all(picture.is_reachable(node, end) for end in ends))
-    if not via:
+    # A peer does not always log the link to a dead node as down, which then looks like one broken path.
+    if not via or any(map(picture.has_fallen_silent, ends)):
         return None
     paths = " and between ".join(join_names(sort_names(pair)) for pair in sorted(pairs))
     fields = {"path": paths, "via": join_names(via, most=None)}
