@@ -1,0 +1,35 @@
+"""No view of a random incident leads to a false claim. Set RANDOM_INCIDENTS to a larger number for a longer run."""
+
+import os
+
+import pytest
+from cluster_story import write_tree
+from msgspec.structs import replace
+from random_incidents import false_claims, random_incident, random_views
+
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack((), examples=False)
+SEEDS = range(int(os.environ.get("RANDOM_INCIDENTS", "12")))
+
+
+def case_of(files, folder):
+    write_tree(files, folder)
+    return analyze([str(folder)], PACK)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_no_view_has_a_false_claim(seed, tmp_path):
+    incident = random_incident(seed)
+    views = random_views(incident, seed)
+    claims = {name: false_claims(incident, case_of(files, tmp_path / name)) for name, files in views}
+    assert {name: found for name, found in claims.items() if found} == {}, (incident.fault, incident.victim)
+
+
+def test_the_judge_rejects_the_report_of_another_incident(tmp_path):
+    fence, isolation = random_incident(0), random_incident(1)
+    case = case_of(fence.story.tree(), tmp_path)
+    assert any(claim.endswith("the fault was: isolation") for claim in false_claims(isolation, case))
+    shortened = replace(case, impact=tuple(replace(row, duration_s=5) for row in case.impact))
+    assert any("instead of" in claim for claim in false_claims(fence, shortened))
