@@ -105,8 +105,7 @@ def account_for_errors(
     the lines with an alarm word. `lines` is the number of lines in all logs, and `cut` has the paths of the logs whose
     lines are truncated.
     """
-    # In a short excerpt without a failure, a warning is worth reporting, although a full log may show it every day.
-    is_excerpt = lines <= _QUOTED_LINES and all(finding.class_ in _NO_NOISE for finding in verdicts.findings)
+    is_excerpt = _is_excerpt_without_failure(lines, verdicts.findings)
     events = facts.events
     by_id = {signature.id: signature for signature in pack.signatures}
     explained = _ExplainedTimes(verdicts, events, facts.history.boots)
@@ -137,6 +136,11 @@ def account_for_errors(
         unexplained=_rows_not_quoted(sorted(kinds.values(), key=_most_severe_first), verdicts.findings),
         checks=withhold_contradicted_passes(verdicts.checks, ledger.contradicted_rules, pack.rules, facts.nodes),
     )
+
+
+def _is_excerpt_without_failure(lines: int, findings: Iterable[Finding]) -> bool:
+    """Return whether the input is so short and calm that a warning is worth reporting, although it may be common."""
+    return lines <= _QUOTED_LINES and all(finding.class_ in _NO_NOISE for finding in findings)
 
 
 class _ErrorLedger:
@@ -363,7 +367,7 @@ class _ExplainedTimes:
         cited = [*_lines_of_findings(verdicts.findings), *(line for row in verdicts.benign for line in row.evidence)]
         self._lines = _places(cited)
         self._texts = group_by_key(((line.node, line.at.us // SECOND), line.text) for line in cited if line.at)
-        self._benign_lines = {place for benign in verdicts.benign for place in benign.places}
+        self._benign_lines = {line for benign in verdicts.benign for line in benign.places}
         # A finding cites only some of the lines that it is about. A benign rule knows all that it accepts.
         in_findings = _places(_lines_of_findings(verdicts.findings))
         self._signatures = {
