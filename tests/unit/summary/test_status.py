@@ -41,11 +41,12 @@ def test_online_nodes_do_not_hide_an_ongoing_failure():
     assert (at_end.statement, at_end.detail) == ("Ceph is blocking writes.", "All 3 nodes are online.")
 
 
-def test_a_failure_that_persists_follows_one_that_recovered_in_the_headline():
-    full = finding("beta", 3000, None, class_="storage_failure", headline=FULL, criticality=Criticality.MEDIUM)
+def test_a_failure_that_persists_leads_over_one_that_recovered():
+    headline = Headline(subject="Ceph", about="thing", says="blocked writes", since="has blocked writes")
+    full = finding("beta", 3000, None, class_="storage_failure", headline=headline, criticality=Criticality.MEDIUM)
     case = account(reset(), full, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.at_end.ongoing) == ("ongoing", (full.id,))
-    assert case.summary.headline.endswith("at about 02:10. Ceph is blocking writes.")
+    assert case.summary.headline == "Ceph has blocked writes since at least 02:50."
 
 
 def test_a_node_whose_log_ends_with_its_reset_is_not_online():
