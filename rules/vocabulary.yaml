@@ -14,7 +14,7 @@ causes: [  # The causes of findings, which are also used in the answers to quest
 
 files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.
   collect_manifest: manifest of `pveforensics collect`
-  process_waits: the process list (`ps` with wchan)
+  process_waits: process list (`ps` with wchan)
   totem: corosync.conf
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest

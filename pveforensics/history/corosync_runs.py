@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence
+from pveforensics.model import BootManner, Event, Evidence
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 STOPPING = frozenset({"corosync_shutdown", "corosync_stopping", "corosync_stopped"})
@@ -243,7 +243,7 @@ def _read_lost_connection(view: TimelineIndex, reader: _RunReader, at: Instant, 
     """End the run of a corosync that exited without a message, which only pmxcfs noticed."""
     # A healthy corosync logs nothing for weeks, so the lost connection may be its first trace. Only a complete log
     # would have shown the last lines of a clean stop, which follow the lost connection.
-    is_shutting_down = view.ends_of_boots(reader.node, "clean").any_between(at.us, at.us + 2 * MINUTE)
+    is_shutting_down = view.ends_of_boots(reader.node, BootManner.CLEAN).any_between(at.us, at.us + 2 * MINUTE)
     if view.covered(reader.node, at, at.plus(1)) and not is_shutting_down:
         reader.assume_running(event)
     if reader.open is not None:
