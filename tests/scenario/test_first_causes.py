@@ -251,7 +251,7 @@ def test_pvesh_metrics_decide_between_load_and_network(tmp_path, pack):
     sentence, doc = told(
         tmp_path / "calm", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda _: 30, 0.6)}
     )
-    assert "because the node lost the cluster network" in sentence
+    assert "because the cluster network connection was lost" in sentence
     assert any("metrics show no overload" in finding.summary for finding in doc.findings)
     sentence, _ = told(
         tmp_path / "full", pack, {"alpha/var/log/syslog": log, "alpha/metrics.json": samples(lambda k: 50 + k, 40.0)}

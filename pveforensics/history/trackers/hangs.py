@@ -61,10 +61,9 @@ class _Collection(NamedTuple):
         return distinct_lines(*timeouts[:1], *waiting[:2], *timeouts[1:], *waiting[2:])
 
 
-def track(view: TimelineIndex) -> Iterator[Interval]:
-    """Yield the hangs that the collection of each node shows, and the logins that hung."""
-    yield from _hangs_on_node(view)
-    yield from _hung_logins(view)
+def track(view: TimelineIndex) -> list[Interval]:
+    """Return the hangs that the collection of each node shows, and the logins that hung."""
+    return [*_hangs_on_node(view), *_hung_logins(view)]
 
 
 @for_every_node

@@ -186,6 +186,7 @@ def test_a_guest_is_down_from_fence_to_started():
                 "end_basis": "handed_to_lrm",
                 "lag_s": "10",
                 "presumed": "no",
+                "frozen": "no",
                 "recovered_to": "beta",
             },
         )
