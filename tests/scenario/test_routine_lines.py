@@ -76,7 +76,9 @@ def told(folder, pack, few):
         (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
         for f in case.findings
     }
-    return findings, {(each.subject, each.state, each.start, each.end) for each in case.history.intervals}
+    # Where a guest was between failures is known only from the routine lines that were kept.
+    states = (state for state in case.history.intervals if state.state != "hosted")
+    return findings, {(state.subject, state.state, state.start, state.end) for state in states}
 
 
 def both(story, folder, pack, few=CHOSEN):
@@ -214,7 +216,9 @@ DEEDS = st.tuples(
 
 @given(st.lists(DEEDS, min_size=2, max_size=14))
 @example([("qmstart", "beta", 200, 102, 3), ("qmstop", "alpha", 200, 102, 3), ("qmreboot", "beta", 276, 102, 3)])
-@settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(
+    max_examples=12, derandomize=True, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
+)
 def test_every_story_gives_the_same_result(tmp_path, pack, deeds):
     story = Story(2 * DAY)
     story.ordinary(300)
@@ -238,6 +242,8 @@ def test_every_story_gives_the_same_result(tmp_path, pack, deeds):
                     "corosync[800]",
                     "  [QUORUM] This node is within the primary component and will provide service.",
                 )
+            case "vzstart" | "vzmigrate":
+                story.task(node, second, what, guest + 100, lasts)  # A container never has the ID of a VM.
             case _:
                 story.task(node, second, what, guest, lasts)
     both(story, tmp_path, pack)
