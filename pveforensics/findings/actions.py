@@ -289,7 +289,7 @@ def _is_check_for(step: AdvisedStep, other: AdvisedStep) -> bool:
 def _is_second_check(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: dict[str, str]) -> bool:
     """Return whether the step is a check, and a check from the same rule has already been chosen.
 
-    The check of a precondition does not count, because it leads to a change or stands in for one.
+    The check of a precondition does not count, because it leads to a change or replaces one.
     """
     if step.remedy.requires is not None:
         return False

@@ -73,7 +73,7 @@ def _action_on_node(step: AdvisedStep) -> Hashable:
 
 
 def _withheld_step(step: AdvisedStep) -> str:
-    """Return the step that a check stands in for. Equal checks for different steps differ in what they say to do next."""
+    """Return the step that a check replaces. Equal checks for different steps differ in what they say to do next."""
     return step.remedy.requires.withheld if step.remedy.requires else ""
 
 

@@ -63,7 +63,7 @@ def duration_of(row: ImpactRow) -> str:
 
 
 def _is_estimate(row: ImpactRow) -> bool:
-    """Return whether the true duration can lie on either side of the measured one, so that it is no bound."""
+    """Return whether the true duration can be longer or shorter than the measured one, which is then no bound."""
     if row.bound == "at_least":
         return row.start_bound in ("about", "detected")
     if row.bound == "at_most":

@@ -415,7 +415,7 @@ def _current_states(
     """Return the replication states that show how a job that failed on `node` is doing now.
 
     The state moves with the guest. If the job is not configured or the configuration is missing, its state is found by
-    its ID. Failing that, the guest's jobs on the node stand in for it, unless their IDs show that it is not among them.
+    its ID. Failing that, the guest's jobs on the node are used instead, unless their IDs show that it is not among them.
     """
     syncs = [sync for sync in configuration.syncs_of(jobid.partition("-")[0]) if sync.last_known]
     if job is not None:

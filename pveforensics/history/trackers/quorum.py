@@ -556,7 +556,7 @@ def forced_quorums(view: TimelineIndex, node: str) -> Iterator[tuple[Interval, t
 def is_short_of_votes(view: TimelineIndex, node: str, members: Sequence[str], at: Instant) -> bool:
     """Return whether these members of a node's partition cannot have been quorate with the configured votes.
 
-    Without a configuration, the largest membership in the node's log stands in for it. The members must be a minority
+    Without a configuration, the largest membership in the node's log is used instead. The members must be a minority
     of that, and a complete log must show neither a QDevice nor a removed node.
     """
     if not members:
