@@ -74,7 +74,7 @@ check_replica:
   command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
   caution: >-
     A replication run overwrites the replica, which can hold the newest data after a failover. Each disk must have a
-    `WRITTEN` of 0 (a few KiB for a container), and {home} must also have its newest snapshot.
+    `WRITTEN` of 0, and {home} must also have its newest snapshot.
 
 enable_job:
   text: Enable the replication of {guests} to {target}

@@ -7,7 +7,7 @@
   text: "Check that the replica[[ of {guests}]] holds no data of its own, because the next replication run overwrites it"
   on: "the replication target"
   command: "zfs list -t all -o name,written,creation[[ | grep -- -{vmid}-disk-]]"
-  expect: "each disk has a `WRITTEN` of 0 (a few KiB for a container), and the source also has its newest snapshot."
+  expect: "each disk has a `WRITTEN` of 0, and the source also has its newest snapshot."
   otherwise: "disable the job until you have saved the data of the replica."
 
 # `pvesh get /cluster/tasks` prints only the IDs of recent tasks, which do not show whether a task is running.
@@ -37,7 +37,7 @@
   text: "Check that the snapshot[[ of {guests}]] is still incomplete"
   on: "any node"
   command: "grep -E '^(lock:|snapstate:|\\[)' /etc/pve/nodes/*/*/{vmid}.conf"
-  expect: "a `snapstate` line follows the name of the snapshot, and there is no `lock` line."
+  expect: "a `snapstate` line follows the name of the snapshot. Do not delete the snapshot without that line, or while there is a `lock` line."
   otherwise: "keep the snapshot."
 
 # `qm status` and `pct status` fail on a node that does not own the configuration, so only the process shows a second instance.

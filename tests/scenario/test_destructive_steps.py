@@ -83,6 +83,16 @@ def test_without_both_lists_the_check_takes_the_place_of_the_run(missing):
     assert "run the job again" in check.expect
 
 
+@pytest.mark.parametrize(("written", "is_run"), [("0", True), ("512K", False)])
+def test_a_few_writes_to_the_replica_of_a_container_are_not_overwritten_unchecked(written, is_run):
+    files = {path: text.replace("vm-100-disk", "subvol-100-disk") for path, text in with_replica(written).items()}
+    files["alpha/etc/pve/nodes/alpha/lxc/100.conf"] = (
+        "hostname: web\nmemory: 512\nrootfs: local-zfs:subvol-100-disk-0\n"
+    )
+    files["alpha/etc/pve/replication.cfg"] = "local: 100-0\n\ttarget beta\n\tsource alpha\n"
+    assert (RUN_JOB in commands(analyzed(files, "three-nodes"))) is is_run
+
+
 def test_a_lock_that_only_a_log_shows_is_removed_only_after_the_check():
     case = analyzed(LOCKED_START)
     [check] = checks_in_place_of(case, "qm unlock 100")

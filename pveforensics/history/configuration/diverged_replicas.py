@@ -190,8 +190,10 @@ def _replica_state(
 def _is_exact_copy(pair: VolumePair) -> bool:
     """Return whether a replica without faults is known to equal a snapshot that the source also has."""
     written = pair.away.listing.datasets.get(pair.dataset, {}).get("written", "")
+    # A few writes to a container's replica are no fault, but they can still be its newest data.
+    has_no_writes = written in ("0", "0B")
     source_has_its_run = pair.away.newest in pair.home.runs
-    return source_has_its_run and _SIZE.fullmatch(written) is not None and not pair.sync.running
+    return source_has_its_run and has_no_writes and not pair.sync.running
 
 
 def _replicated_disks(guest: Guest) -> list[Disk]:

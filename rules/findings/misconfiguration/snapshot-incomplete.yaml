@@ -25,6 +25,7 @@ press:
     on: "{node}"
     command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
     requires: snapshot-incomplete
+    follows_check: true
     where: {lock: ""}
     while: lasting
 why: |

@@ -53,6 +53,7 @@ press:
     on: "{node}"
     command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
     requires: snapshot-incomplete
+    follows_check: true
     while: lasting
 why: |
   A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery
