@@ -76,9 +76,7 @@ def told(folder, pack, few):
         (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
         for f in case.findings
     }
-    # Where a guest was between failures is known only from the routine lines that were kept.
-    states = (state for state in case.history.intervals if state.state != "hosted")
-    return findings, {(state.subject, state.state, state.start, state.end) for state in states}
+    return findings, {(state.subject, state.state, state.start, state.end) for state in case.history.intervals}
 
 
 def both(story, folder, pack, few=CHOSEN):
@@ -145,6 +143,20 @@ def test_a_guest_that_was_moved_is_down_with_the_node_where_it_was_last(tmp_path
     story.say("alpha", 5 * DAY, "kernel", BOOT)
     _, states = both(story, tmp_path, pack)
     assert bool(down(states, "vm:101")) == back
+
+
+def test_every_stay_of_a_guest_is_known_far_from_any_failure(tmp_path, pack):
+    story = Story(4 * DAY)
+    story.ordinary(300)
+    story.task("alpha", 5 * HOUR, "qmstart", 101)
+    story.task("alpha", 20 * HOUR, "qmigrate", 101, lasts=400)
+    story.task("beta", 20 * HOUR + 5, "qmstart", 101)
+    story.task("beta", 2 * DAY, "qmshutdown", 101)
+    story.task("alpha", 2 * DAY + HOUR, "qmstart", 101)
+    story.task("alpha", 3 * DAY + HOUR, "qmstart", 101)
+    _, states = both(story, tmp_path, pack)
+    arrivals = sorted(row[2].us / SECOND - BEGIN.timestamp() for row in states if row[1] == "hosted")
+    assert arrivals == [5 * HOUR + 3, 20 * HOUR + 400, 2 * DAY + HOUR + 3]
 
 
 def test_the_end_of_a_guest_follows_from_the_stop_that_was_ordered_before(tmp_path, pack):

@@ -1,9 +1,10 @@
-"""Selects the tasks that show where each guest was running when a node went down, and where it was restarted."""
+"""Selects the tasks that show which node had each guest, and whether it was running when a node went down."""
 
+import heapq
 import re
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
@@ -12,12 +13,24 @@ from pveforensics.sources.logs.routine.line_times import TimeSpan
 from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, Instant, merge_spans
 
-_CHANGES = (STARTING_TASKS, STOPPING_TASKS, MOVING_TASKS, REBOOTING_TASKS)
-_STARTED = 0
-_WHAT = {kind.encode(): what for what, kinds in enumerate(_CHANGES) for kind in kinds}
+_CHANGES = (
+    (b"end", STARTING_TASKS),
+    (b"starting", MOVING_TASKS),
+    (b"end", MOVING_TASKS),
+    (b"starting", STOPPING_TASKS),
+    (b"end", STOPPING_TASKS),
+    (b"starting", REBOOTING_TASKS),
+)
+"""The edges of tasks that change the state or the node of a guest, or leave it unknown until a later line."""
+
+_STARTED, _LEAVING, _MOVED = range(3)
+_WHAT = {(edge, kind.encode()): what for what, (edge, kinds) in enumerate(_CHANGES) for kind in kinds}
 
 LIVED = 1_000
 """Up to this number of guest state changes, all of them are kept."""
+
+MOST_RELOCATIONS = 2_000
+"""The limit on the lines that move a guest to another node, in all logs together. The latest ones are kept."""
 
 AROUND_US = 2 * HOUR
 """The assumed maximum clock difference between nodes.
@@ -28,16 +41,14 @@ Within this time of an outage, the order of events is uncertain.
 UPID = rb"UPID:[^:]*:[^:]*:[^:]*:[^:]*:"
 
 
-def _task_pattern(edge: bytes, kinds: Iterable[str]) -> re.Pattern[bytes]:
-    names = "|".join(sorted(kinds)).encode()
-    return re.compile(b" " + edge + b" task " + UPID + b"(?P<kind>" + names + rb"):(?P<guest>[1-9]\d{2,8}):")
+def _task_pattern(edge: bytes) -> re.Pattern[bytes]:
+    kinds = b"|".join(sorted(kind for known_edge, kind in _WHAT if known_edge == edge))
+    task = b" task UPID:(?P<node>[^:]*):[^:]*:[^:]*:[^:]*:(?P<kind>" + kinds + rb"):(?P<guest>[1-9]\d{2,8}):"
+    return re.compile(b" " + edge + task)
 
 
-_STATE_CHANGE = _task_pattern(b"end", STARTING_TASKS | STOPPING_TASKS | MOVING_TASKS)
-"""The end of a task after which a guest is running, is down, or is on another node."""
-
-_REBOOT = _task_pattern(b"starting", REBOOTING_TASKS)
-"""The start of a reboot, after which it is unknown whether the guest is running until its start is logged."""
+_PATTERNS = {edge: _task_pattern(edge) for edge in (b"starting", b"end")}
+"""A pattern for each edge, because one that begins with fixed text is searched much faster."""
 
 
 class LoggedGuestChange(NamedTuple):
@@ -51,6 +62,7 @@ class LoggedGuestChange(NamedTuple):
     log: int
     position: int
     what: int
+    node: bytes
 
 
 class GuestChanges:
@@ -61,16 +73,17 @@ class GuestChanges:
 
     def add(self, log: int, lines: RoutineLog) -> None:
         """Add the changes in one log."""
-        for index, found in chain(lines.find_all(_STATE_CHANGE), lines.find_all(_REBOOT)):
-            self._of_guests[found["guest"]].append(
-                LoggedGuestChange(lines.at.item(index), log, index, _WHAT[found["kind"]])
-            )
+        for edge, pattern in _PATTERNS.items():
+            for position, found in lines.find_all(pattern):
+                what = _WHAT[edge, found["kind"]]
+                change = LoggedGuestChange(lines.at.item(position), log, position, what, found["node"])
+                self._of_guests[found["guest"]].append(change)
 
     def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[LoggedGuestChange]:
         """Yield the guest starts, stops and migrations that are needed to explain the node outages in `cuts`.
 
-        They show each guest's state at each outage and what happened to it afterward. `lived` is a number of changes:
-        if there are no more than that in total, all are yielded without selection.
+        They show each guest's state at each outage, what happened to it afterward, and which node had it at any time.
+        `lived` is a number of changes: if there are no more than that in total, all are yielded without selection.
         """
         if sum(map(len, self._of_guests.values())) <= lived:
             yield from chain.from_iterable(self._of_guests.values())
@@ -78,24 +91,38 @@ class GuestChanges:
         # Each end of a downtime gets its own period, because a node may have been down for weeks.
         stretches = merge_spans((Instant(at - AROUND_US), Instant(at + AROUND_US)) for cut in cuts for at in cut)
         edges = [edge.us for stretch in stretches for edge in stretch]
-        for changes in self._of_guests.values():
-            yield from _changes_of_guest(sorted(changes), edges)
+        histories = [sorted(changes) for changes in self._of_guests.values()]
+        relocations = set(heapq.nlargest(MOST_RELOCATIONS, chain.from_iterable(map(_relocations, histories))))
+        for rows in histories:
+            yield from _changes_of_guest(rows, edges, relocations)
 
 
-def _changes_of_guest(rows: Sequence[LoggedGuestChange], edges: Sequence[int]) -> Iterator[LoggedGuestChange]:
+def _relocations(rows: Sequence[LoggedGuestChange]) -> Iterator[LoggedGuestChange]:
+    """Yield the first change of a guest, both edges of its migrations, and each start on another node than the last."""
+    started_on = b""
+    for row in rows:
+        if row is rows[0] or row.what in (_LEAVING, _MOVED) or (row.what == _STARTED and row.node != started_on):
+            yield row
+        if row.what == _STARTED:
+            started_on = row.node
+
+
+def _changes_of_guest(
+    rows: Sequence[LoggedGuestChange], edges: Sequence[int], relocations: Container[LoggedGuestChange]
+) -> Iterator[LoggedGuestChange]:
     """Yield the starts, stops and migrations of one guest that matter for the periods around node outages.
 
     `rows` are its changes, and `edges` alternate between the start and the end of a period. Both are sorted by time.
     The result has the guest's state before each period and at the end, all changes within a period, and those after it
-    up to the next start. A stop is therefore never reported without the start that ends it. A change may be yielded
-    twice.
+    up to the next start. A stop is therefore never reported without the start that ends it. Each of the `relocations`
+    is treated like a period of its own. A change may be yielded twice.
     """
     last_known_state: list[LoggedGuestChange] = []
     previous_interval, awaits_start = 0, False
     for row in rows:
         # The edges divide time into intervals. The odd ones are the periods, and the even ones lie outside them.
         interval = bisect_right(edges, row.at)
-        if interval != previous_interval:
+        if interval != previous_interval or row in relocations:
             yield from last_known_state
             previous_interval, awaits_start = interval, True
         is_start = row.what == _STARTED
