@@ -1,4 +1,6 @@
-"""Shared test setup: the scenario bundles and the Hypothesis settings."""
+"""Shared test setup: the scenario bundles, the garbage collector and the Hypothesis settings."""
+
+import gc
 
 import compose
 import pytest
@@ -7,6 +9,15 @@ from hypothesis import HealthCheck, settings
 # No test may depend on the current speed of the machine.
 settings.register_profile("no clock", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("no clock")
+
+# The command line uses the same threshold. With the default, the search for cycles takes a large share of each test.
+gc.set_threshold(100_000)
+
+
+def pytest_collection_finish():
+    """Exempt the modules, rule packs and test items from the search for cycles, because they last until the end."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")
