@@ -110,7 +110,7 @@ def _run_example(rule: Rule | BenignRule, example: Example, pack: RulePack) -> E
     except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
         return ExampleResult(rule.id, example.name, ok=False, message=f"{type(error).__name__}: {error}")
     if isinstance(rule, Rule):
-        message = _compare(rule, example, case)
+        message = compare_with_example(rule, example, case)
     else:
         is_listed = any(each.rule == rule.id for each in case.benign)
         labels = {True: "it", False: "nothing"}
@@ -120,7 +120,7 @@ def _run_example(rule: Rule | BenignRule, example: Example, pack: RulePack) -> E
     return ExampleResult(rule.id, example.name, not message, message)
 
 
-def _compare(rule: Rule, example: Example, case: Case) -> str:
+def compare_with_example(rule: Rule, example: Example, case: Case) -> str:
     """Return how the result of a rule differs from what an example expects, or an empty string."""
     if broken := next((note for note in case.notes if f"rule {rule.id} failed" in note), ""):
         return broken

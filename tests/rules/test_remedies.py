@@ -11,7 +11,6 @@ import yaml
 from msgspec.structs import replace
 
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
-from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import RemedyTemplate
 from pveforensics.rulepack.errors import error_meanings
@@ -130,29 +129,3 @@ def test_installed_programs_accept_the_long_options(program):
     told = subprocess.run([program, "--help"], capture_output=True, text=True, check=False, timeout=20).stdout
     options = {option for some in FORMS[program].values() if isinstance(some, list) for option in some}
     assert {option for option in options if option.startswith("--") and option not in told} == set()
-
-
-@pytest.fixture(scope="module")
-def printed():
-    """The remedies of each rule as a report prints them, of the first example that fires."""
-    pack = load_pack()
-    shown = {}
-    for rule in pack.rules:
-        case = case_of_example(next(example for example in rule.examples if example.fires), pack)
-        shown[rule.id] = [remedy for finding in case.findings if finding.rule == rule.id for remedy in finding.remedies]
-    return shown
-
-
-def test_a_printed_remedy_can_be_run_unchanged(printed):
-    wrong = {
-        (rule, text)
-        for rule, remedies in printed.items()
-        for remedy in remedies
-        for text in (remedy.text, remedy.command, remedy.caution, remedy.expect)
-        if re.search(r"\[\[|\{\w+[.}]|<[A-Za-z][^<>|]*>|\bunknown time\b", text)
-    }
-    assert wrong == set()
-    assert sum(map(len, printed.values())) > 300
-    for rule, remedies in printed.items():
-        for remedy in remedies:
-            assert shlex.split(remedy.command) or not remedy.command, (rule, remedy.command)

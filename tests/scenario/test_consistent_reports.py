@@ -1,4 +1,4 @@
-"""Every report agrees with itself: for each scenario, each example of a rule, and random cuts of the scenarios."""
+"""Every report agrees with itself: for each scenario, and for random cuts of the scenarios."""
 
 import random
 
@@ -7,7 +7,6 @@ import pytest
 from invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import case_of_example
-from pveforensics.errors import InputError
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
@@ -18,19 +17,6 @@ CUTS_PER_SCENARIO = 4
 @pytest.mark.parametrize("name", compose.SCENARIOS)
 def test_the_report_of_a_scenario_agrees_with_itself(name, scenarios):
     assert find_contradictions(analyze([str(scenarios / name / "bundle")], PACK)) == []
-
-
-@pytest.mark.parametrize("rule", PACK.rules, ids=lambda rule: rule.id)
-def test_the_report_of_each_example_agrees_with_itself(rule):
-    contradictions = {}
-    for example in rule.examples:
-        try:
-            case = case_of_example(example, PACK)
-        except InputError:
-            assert not example.fires
-            continue
-        contradictions[example.name] = find_contradictions(case)
-    assert {name: faults for name, faults in contradictions.items() if faults} == {}
 
 
 FAILED_TASK_LOGS = {

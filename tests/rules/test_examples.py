@@ -1,0 +1,89 @@
+"""The examples and samples of the shipped pack pass `rules test`, and the report of each example is sound.
+
+The analysis of an example is the expensive part, so all tests of a rule share it.
+"""
+
+import re
+import shlex
+from typing import NamedTuple
+
+import pytest
+from invariants import find_contradictions
+from msgspec.structs import replace
+from scrambled_pack import PACK, SCRAMBLED, decisions
+
+from pveforensics.authoring.run_examples import case_of_example, compare_with_example, run_examples
+from pveforensics.errors import InputError
+from pveforensics.model import Case
+from pveforensics.rulepack.clauses import Example, Rule
+
+UNFILLED = re.compile(r"\[\[|\{\w+[.}]|<[A-Za-z][^<>|]*>|\bunknown time\b")
+NOTHING = PACK._replace(signatures=(), rules=(), benign=())
+
+
+class Analyzed(NamedTuple):
+    rule: Rule
+    cases: list[tuple[Example, Case]]
+
+    def first_that_fires(self):
+        return next((example, case) for example, case in self.cases if example.fires)
+
+
+@pytest.fixture(scope="module", params=PACK.rules, ids=lambda rule: rule.id)
+def analyzed(request):
+    """Return a rule with the cases of its examples. Only an inconclusive example may be unreadable."""
+    cases = []
+    for example in request.param.examples:
+        try:
+            cases.append((example, case_of_example(example, PACK)))
+        except InputError:
+            assert example.fires is None, example.name
+    return Analyzed(request.param, cases)
+
+
+def failures_of(**chosen):
+    """Return the failures that `rules test` reports for a part of the pack."""
+    return [result for result in run_examples(PACK, NOTHING._replace(**chosen)) if not result.ok]
+
+
+def test_each_example_gives_the_expected_findings(analyzed):
+    differences = [
+        (example.name, compare_with_example(analyzed.rule, example, case))
+        for example, case in analyzed.cases
+        if example.fires is not None
+    ]
+    assert [(name, difference) for name, difference in differences if difference] == []
+
+
+def test_each_inconclusive_example_is_inconclusive_by_the_steps_of_its_rule(analyzed):
+    # A report also qualifies its checks, so these examples need the analysis of `rules test`, which does not.
+    inconclusive = tuple(example for example in analyzed.rule.examples if example.fires is None)
+    assert failures_of(rules=(replace(analyzed.rule, examples=inconclusive),)) == []
+
+
+def test_the_report_of_each_example_agrees_with_itself(analyzed):
+    assert [(example.name, fault) for example, case in analyzed.cases for fault in find_contradictions(case)] == []
+
+
+def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):
+    example, case = analyzed.first_that_fires()
+    assert decisions(case_of_example(example, SCRAMBLED)) == decisions(case)
+
+
+def test_a_printed_remedy_can_be_run_unchanged(analyzed):
+    _, case = analyzed.first_that_fires()
+    remedies = [remedy for finding in case.findings if finding.rule == analyzed.rule.id for remedy in finding.remedies]
+    assert remedies or not analyzed.rule.remedies
+    for remedy in remedies:
+        texts = (remedy.text, remedy.command, remedy.caution, remedy.expect)
+        assert [text for text in texts if UNFILLED.search(text)] == []
+        assert shlex.split(remedy.command) or not remedy.command, remedy.command
+
+
+@pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)
+def test_each_example_of_a_benign_message_gives_the_expected_result(benign):
+    assert failures_of(benign=(benign,)) == []
+
+
+def test_the_scanner_reads_each_sample_as_expected():
+    assert failures_of(signatures=PACK.signatures) == []
