@@ -37,8 +37,9 @@ serve: $(SERVE)
 	@$(BIN)/pveforensics serve $(OPTIONS)
 
 # The tests use the wheel. An editable install is restored afterward, even if they fail.
+# With work stealing, a worker runs whole files, so that their fixtures are not computed in each worker.
 test: system wheel
-	@status=0; $(BIN)/python -P -m pytest -n auto || status=$$?; \
+	@status=0; $(BIN)/python -P -m pytest -n auto --dist worksteal || status=$$?; \
 	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
 	exit $$status
 
