@@ -1,7 +1,7 @@
 id: clock-set-back
 class: clock_jump
 title: "The clock of {node} was set back by at least {back.fields.duration}"
-summary: "{node} rejected updates of its own RRD statistics because the last stored values were {back.fields.duration} ahead of its clock.[[ The evidence for this occurrence begins at {back.start}.]]"
+summary: "{node} rejected updates of its own RRD statistics because the last stored values were {back.fields.duration} ahead of its clock.[[ The problem was detected at {back.start}.]]"
 headline:
   subject: "The clock[[ of {node}]]"
   says: "was found to have been set back by at least {back.fields.duration}"

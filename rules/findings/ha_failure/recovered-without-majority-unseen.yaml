@@ -33,7 +33,7 @@ press:
   - text: "If a guest did run on two nodes, check its file systems and databases before you delete older backups"
     haste: doubtful
 why: |
-  HA takes a node for fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
+  HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
   copy of the locks, so both sides recover the guests of the other side while those are still running.
 not_to_confuse:
   - "Quorum forced while the other nodes are powered off. Their logs end before the recovery."

@@ -1,7 +1,7 @@
 id: recovered-without-majority
 class: ha_failure
 title: "{guests} ran on {twice.fields.other} and {node} at once during a split-brain"
-summary: "The cluster was split, and {twice.fields.basis}. HA took {twice.fields.other} for fenced and started {guests} on {node} at {twice.start}, although {twice.fields.other} was still running.[[ The instance on {twice.fields.surplus} ended about {twice.duration} later.]] Disks on shared storage may be corrupted."
+summary: "The cluster was split, and {twice.fields.basis}. HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}, although {twice.fields.other} was still running.[[ The instance on {twice.fields.surplus} ended about {twice.duration} later.]] Disks on shared storage may be corrupted."
 phrases:
   twice.fields.basis:
     logged: "quorum was forced on {twice.fields.forced} (`pvecm expected`)"
@@ -47,7 +47,7 @@ press:
   - text: "Check the file systems and databases of each guest that ran twice. If they are damaged, restore a backup from before the split-brain to a new VMID"
     haste: doubtful
 why: |
-  HA takes a node for fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
+  HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
   copy of the locks, so both sides recover the guests of the other side while those are still running.
 not_to_confuse:
   - "Quorum forced while the other nodes are powered off. Their guests are not running then."

@@ -1,7 +1,7 @@
 id: recovery-without-node
 class: ha_failure
 title: "HA found no recovery node for {guests}"
-summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ The evidence for this occurrence begins at {failed.at}.]]"
+summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ The problem was detected at {failed.at}.]]"
 headline:
   subject: "{guests}"
   says: "could not be recovered by HA"

@@ -1,7 +1,7 @@
 id: stop-fails
 class: ha_failure
 title: "HA could not stop {guests}"
-summary: "HA[[ on {node}]] reported that it could not stop {guests}.[[ The evidence for this occurrence begins at {stop.at}.]]"
+summary: "HA[[ on {node}]] reported that it could not stop {guests}.[[ The problem was detected at {stop.at}.]]"
 headline:
   subject: "{guests}"
   says: "could not be stopped by HA"

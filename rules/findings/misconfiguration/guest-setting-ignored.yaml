@@ -1,7 +1,7 @@
 id: guest-setting-ignored
 class: misconfiguration
 title: "A line in the configuration of guest {line.fields.vmid} was ignored[[ ({line.fields.key})]]"
-summary: "A line[[ for `{line.fields.key}`]] in the configuration of guest {line.fields.vmid} was reported as invalid[[ ({line.fields.reason})]], so Proxmox VE ignored it."
+summary: "A line[[ for `{line.fields.key}`]] in the configuration of guest {line.fields.vmid} was invalid[[ ({line.fields.reason})]], so Proxmox VE ignored it."
 check: "Logged syntax errors in guest configurations"
 course: fault
 impact: {effect: unknown, text: "Setting ignored"}

@@ -6,7 +6,7 @@ title: "Another device[[ ({taken.fields.other})]] used the IP address {taken.fie
 summary: "{taken.fields.how}"
 phrases:
   taken.fields.how:
-    shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}.[[ The evidence for this occurrence begins at {taken.start}.]][[ The new MAC address was {taken.fields.other}.]] The node had corosync errors or no quorum at about that time."
+    shared: "Two MAC addresses responded for {taken.fields.address}, the IP address of {taken.node}.[[ The problem was detected at {taken.start}.]][[ The new MAC address was {taken.fields.other}.]] The node had corosync errors or no quorum at about that time."
     refused: "{taken.node} detected[[ at {taken.start}]] that another device[[ ({taken.fields.other})]] was using its IP address {taken.fields.address}. The node had corosync errors or no quorum at that time."
 headline:
   says: "had cluster network errors"

@@ -5,8 +5,8 @@ title: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]] {hun
 summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The first message about this fault in the logs is from {hung.start}: “{hung.quote}”.]]"
 headline:
   subject: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]]"
-  says: "was reported as {hung.fields.condition}"
-  since: "has been reported as {hung.fields.condition}"
+  says: "was {hung.fields.condition}"
+  since: "has been {hung.fields.condition}"
   now: "is {hung.fields.condition}"
   recovered: "came up again"
   reason: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {elsewhere}]] {hung.fields.condition}"

@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync packet authentication"
 component: cluster
 title: "Corosync[[ on {node}]] rejected packets that it could not authenticate"
-summary: "Corosync[[ on {node}]] rejected packets[[ from {packet.fields.peer}]] that it could not authenticate or decrypt.[[ The evidence for this occurrence begins at {packet.start}.]] The sender likely uses a different key or different encryption settings."
+summary: "Corosync[[ on {node}]] rejected packets[[ from {packet.fields.peer}]] that it could not authenticate or decrypt.[[ The problem was detected at {packet.start}.]] The sender likely uses a different key or different encryption settings."
 headline:
   subject: "Corosync[[ on {node}]]"
   says: "rejected packets that it could not authenticate"

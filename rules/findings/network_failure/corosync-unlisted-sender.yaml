@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync packets from unlisted addresses"
 component: cluster
 title: "Corosync[[ on {node}]] rejected packets from {packet.fields.ip}, which was not in its running node list"
-summary: "Corosync[[ on {node}]] rejected packets from {packet.fields.ip} because that address was not in its running node list.[[ The evidence for this occurrence begins at {packet.start}.]] The sender can be a member with a new address, a node that was removed, or a node of another cluster."
+summary: "Corosync[[ on {node}]] rejected packets from {packet.fields.ip} because that address was not in its running node list.[[ The problem was detected at {packet.start}.]] The sender can be a member with a new address, a node that was removed, or a node of another cluster."
 headline:
   subject: "Corosync[[ on {node}]]"
   says: "rejected packets from {packet.fields.ip}"

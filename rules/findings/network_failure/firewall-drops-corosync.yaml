@@ -3,7 +3,7 @@ class: network_failure
 check: "Firewall rules for corosync"
 component: cluster
 title: "The firewall[[ on {node}]] dropped corosync traffic"
-summary: "The firewall[[ on {node}]] dropped corosync packets from {drop.fields.src} to port {drop.fields.dpt}.[[ The evidence for this occurrence begins at {drop.start}.]] A node had corosync or NIC errors, or lacked quorum, at about the same time."
+summary: "The firewall[[ on {node}]] dropped corosync packets from {drop.fields.src} to port {drop.fields.dpt}.[[ The problem was detected at {drop.start}.]] A node had corosync or NIC errors, or lacked quorum, at about the same time."
 headline:
   subject: "The firewall[[ on {node}]]"
   says: "dropped corosync traffic"

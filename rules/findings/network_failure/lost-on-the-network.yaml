@@ -20,8 +20,8 @@ phrases:
     quiet: "The errors continued until at least {trouble.end}."
     last_message: "No recovery was detected."
 headline:
-  says: "was reported as unreachable"
-  many: "were reported as unreachable"
+  says: "was unreachable"
+  many: "were unreachable"
   since: "has been unreachable"
   since_many: "have been unreachable"
   now: "is unreachable"

@@ -2,7 +2,7 @@ id: network-loop
 class: network_failure
 check: "Network loops"
 title: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address"
-summary: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address on {loop.fields.iface}.[[ The evidence for this occurrence begins at {loop.start}.]] The usual causes are a network loop, a duplicate MAC address, or bond ports that are not aggregated on the switch."
+summary: "Bridge {loop.fields.bridge}[[ on {node}]] received packets with its own source address on {loop.fields.iface}.[[ The problem was detected at {loop.start}.]] The usual causes are a network loop, a duplicate MAC address, or bond ports that are not aggregated on the switch."
 headline:
   subject: "Bridge {loop.fields.bridge}[[ on {node}]]"
   says: "received packets with its own source address"

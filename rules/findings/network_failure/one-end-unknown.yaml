@@ -5,7 +5,7 @@ component: cluster
 title: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed"
 summary: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
-  trouble.fields.own_log: {"yes": "lost contact with", "no": "was reported as unreachable by", "": "lost contact with"}
+  trouble.fields.own_log: {"yes": "lost contact with", "no": "was unreachable from", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}
   trouble.fields.closed_by:
     up: "Connectivity was restored[[ by {trouble.end}]]."

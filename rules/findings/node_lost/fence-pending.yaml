@@ -5,8 +5,8 @@ component: ha
 title: "HA lost {node} and marked it for fencing"
 summary: "The HA manager lost contact with {node} and marked it for fencing.[[ The first state change was logged at {claim.at}.]] No completion of the fencing was detected. HA recovers the node's guests only after fencing completes."
 headline:
-  says: "was reported as lost by the HA manager"
-  many: "were reported as lost by the HA manager"
+  says: "stopped responding to the HA manager"
+  many: "stopped responding to the HA manager"
   since: "has been unreachable for the HA manager"
   since_many: "have been unreachable for the HA manager"
   now: "is waiting to be fenced"

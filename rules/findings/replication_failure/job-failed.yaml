@@ -1,7 +1,7 @@
 id: job-failed
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed[[ on {node}]]"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]].[[ The evidence for this occurrence begins at {job.start}.]][[ Its target {job.fields.target} had been shut down as planned.]][[ Error: “{job.fields.error}”]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]].[[ The problem was detected at {job.start}.]][[ Its target {job.fields.target} had been shut down as planned.]][[ Error: “{job.fields.error}”]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"

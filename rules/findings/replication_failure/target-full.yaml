@@ -1,7 +1,7 @@
 id: target-full
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed because the storage[[ {received.fields.cause}]] was full"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because the storage[[ {received.fields.cause}]] ran out of space.[[ The evidence for this occurrence begins at {job.start}.]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because the storage[[ {received.fields.cause}]] ran out of space.[[ The problem was detected at {job.start}.]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"

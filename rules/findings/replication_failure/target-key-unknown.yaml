@@ -1,7 +1,7 @@
 id: target-key-unknown
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed because SSH key verification failed"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because SSH key verification failed.[[ The evidence for this occurrence begins at {job.start}.]][[ Error: “{job.fields.error}”]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]] because SSH key verification failed.[[ The problem was detected at {job.start}.]][[ Error: “{job.fields.error}”]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"

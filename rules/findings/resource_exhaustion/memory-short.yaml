@@ -1,7 +1,7 @@
 id: memory-short
 class: resource_exhaustion
 title: "{node} was short of memory"
-summary: "{node} was short of memory, and pvestatd logged slow status updates.[[ The evidence for this occurrence begins at {short.start}.]][[ The OOM killer then terminated {short.fields.killed}.]] Timeouts of locks, storages and guests around that time can be a result of the shortage."
+summary: "{node} was short of memory, and pvestatd logged slow status updates.[[ The problem was detected at {short.start}.]][[ The OOM killer then terminated {short.fields.killed}.]] Timeouts of locks, storages and guests around that time can be a result of the shortage."
 course: outage
 headline:
   says: "was short of memory"

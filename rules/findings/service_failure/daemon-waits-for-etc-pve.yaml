@@ -4,7 +4,7 @@ title: "{stuck.fields.comm}[[ on {node}]] hung, likely on pmxcfs (/etc/pve)"
 summary: "The kernel[[ on {node}]] reported[[ at {stuck.start}]] that {stuck.fields.comm} had been blocked for more than {stuck.fields.seconds} s. A call trace shows a wait for a FUSE file system, which for this process is usually pmxcfs (/etc/pve).[[ pmxcfs had logged “{send.quote}” at {send.start}.]]"
 headline:
   subject: "{stuck.fields.comm}[[ on {node}]]"
-  says: "was reported as hung"
+  says: "was hung"
   consequence: "It was likely waiting for pmxcfs (/etc/pve)."
   reason: "a process[[ on {elsewhere}]] hung on a FUSE file system"
 check: "Processes that hang on /etc/pve"

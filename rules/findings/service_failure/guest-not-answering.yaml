@@ -1,7 +1,7 @@
 id: guest-not-answering
 class: service_failure
 title: "{guests}[[ on {node}]] did not respond to QMP commands"
-summary: "QMP commands to {guests}[[ on {node}]] failed or timed out: “{silent.quote}”.[[ The evidence for this occurrence begins at {silent.start}.]][[ A backup of {silent.fields.backing_up} was running when the first timeout was logged.]]"
+summary: "QMP commands to {guests}[[ on {node}]] failed or timed out: “{silent.quote}”.[[ The problem was detected at {silent.start}.]][[ A backup of {silent.fields.backing_up} was running when the first timeout was logged.]]"
 course: outage
 intermittent: {sporadic: "yes"}
 headline:

@@ -1,7 +1,7 @@
 id: backup-server-offline
 class: storage_failure
 title: "Backup server[[ {store.fields.ids}]] was unavailable[[ on {node}]]"
-summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]].[[ The evidence for this occurrence begins at {store.start}.]][[ Message: “{store.quote}”.]][[ The storage holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+summary: "{node} could not use the Proxmox Backup Server[[ of storage {store.fields.ids}]].[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ The storage holds {store.fields.serves}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
 course: outage
 headline:
   subject: "The backup server[[ {store.fields.ids}]]"

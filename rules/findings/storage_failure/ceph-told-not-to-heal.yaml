@@ -1,7 +1,7 @@
 id: ceph-told-not-to-heal
 class: storage_failure
 title: "The noout flag kept Ceph from rebuilding the data of {health.fields.lost}"
-summary: "Ceph reported {health.fields.lost} as down while the noout flag was set[[ for {health.fields.noout_of}]]. The health warnings spanned at least an hour[[ (evidence for this occurrence begins at {health.start})]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
+summary: "Ceph reported {health.fields.lost} as down while the noout flag was set[[ for {health.fields.noout_of}]]. The health warnings spanned at least an hour[[ (detected at {health.start})]]. With this flag, Ceph does not rebuild the missing replicas on other OSDs."
 course: outage
 kind: state
 headline:

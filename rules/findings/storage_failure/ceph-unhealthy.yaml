@@ -1,7 +1,7 @@
 id: ceph-unhealthy
 class: storage_failure
 title: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]][[ because {health.fields.cause}]]"
-summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ The evidence for this occurrence begins at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
+summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
 course: outage
 intermittent: {spells: {above: 1}}
 headline:

@@ -1,7 +1,7 @@
 id: ceph-unreachable
 class: storage_failure
 title: "{node} had no connection to Ceph"
-summary: "The Ceph client of {node} lost its monitor session or could not connect.[[ The evidence for this occurrence begins at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "The Ceph client of {node} lost its monitor session or could not connect.[[ The problem was detected at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   says: "had no connection to Ceph"

@@ -1,7 +1,7 @@
 id: data-damaged-on-all-copies
 class: storage_failure
 title: "Data in {damage.fields.place}[[ on {node}]] is damaged on {damage.fields.copies}"
-summary: "Data in {damage.fields.place}[[ on {node}]] has matching checksum errors on {damage.fields.copies}[[ (evidence for this occurrence begins at {damage.start})]]. Independent disks rarely fail in the same way, so the likely cause is the memory, the CPU or a controller.[[ The damage affects disks of {guests}.]][[ The node also logged a hardware error: “{memory.quote}”.]]"
+summary: "Data in {damage.fields.place}[[ on {node}]] has matching checksum errors on {damage.fields.copies}[[ (detected at {damage.start})]]. Independent disks rarely fail in the same way, so the likely cause is the memory, the CPU or a controller.[[ The damage affects disks of {guests}.]][[ The node also logged a hardware error: “{memory.quote}”.]]"
 course: fault
 headline:
   subject: "Data in {damage.fields.place}[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: datastore-not-found
 class: storage_failure
 title: "The datastore of storage {store.fields.storage} was not found[[ by {node}]]"
-summary: "The backup server of storage {store.fields.storage} responded, but did not list its datastore.[[ The evidence for this occurrence begins at {store.start}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "The backup server of storage {store.fields.storage} responded, but did not list its datastore.[[ The problem was detected at {store.start}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"

@@ -1,7 +1,7 @@
 id: device-without-room
 class: storage_failure
 title: "The storage backing {full.fields.dev}[[ on {node}]] ran out of space"
-summary: "{full.fields.dev}[[ on {node}]] rejected writes because the storage that backs it could not allocate space.[[ The evidence for this occurrence begins at {full.start}.]] This error does not indicate a defective disk."
+summary: "{full.fields.dev}[[ on {node}]] rejected writes because the storage that backs it could not allocate space.[[ The problem was detected at {full.start}.]] This error does not indicate a defective disk."
 course: fault
 headline:
   subject: "The storage backing {full.fields.dev}[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: disk-slows-pool
 class: storage_failure
 title: "Disk {store.fields.devices} slowed {store.fields.storage}[[ on {node}]]"
-summary: "ZFS reported slow I/O on disk {store.fields.devices} of {store.fields.storage}[[ on {node}]].[[ The evidence for this occurrence begins at {store.start}.]] Requests that involve this disk wait for it.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "ZFS reported slow I/O on disk {store.fields.devices} of {store.fields.storage}[[ on {node}]].[[ The problem was detected at {store.start}.]] Requests that involve this disk wait for it.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: fault
 headline:
   subject: "One slow disk ({store.fields.devices})"

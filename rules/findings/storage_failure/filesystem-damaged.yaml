@@ -1,7 +1,7 @@
 id: filesystem-damaged
 class: storage_failure
 title: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}"
-summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ The evidence for this occurrence begins at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
+summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ The problem was detected at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
 course: fault
 headline:
   subject: "The file system on {fs.fields.dev}[[ of {node}]]"

@@ -1,7 +1,7 @@
 id: iscsi-lost
 class: storage_failure
 title: "Storage {store.fields.storage} ({store.fields.kind}) was unreachable[[ from {node}]]"
-summary: "{node} could not use {store.fields.storage} ({store.fields.kind}).[[ The evidence for this occurrence begins at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "{node} could not use {store.fields.storage} ({store.fields.kind}).[[ The problem was detected at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage} ({store.fields.kind})"

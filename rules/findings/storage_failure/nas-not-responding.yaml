@@ -15,7 +15,7 @@ headline:
   reason: "storage {store.fields.storage} stopped responding"
 phrases:
   store.fields.dated_by:
-    "": "[[The evidence for this occurrence begins at {store.start}.]]"
+    "": "[[The problem was detected at {store.start}.]]"
     timeout: "[[According to the timeout that the kernel logged, the server had not responded since {store.start}.]]"
   store.fields.closed_by:
     back: "The recovery was logged at {store.end}."

@@ -1,7 +1,7 @@
 id: path-lost
 class: storage_failure
 title: "{node} lost a path to {store.fields.storage}"
-summary: "At least one path from {node} to {store.fields.storage} failed[[ (evidence for this occurrence begins at {store.start})]][[: {store.fields.devices}]]. No loss of all paths was detected at that time.[[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "At least one path from {node} to {store.fields.storage} failed[[ (detected at {store.start})]][[: {store.fields.devices}]]. No loss of all paths was detected at that time.[[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Storage {store.fields.storage}"

@@ -1,7 +1,7 @@
 id: pool-degraded
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (evidence for this occurrence begins at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ {store.fields.closed_by}]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (detected at {store.start})]].[[ Affected devices: {store.fields.devices}.]][[ {store.fields.closed_by}]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 kind: state
 headline:

@@ -1,7 +1,7 @@
 id: pool-missing
 class: storage_failure
 title: "ZFS pool {store.fields.pool} was not imported[[ on {node}]]"
-summary: "{node} could not open or import ZFS pool {store.fields.pool}[[ (evidence for this occurrence begins at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "{node} could not open or import ZFS pool {store.fields.pool}[[ (detected at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: outage
 headline:
   subject: "ZFS pool {store.fields.pool}"

@@ -1,7 +1,7 @@
 id: pool-suspended
 class: storage_failure
 title: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}"
-summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (evidence for this occurrence begins at {store.start})]].[[ Affected devices: {store.fields.devices}.]] In this state, all I/O to the pool hangs or fails.[[ The logs also show delays or failures of {store.fields.blocked}.]][[ The kernel logged a SATA error at about the same time: “{sata.quote}”.]][[ `zpool status` reports {store.fields.data_errors}.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "ZFS pool {store.fields.pool}[[ on {node}]] was {store.fields.how}[[ (detected at {store.start})]].[[ Affected devices: {store.fields.devices}.]] In this state, all I/O to the pool hangs or fails.[[ The logs also show delays or failures of {store.fields.blocked}.]][[ The kernel logged a SATA error at about the same time: “{sata.quote}”.]][[ `zpool status` reports {store.fields.data_errors}.]][[ A USB device disconnected at about the same time: “{usb.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"

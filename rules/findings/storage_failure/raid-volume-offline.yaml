@@ -1,7 +1,7 @@
 id: raid-volume-offline
 class: storage_failure
 title: "RAID storage {store.fields.storage}[[ on {node}]] was offline"
-summary: "The RAID controller of {node} reported {store.fields.storage} as offline[[ (evidence for this occurrence begins at {store.start})]]. A controller usually does this when more disks have failed than the RAID level tolerates.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "The RAID controller of {node} reported {store.fields.storage} as offline[[ (detected at {store.start})]]. A controller usually does this when more disks have failed than the RAID level tolerates.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "RAID storage {store.fields.storage}[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: san-lost
 class: storage_failure
 title: "Storage connection {store.fields.storage} failed[[ on {node}]]"
-summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind}).[[ The evidence for this occurrence begins at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "{node} lost the storage connection {store.fields.storage} ({store.fields.kind}).[[ The problem was detected at {store.start}.]][[ {store.fields.closed_by}]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage connection {store.fields.storage} ({store.fields.kind})"

@@ -1,7 +1,7 @@
 id: share-full
 class: storage_failure
 title: "Storage {store.fields.storage}[[ on {node}]] ran out of space"
-summary: "Storage {store.fields.storage}[[ on {node}]] had little or no free space, inodes or quota left[[ (evidence for this occurrence begins at {store.start})]].[[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "Storage {store.fields.storage}[[ on {node}]] had little or no free space, inodes or quota left[[ (detected at {store.start})]].[[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Storage {store.fields.storage}"

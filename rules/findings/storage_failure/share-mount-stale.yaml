@@ -1,7 +1,7 @@
 id: share-mount-stale
 class: storage_failure
 title: "The mount of storage {store.fields.storage}[[ on {node}]] was stale"
-summary: "{node} could not use {store.fields.storage} because its file handles were stale[[ (evidence for this occurrence begins at {store.start})]]. This usually happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "{node} could not use {store.fields.storage} because its file handles were stale[[ (detected at {store.start})]]. This usually happens when the server recreates, moves or re-exports the file system.[[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"

@@ -1,7 +1,7 @@
 id: slow-storage
 class: storage_failure
 title: "Storage I/O stalled[[ on {node}]] ({store.fields.storage})"
-summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or blocked.[[ The evidence for this occurrence begins at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or blocked.[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: fault
 intermittent: {count: {above: 1}}
 headline:

@@ -1,7 +1,7 @@
 id: storage-commands-time-out
 class: storage_failure
 title: "Storage commands[[ on {node}]] timed out ({store.fields.storage})"
-summary: "{store.fields.storage} commands[[ on {node}]] timed out repeatedly.[[ The evidence for this occurrence begins at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "{store.fields.storage} commands[[ on {node}]] timed out repeatedly.[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 intermittent: true
 headline:

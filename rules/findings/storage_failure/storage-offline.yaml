@@ -1,7 +1,7 @@
 id: storage-offline
 class: storage_failure
 title: "Storage[[ {store.fields.named_by}]] {store.fields.storage} was offline[[ on {node}]]"
-summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ The evidence for this occurrence begins at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"

@@ -1,7 +1,7 @@
 id: storage-refuses-login
 class: storage_failure
 title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
-summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]].[[ The evidence for this occurrence begins at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]].[[ The problem was detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"

@@ -1,7 +1,7 @@
 id: thin-pool-damaged
 class: storage_failure
 title: "Thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}"
-summary: "LVM thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}[[ (evidence for this occurrence begins at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "LVM thin pool {store.fields.storage}[[ on {node}]] had {store.fields.how}[[ (detected at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"

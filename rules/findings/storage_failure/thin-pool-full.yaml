@@ -1,7 +1,7 @@
 id: thin-pool-full
 class: storage_failure
 title: "LVM thin pool {store.fields.storage}[[ on {node}]] filled up"
-summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[ (evidence for this occurrence begins at {store.start})]].[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[ (detected at {store.start})]].[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: thin-pool-metadata-full
 class: storage_failure
 title: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space"
-summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space[[ (evidence for this occurrence begins at {store.start})]]. The kernel switches such a pool to read-only mode.[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of metadata space[[ (detected at {store.start})]]. The kernel switches such a pool to read-only mode.[[ Message: “{store.quote}”.]][[ The command output shows {store.fields.paused_names} as paused after an I/O error (`io-error`).]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"

@@ -1,7 +1,7 @@
 id: volume-group-full
 class: storage_failure
 title: "Volume group {store.fields.storage}[[ on {node}]] had too little free space for a new or larger volume"
-summary: "LVM volume group {store.fields.storage}[[ on {node}]] had too little free space for a new or larger volume[[ (evidence for this occurrence begins at {store.start})]].[[ Message: “{store.quote}”.]][[ A task for {task.fields.guest} failed for lack of free space.]]"
+summary: "LVM volume group {store.fields.storage}[[ on {node}]] had too little free space for a new or larger volume[[ (detected at {store.start})]].[[ Message: “{store.quote}”.]][[ A task for {task.fields.guest} failed for lack of free space.]]"
 course: event
 headline:
   subject: "Volume group {store.fields.storage}[[ on {node}]]"

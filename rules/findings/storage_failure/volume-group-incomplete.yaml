@@ -1,7 +1,7 @@
 id: volume-group-incomplete
 class: storage_failure
 title: "Volume group {store.fields.storage}[[ on {node}]] was missing a disk"
-summary: "LVM[[ on {node}]] did not find a physical volume of volume group {store.fields.storage}[[ (evidence for this occurrence begins at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "LVM[[ on {node}]] did not find a physical volume of volume group {store.fields.storage}[[ (detected at {store.start})]].[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "Volume group {store.fields.storage}[[ on {node}]]"
