@@ -1,4 +1,5 @@
-# Whether a message is harmless, and what to check. Only `pveforensics explain` reads this file.
+# Whether a message is harmless, and what to check. `pveforensics explain` prints these entries, and an analysis does
+# not pass the checks of an entry's `rules` next to an error.
 # The first entry that fits a line counts, so an entry with `where` comes before the general one for its kind.
 # docs/events-format.md describes the keys.
 
@@ -106,6 +107,7 @@
 - kinds: [network_interface_down, ring_faulty]
   verdict: trouble
   look: [addresses, interfaces]
+  rules: [link-disconnected, flapping-link]
 - kinds: [knet_link_down]
   verdict: depends
   when: >-
@@ -167,9 +169,13 @@
   verdict: depends
   when: It is normal during a membership change if the QDevice responds soon afterward.
   look: [qdevice]
-- kinds: [corosync_address_kept, corosync_config_warning, corosync_config_error]
+- kinds: [corosync_address_kept, corosync_config_error]
   verdict: trouble
   look: [corosync-conf, corosync-log]
+- kinds: [corosync_config_warning]
+  verdict: trouble
+  look: [corosync-conf, corosync-log]
+  no_rule_because: No check covers settings that wait for a restart of corosync.
 - kinds: [corosync_config_version_mismatch, pmxcfs_corosync_conf_conflict, pmxcfs_corosync_reload_failed]
   verdict: trouble
   look: [corosync-version, corosync-log]
@@ -199,6 +205,7 @@
   verdict: depends
   when: It is harmless if the first instance is working, because the second one exits without affecting it.
   look: [cluster-services]
+  no_rule_because: The running instance of corosync is not affected.
 - kinds: [corosync_fatal_exit, corosync_watchdog_stopped]
   verdict: trouble
   look: [cluster-services, corosync-log]
@@ -217,6 +224,7 @@
     It does not affect the cluster. It matters only if the rejected program, such as a monitoring agent, needs this
     access.
   look: [corosync-log]
+  rules: [pmxcfs-rejected-client]
 - kinds: [pacemaker_peer_state]
   where: {state: lost}
   verdict: depends
@@ -266,6 +274,7 @@
     It is a normal consequence of a corosync restart or a loss of quorum. It matters if pmxcfs does not log "all data is
     up to date" afterward.
   look: [quorum, corosync-log]
+  rules: [pmxcfs-blocked, etc-pve-read-only]
 - kinds: [pmxcfs_cpg_retry, pmxcfs_cpg_retried]
   verdict: depends
   when: >-
@@ -279,6 +288,7 @@
     It is expected while corosync is stopped or restarted, as during an upgrade or a shutdown. Otherwise, corosync
     failed or is blocked.
   look: [cluster-services, corosync-log]
+  rules: [pmxcfs-without-corosync]
 - kinds: [pmxcfs_corosync_unreachable, pmxcfs_service_init_failed]
   verdict: depends
   when: >-
@@ -288,9 +298,11 @@
 - kinds: [pmxcfs_internal_error, pmxcfs_data_divergence]
   verdict: trouble
   look: [cluster-services, corosync-log]
+  rules: [pmxcfs-blocked]
 - kinds: [pmxcfs_version_error]
   verdict: trouble
   look: [versions]
+  rules: [pmxcfs-blocked, versions-differ]
 - signatures: [pmxcfs.lock]
   verdict: depends
   when: >-
@@ -302,6 +314,7 @@
   signatures: [pmxcfs.resolve_failed]
   verdict: trouble
   look: [hosts, addresses]
+  rules: [node-name-unresolved]
 - kinds: [pmxcfs_start_failed, pmxcfs_not_mounted, etc_pve_transport_endpoint]
   verdict: trouble
   look: [cluster-services, corosync-log]
@@ -392,7 +405,11 @@
   verdict: trouble
   look: [ha-log, links]
   rules: [watchdog-averted]
-- kinds: [watchdog_mux_start_refused, watchdog_open_failed, ha_watchdog_error]
+- kinds: [watchdog_mux_start_refused]
+  verdict: trouble
+  look: [watchdog, ha-log]
+  rules: [watchdog-not-available]
+- kinds: [watchdog_open_failed, ha_watchdog_error]
   verdict: trouble
   look: [watchdog, ha-log]
 - kinds: [hardware_watchdog_initialized]
@@ -530,6 +547,7 @@
     It is expected for a few seconds at boot and while corosync or pve-cluster restarts. If it continues, the node has
     no quorum or pmxcfs is down.
   look: [quorum, cluster-services]
+  rules: [lrm-status-blocked, lost-quorum]
 - kinds: [ha_unexpected_error, crm_state_read_failed, lrm_state_read_failed]
   verdict: depends
   when: >-
@@ -557,6 +575,7 @@
   verdict: depends
   when: The command changed nothing. It matters only if the requested action is still needed.
   look: [ha]
+  no_rule_because: No check covers the commands that the HA master rejects.
 - kinds: [ha_disarmed, ha_disarmed_node, ha_disarm_freeze, ha_disarm_deferred]
   verdict: depends
   when: It is expected during planned maintenance. HA does not recover guests until it is armed again.
@@ -626,14 +645,21 @@
 - kinds: [hardware.machine_check, hardware_error, hardware_error_previous_boot, hardware.memory_failure, nmi_unknown]
   verdict: trouble
   look: [hardware, bmc]
-- kinds:
-    - hardware.pcie_error
-    - hardware.irq_disabled
-    - hardware.device_stuck
-    - hardware.iommu_fault
-    - hardware.driver_refused
+- kinds: [hardware.pcie_error]
   verdict: trouble
   look: [kernel-log, pci]
+  rules: [pcie-errors]
+- kinds: [hardware.irq_disabled]
+  verdict: trouble
+  look: [kernel-log, pci]
+  rules: [interrupt-switched-off]
+- kinds: [hardware.device_stuck, hardware.driver_refused]
+  verdict: trouble
+  look: [kernel-log, pci]
+- kinds: [hardware.iommu_fault]
+  verdict: trouble
+  look: [kernel-log, pci]
+  rules: [device-reads-foreign-memory]
 - kinds: [previous_reset_reason]
   verdict: depends
   when: >-
@@ -699,7 +725,11 @@
 - kinds: [soft_lockup, rcu_stall]
   verdict: trouble
   look: [kernel-log, load]
-- kinds: [hung_task, kernel.hung_task, kernel.hung_task_limit, fuse_wait]
+- kinds: [hung_task, kernel.hung_task, kernel.hung_task_limit]
+  verdict: trouble
+  look: [blocked, kernel-log]
+  rules: [tasks-hang]
+- kinds: [fuse_wait]
   verdict: trouble
   look: [blocked, kernel-log]
 - kinds: [oom_kill, host.oom_detail, host.oom_invoked, service.oom_killed]
@@ -776,7 +806,11 @@
   verdict: trouble
   look: [nic-errors, kernel-log]
   rules: [card-hung]
-- kinds: [nic_removed, nic_transceiver_failed, interface_link_refused]
+- kinds: [nic_removed, nic_transceiver_failed]
+  verdict: trouble
+  look: [interfaces, kernel-log]
+  rules: [card-hung, nic-trouble]
+- kinds: [interface_link_refused]
   verdict: trouble
   look: [interfaces, kernel-log]
 - kinds: [net.bond_failover]
@@ -806,6 +840,7 @@
     It is usually harmless if it appears only at boot and the NIC works. During operation, it indicates a firmware or
     driver problem.
   look: [nic-errors, kernel-log]
+  rules: [card-hung]
 - kinds: [net.link_ready]
   where: {state: is not ready}
   means: The link of a network interface is not ready yet.
@@ -840,9 +875,14 @@
   means: The line has the format of an error that ifupdown2 logs when it cannot apply part of the network configuration.
   verdict: trouble
   look: [network-conf, interfaces]
-- kinds: [ssh.host_key_failed, ssh.connect_failed, migration.network_missing]
+  no_rule_because: No check covers the errors of ifupdown2.
+- kinds: [ssh.host_key_failed, ssh.connect_failed]
   verdict: trouble
   look: [quorum, addresses]
+- kinds: [migration.network_missing]
+  verdict: trouble
+  look: [quorum, addresses]
+  rules: [migration-failed]
 - kinds: [nic_link_up, bridge_port_state, net.link_ready]
   verdict: harmless
 
@@ -912,7 +952,11 @@
   verdict: trouble
   look: [raid, disks]
   rules: [raid-degraded]
-- kinds: [storage.device_too_small, storage.table_refused, storage.device_without_room]
+- kinds: [storage.device_too_small, storage.table_refused]
+  verdict: trouble
+  look: [kernel-log, disks]
+  rules: [disk-seen-too-small]
+- kinds: [storage.device_without_room]
   verdict: trouble
   look: [kernel-log, disks]
 - kinds: [filesystem_clean, storage.device_resized, storage.disk_attached, storage.mount_changed]
@@ -979,9 +1023,17 @@
   verdict: depends
   when: It is harmless only if the pool is online and has no errors.
   look: [pools]
-- kinds: [storage.dataset_missing, storage.zfs_error, storage.dataset_busy, storage.mount_refused]
+- kinds: [storage.dataset_missing]
   verdict: trouble
   look: [pools, datasets]
+  rules: [pool-missing, volume-not-found]
+- kinds: [storage.zfs_error, storage.dataset_busy]
+  verdict: trouble
+  look: [pools, datasets]
+- kinds: [storage.mount_refused]
+  verdict: trouble
+  look: [pools, datasets]
+  rules: [storage-offline]
 - kinds: [storage.pool_missing, storage.pool_foreign]
   verdict: trouble
   look: [pools, disks]
@@ -1011,12 +1063,29 @@
   verdict: trouble
   look: [lvm]
   rules: [thin-pool-full]
-- kinds: [storage.thin_metadata_full, storage.thin_damaged, storage.snapshot_lost]
+- kinds: [storage.thin_metadata_full]
   verdict: trouble
   look: [lvm, kernel-log]
-- kinds: [storage.lvm_disk_missing, storage.vg_twice, storage.vg_missing]
+  rules: [thin-pool-metadata-full]
+- kinds: [storage.thin_damaged]
+  verdict: trouble
+  look: [lvm, kernel-log]
+  rules: [thin-pool-damaged]
+- kinds: [storage.snapshot_lost]
+  verdict: trouble
+  look: [lvm, kernel-log]
+- kinds: [storage.lvm_disk_missing]
   verdict: trouble
   look: [volume-groups, disks]
+  rules: [volume-group-incomplete]
+- kinds: [storage.vg_twice]
+  verdict: trouble
+  look: [volume-groups, disks]
+  rules: [volume-group-twice]
+- kinds: [storage.vg_missing]
+  verdict: trouble
+  look: [volume-groups, disks]
+  rules: [storage-offline]
 - kinds: [storage.zed_event]
   verdict: harmless
 
@@ -1043,9 +1112,13 @@
 - kinds: [storage.deactivate_failed, task.disk_left, guest.volume_missing]
   verdict: trouble
   look: [storages, failed-tasks]
-- kinds: [storage.type_unknown, guest.storage_not_on_node, guest.storage_undefined, guest.storage_disabled]
+- kinds: [storage.type_unknown, guest.storage_disabled]
   verdict: trouble
   look: [storage-conf]
+- kinds: [guest.storage_not_on_node, guest.storage_undefined]
+  verdict: trouble
+  look: [storage-conf]
+  rules: [volume-not-found]
 - kinds: [storage.nfs_down, storage.nfs_stale, storage.cifs_down]
   verdict: trouble
   look: [storages, blocked]
@@ -1076,7 +1149,11 @@
   verdict: trouble
   look: [paths, kernel-log]
   rules: [san-lost]
-- kinds: [storage.network_disk_lost, storage.copies_apart]
+- kinds: [storage.network_disk_lost]
+  verdict: trouble
+  look: [kernel-log, storages]
+  rules: [storage-offline]
+- kinds: [storage.copies_apart]
   verdict: trouble
   look: [kernel-log, storages]
 - kinds: [storage.ceph_down]
@@ -1246,6 +1323,7 @@
     It is harmless if the backup finished, as when a first backup asks for a previous snapshot. Otherwise, the line
     gives the reason for the failure.
   look: [failed-tasks]
+  rules: [guest-backup-failed]
 - kinds: [migration.finished]
   where: {result: successfully}
   means: A migration finished successfully.
@@ -1401,9 +1479,13 @@
 - signatures: [daemon-port-taken]
   verdict: trouble
   look: [ports]
-- kinds: [service.daemon_error, service.helper_error]
+- kinds: [service.daemon_error]
   verdict: trouble
   look: [failed-units, journal]
+- kinds: [service.helper_error]
+  verdict: trouble
+  look: [failed-units, journal]
+  rules: [daemon-reports-error]
 - kinds: [service.proxy_client_gone, service.proxy_client_problem, service.ev_error]
   verdict: depends
   when: >-
@@ -1477,16 +1559,17 @@
   verdict: trouble
   look: [cluster-services, corosync-log]
   rules: [daemon-crashed]
-- kinds:
-    - service.exited
-    - service.failed
-    - service.restart_gave_up
-    - service.start_failed
-    - service.dependency_failed
-    - service.timeout
-    - service.ordering_cycle
+- kinds: [service.exited, service.ordering_cycle]
   verdict: trouble
   look: [failed-units, journal]
+- kinds: [service.failed, service.start_failed, service.dependency_failed, service.timeout]
+  verdict: trouble
+  look: [failed-units, journal]
+  rules: [daemon-crashed, base-service-failed]
+- kinds: [service.restart_gave_up]
+  verdict: trouble
+  look: [failed-units, journal]
+  rules: [daemon-start-limit]
 - kinds: [service.restart_scheduled, service.restarted]
   verdict: depends
   when: >-

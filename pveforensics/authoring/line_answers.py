@@ -11,7 +11,7 @@ from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.masking import mask_secrets
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
-from pveforensics.rulepack.clauses import AnyClause, BenignRule, Clause, EventClause, ThresholdClause, Where
+from pveforensics.rulepack.clauses import BenignRule, Where, tests_of_kind
 from pveforensics.rulepack.load import load_routine_signatures
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, load_verdicts
@@ -97,8 +97,8 @@ def _find_signature_rules(signature: Signature, entries: Sequence[VerdictEntry],
     kind = signature.kind
     return _SignatureRules(
         entries=tuple(each for each in entries if each.covers(signature)),
-        benign=tuple((rule, where) for rule in pack.benign for where in _tests_of_kind(rule.step.clause, kind)),
-        findings=tuple((rule.id, where) for rule in pack.rules for where in _tests_of_kind(rule.find[0].clause, kind)),
+        benign=tuple((rule, where) for rule in pack.benign for where in tests_of_kind(rule.step.clause, kind)),
+        findings=tuple((rule.id, where) for rule in pack.rules for where in tests_of_kind(rule.find[0].clause, kind)),
     )
 
 
@@ -120,18 +120,6 @@ def _choose_entry(signature: Signature, fields: Mapping[str, str], parts: _Signa
     if entry.verdict is LineVerdict.HARMLESS:
         return entry
     return replace(entry, rules=tuple(dict.fromkeys((*entry.rules, *rules))))
-
-
-def _tests_of_kind(clause: Clause, kind: str) -> list[Where]:
-    """Return the field tests of each alternative in a clause that asks for events of this kind."""
-    match clause:
-        case EventClause() if kind in clause.kinds:
-            return [clause.where]
-        case ThresholdClause():
-            return _tests_of_kind(clause.inner, kind)
-        case AnyClause():
-            return [where for part in clause.parts for where in _tests_of_kind(part, kind)]
-    return []
 
 
 def _apply_benign_rule(benign: BenignRule, entry: VerdictEntry) -> VerdictEntry:

@@ -8,7 +8,7 @@ from pathlib import Path
 from msgspec import Struct
 
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
-from pveforensics.authoring.verdict_lint import look_problems, verdict_problems
+from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, rule_folders
 from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule, all_clauses
@@ -384,7 +384,13 @@ def kinds_read() -> frozenset[str]:
 
 def _check_verdicts(pack: LintedPack) -> Iterator[LintProblem]:
     """Check the names and commands in the files that `explain` reads."""
-    rule_ids = {each.id for each in (*pack.beside, *pack.entries) if isinstance(each, Rule)}
+    rules = [entry for entry in (*pack.beside, *pack.entries) if isinstance(entry, Rule)]
+    rule_ids = {rule.id for rule in rules}
+    # An analysis uses only the shipped verdicts, so those of an added pack cannot withhold a check.
+    shipped_pack = rule_folders(())[0]
+    shipped = [entry for entry in pack.verdicts if Path(entry.path).is_relative_to(shipped_pack)]
+    for entry, message in find_errors_without_rule(shipped, pack.signatures, rules):
+        yield LintProblem(entry.path, entry.line, message)
     for entry in pack.verdicts:
         for message in verdict_problems(entry, pack.signatures, rule_ids):
             yield LintProblem(entry.path, entry.line, message)

@@ -4,9 +4,9 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 
 from pveforensics.authoring.remedy_lint import remedy_problems
-from pveforensics.rulepack.clauses import RemedyTemplate
+from pveforensics.rulepack.clauses import RemedyTemplate, Rule
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.verdicts import LookEntry, VerdictEntry
+from pveforensics.rulepack.verdicts import LineVerdict, LookEntry, VerdictEntry, add_verdicts, find_general_verdict
 
 _PLACEHOLDER = re.compile(r"\{[a-z_][\w.]*\}")
 
@@ -31,3 +31,17 @@ def verdict_problems(entry: VerdictEntry, signatures: Sequence[Signature], rule_
         ("rules", entry.rules, rule_ids),
     ):
         yield from (f"{key}: '{name}' does not exist" for name in names if name not in known)
+
+
+def find_errors_without_rule(
+    entries: Sequence[VerdictEntry], signatures: Sequence[Signature], rules: Sequence[Rule]
+) -> Iterator[tuple[VerdictEntry, str]]:
+    """Yield an entry and a message for each error that no rule is about, so that every check could pass next to it."""
+    for signature in add_verdicts(signatures, entries, rules):
+        if not signature.is_error or signature.rules:
+            continue
+        entry = find_general_verdict(signature, entries)
+        if entry is None or entry.verdict is LineVerdict.HARMLESS or entry.no_rule_because:
+            continue
+        advice = "name the rules whose checks must not pass next to it, or add no_rule_because"
+        yield entry, f"rules: no rule is about the error '{signature.id}'; {advice}"

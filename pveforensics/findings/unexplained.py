@@ -13,7 +13,19 @@ from msgspec.structs import replace
 from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Benign, Boot, BootManner, Event, Evidence, Facts, Finding, Snapshot, Verdicts, join_names
+from pveforensics.model import (
+    Benign,
+    Boot,
+    BootManner,
+    Course,
+    Event,
+    Evidence,
+    Facts,
+    Finding,
+    Snapshot,
+    Verdicts,
+    join_names,
+)
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
@@ -155,6 +167,7 @@ class _ErrorLedger:
         self._findings = findings
         dated = (finding for finding in findings if finding.start is not None and finding.class_ not in _NO_NOISE)
         self._failures_by_node = group_by_key((node, finding) for finding in dated for node in finding.nodes)
+        self._findings_by_rule = group_by_key((finding.rule, finding) for finding in findings)
         self._explained = explained
         self._cut = cut
         self._paths = pack.consequences
@@ -175,7 +188,7 @@ class _ErrorLedger:
         if not signature.is_error or self._explained.is_in_finding(alarm):
             return
         subjects = {self._class_of_rule[rule] for rule in signature.rules if rule in self._class_of_rule}
-        finding = self._find_explanation(alarm, subjects)
+        finding = self._find_own_finding(event, signature) or self._find_explanation(alarm, subjects)
         if finding is not None and (finding.class_ in subjects or not _reports_other_failures(event)):
             self._added_lines[finding.id].setdefault((signature.id, event.node), event.evidence[0])
         elif why_routine:
@@ -196,6 +209,12 @@ class _ErrorLedger:
         if event.evidence[0].path in self._cut and _is_cluster_service(event):
             return "The lines of this log are truncated, and cluster services also log such errors during a clean stop."
         return ""
+
+    def _find_own_finding(self, event: Event, signature: Signature) -> Finding | None:
+        """Return the latest finding of a rule about this very error that extends to its lines, or None."""
+        own = (finding for rule in signature.rules for finding in self._findings_by_rule.get(rule, ()))
+        extending = [finding for finding in own if _extends_to(finding, event)]
+        return max(extending, key=lambda finding: _us(finding.start), default=None)
 
     def _find_explanation(self, alarm: _Alarm, subjects: set[str]) -> Finding | None:
         """Return a finding that was in progress on the node and can explain the error, or None.
@@ -252,6 +271,18 @@ def _is_in_progress(finding: Finding, event: Event) -> bool:
     if finding.end is None and finding.class_ in _LASTING and _is_cluster_service(event):
         return True
     return event.at.us <= (finding.end or finding.start).us + _AFTER_S * SECOND
+
+
+def _extends_to(finding: Finding, event: Event) -> bool:
+    """Return whether an error was logged while a finding lasted, by one of its nodes or by a node that it cites."""
+    if event.at is None:  # Without timestamps, only the position of the line ties it to a finding.
+        line = event.evidence[0]
+        return any(cited.path == line.path and abs(cited.line - line.line) <= _NEAR_LINES for cited in finding.evidence)
+    if finding.start is None or event.at.us < finding.start.us - _BEFORE_S * SECOND:
+        return False
+    is_open = finding.end is None and finding.course is not Course.EVENT
+    has_lasted = is_open or (event.last or event.at).us <= (finding.end or finding.start).us + _AFTER_S * SECOND
+    return has_lasted and (event.node in finding.nodes or any(line.node == event.node for line in finding.evidence))
 
 
 def _places(lines: Iterable[Evidence]) -> set[tuple[str, int]]:

@@ -100,9 +100,12 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
     from pveforensics.rulepack import load, single_files, verdicts  # noqa: PLC0415 - Only a cache miss needs YAML.
 
+    signatures = load.load_signatures(folders)
+    findings = load.load_folder(folders, "findings")
+    shipped_rules = [rule for rule in findings if Path(rule.path).is_relative_to(folders[0])]
     pack = RulePack(
-        verdicts.add_verdicts(load.load_signatures(folders), folders[0]),
-        single_files.add_known_faults(load.load_folder(folders, "findings"), single_files.load_known_faults(folders)),
+        verdicts.add_verdicts(signatures, verdicts.load_verdicts(folders[:1]), shipped_rules),
+        single_files.add_known_faults(findings, single_files.load_known_faults(folders)),
         load.load_folder(folders, "questions"),
         load.load_folder(folders, "benign"),
         single_files.load_bases(folders),

@@ -409,3 +409,15 @@ def all_clauses(part: object) -> tuple[Clause, ...]:
         all_clauses(tuple(getattr(part, name) for name in part.__struct_fields__)) if isinstance(part, Struct) else ()
     )
     return (part, *inner) if isinstance(part, Clause) else inner
+
+
+def tests_of_kind(clause: Clause, kind: str) -> list[Where]:
+    """Return the field tests of each alternative in a clause that asks for events of this kind."""
+    match clause:
+        case EventClause() if kind in clause.kinds:
+            return [clause.where]
+        case ThresholdClause():
+            return tests_of_kind(clause.inner, kind)
+        case AnyClause():
+            return [where for part in clause.parts for where in tests_of_kind(part, kind)]
+    return []

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack import fields
 from pveforensics.rulepack.clause_reader import parse_field_tests
-from pveforensics.rulepack.clauses import Where
+from pveforensics.rulepack.clauses import Rule, Where, tests_of_kind
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import file_entries, rule_files
 from pveforensics.rulepack.signatures import Signature
@@ -47,6 +47,7 @@ class VerdictEntry(Struct, frozen=True):
     """The verdict on the lines of some event kinds or signatures whose fields pass `where`.
 
     `means` replaces the sentence of the signature, and `when` states the condition of the verdict `depends`.
+    `no_rule_because` says why no rule is about an error.
     """
 
     verdict: LineVerdict
@@ -57,6 +58,7 @@ class VerdictEntry(Struct, frozen=True):
     when: str = ""
     look: tuple[LookEntry, ...] = ()
     rules: tuple[str, ...] = ()
+    no_rule_because: str = ""
     path: str = ""
     line: int = 0
 
@@ -86,20 +88,32 @@ def load_verdicts(folders: Sequence[Path]) -> tuple[VerdictEntry, ...]:
     return tuple(_parse_verdict(data, origin, looks) for path in paths for data, origin in file_entries(path))
 
 
-def add_verdicts(signatures: Sequence[Signature], folder: Path) -> tuple[Signature, ...]:
-    """Return the signatures with `is_trouble` and `rules` from the verdicts of the pack in `folder`."""
-    entries = load_verdicts([folder])
+def add_verdicts(
+    signatures: Sequence[Signature], entries: Sequence[VerdictEntry], rules: Sequence[Rule]
+) -> tuple[Signature, ...]:
+    """Return the signatures with `is_trouble` and `rules` from their verdicts.
 
-    def with_verdict(signature: Signature) -> Signature:
-        own = [entry for entry in entries if entry.covers(signature)]
-        general = next((entry for entry in own if not entry.where), None)
-        if general is None:
-            return signature
-        is_trouble = all(entry.verdict is LineVerdict.TROUBLE for entry in own[: own.index(general) + 1])
-        rules = general.rules if is_trouble or signature.is_alarming else ()
-        return replace(signature, is_trouble=is_trouble, rules=rules)
+    The rules of an error also include those whose first step names its event kind.
+    """
+    return tuple(_with_verdict(signature, entries, rules) for signature in signatures)
 
-    return tuple(map(with_verdict, signatures))
+
+def find_general_verdict(signature: Signature, entries: Sequence[VerdictEntry]) -> VerdictEntry | None:
+    """Return the entry that applies to the lines of a signature whatever their fields."""
+    return next((entry for entry in entries if entry.covers(signature) and not entry.where), None)
+
+
+def _with_verdict(signature: Signature, entries: Sequence[VerdictEntry], rules: Sequence[Rule]) -> Signature:
+    own = [entry for entry in entries if entry.covers(signature)]
+    general = find_general_verdict(signature, own)
+    if general is None:
+        return signature
+    is_trouble = all(entry.verdict is LineVerdict.TROUBLE for entry in own[: own.index(general) + 1])
+    judged = replace(signature, is_trouble=is_trouble)
+    if not judged.is_error:
+        return replace(judged, rules=general.rules if is_trouble else ())
+    starting = (rule.id for rule in rules if tests_of_kind(rule.find[0].clause, signature.kind))
+    return replace(judged, rules=tuple(dict.fromkeys((*general.rules, *starting))))
 
 
 def _parse_verdict(data: Any, origin: YamlPlace, looks: Mapping[str, LookEntry]) -> VerdictEntry:
@@ -127,5 +141,5 @@ _VERDICT: Table = {
     "verdict": Required(fields.parse_one_of(("trouble", "depends", "harmless"))),
     **dict.fromkeys(("kinds", "signatures", "look", "rules"), fields.parse_one_or_more(fields.parse_text)),
     "where": parse_field_tests,
-    **dict.fromkeys(("means", "when"), fields.parse_text),
+    **dict.fromkeys(("means", "when", "no_rule_because"), fields.parse_text),
 }

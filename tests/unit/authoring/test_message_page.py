@@ -6,10 +6,12 @@ import json
 import sys
 
 import pytest
+from msgspec.structs import replace
 
 from pveforensics.authoring.line_answers import LineExplainer
 from pveforensics.authoring.lint import lint_pack
 from pveforensics.authoring.message_page import answers_document, answers_page
+from pveforensics.authoring.verdict_lint import find_errors_without_rule
 from pveforensics.cli import main
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import load_pack, rule_folders
@@ -222,3 +224,14 @@ def test_lint_reports_unknown_names_placeholders_and_commands_that_write(tmp_pat
     problems = "\n".join(each.message for each in lint_pack(pack))
     for expected in ("'kettle_wet'", "'liters'", "'tea'", "never filled in", "not read-only"):
         assert expected in problems
+
+
+def test_lint_reports_an_error_that_no_rule_is_about():
+    pack = load_pack((), examples=False)
+    signatures = [replace(signature, rules=()) for signature in pack.signatures]
+    entries = load_verdicts(rule_folders(()))
+    assert not list(find_errors_without_rule(entries, signatures, pack.rules))
+    stripped = [replace(entry, rules=()) if "storage.vg_twice" in entry.kinds else entry for entry in entries]
+    ((entry, message),) = find_errors_without_rule(stripped, signatures, pack.rules)
+    assert "storage.vg_twice" in entry.kinds
+    assert "lvm-name-twice" in message

@@ -257,3 +257,37 @@ def test_a_warning_of_planned_work_is_explained_by_a_benign_one_of_its_kind(tmp_
     case = analyze([str(tmp_path)], PACK)
     assert case.benign
     assert not case.unexplained
+
+
+@pytest.mark.parametrize(
+    ("message", "outcome"),
+    [
+        ("notice: all data is up to date", "clear"),
+        ("crit: detected newer protocol - please update this node", "not_applicable"),
+    ],
+)
+def test_an_error_keeps_the_check_of_its_subject_from_passing(tmp_path, message, outcome):
+    sessions = (f"05:30:{second:02} alpha systemd[1]: Started session-{second}.scope." for second in range(60))
+    case = case_of(tmp_path, f"05:20:00 {BOOT}", *sessions, f"05:41:00 alpha pmxcfs[1411]: [dcdb] {message}")
+    assert [check.outcome for check in case.checks if check.rule == "pmxcfs-blocked"] == [outcome]
+
+
+def test_a_later_error_of_a_failing_disk_belongs_to_its_finding(tmp_path):
+    times = ("06:02", "06:20", "06:40", "06:55")
+    errors = ("alpha kernel: ata4.00: error: { UNC }", READ_FAILED.replace("I/O error", "critical medium error"))
+    case = case_of(tmp_path, *(f"{time}:00 {error}" for time in times for error in errors))
+    assert any("UNC" in line.text for finding in case.findings for line in finding.evidence)
+    assert not case.unexplained
+
+
+@pytest.mark.parametrize(("lines_between", "is_explained"), [(0, True), (40, False)])
+def test_an_undated_error_belongs_to_the_finding_next_to_it(tmp_path, lines_between, is_explained):
+    lines = [
+        "[ 812.100000] blk_update_request: I/O error, dev sdq, sector 81920 op 0x0:(READ) flags 0x0",
+        *(f"[ 813.{number:06}] vmbr0: port 2(tap101i0) entered forwarding state" for number in range(lines_between)),
+        "[ 814.200000] ata4.00: error: { UNC }",
+    ]
+    (tmp_path / "dmesg.txt").write_text("\n".join(lines) + "\n")
+    case = analyze([str(tmp_path)], PACK, Options(year=2026))
+    assert [finding.rule for finding in case.findings] == ["disk-errors"]
+    assert bool(case.unexplained) is not is_explained
