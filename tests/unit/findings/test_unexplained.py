@@ -268,7 +268,8 @@ def test_a_warning_of_planned_work_is_explained_by_a_benign_one_of_its_kind(tmp_
 )
 def test_an_error_keeps_the_check_of_its_subject_from_passing(tmp_path, message, outcome):
     sessions = (f"05:30:{second:02} alpha systemd[1]: Started session-{second}.scope." for second in range(60))
-    case = case_of(tmp_path, f"05:20:00 {BOOT}", *sessions, f"05:41:00 alpha pmxcfs[1411]: [dcdb] {message}")
+    lines = (f"05:20:00 {BOOT}", *sessions, f"05:41:00 alpha pmxcfs[1411]: [dcdb] {message}")
+    case = case_of(tmp_path, *lines, pack=without_rules("service_failure"))
     assert [check.outcome for check in case.checks if check.rule == "pmxcfs-blocked"] == [outcome]
 
 
