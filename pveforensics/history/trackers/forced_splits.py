@@ -16,7 +16,7 @@ from pveforensics.history.trackers.quorum import LOST, forced_quorums, is_short_
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 
-_MERGE_US = 30 * SECOND
+MERGE_US = 30 * SECOND
 """The HA daemons notice within this time that the other side's /etc/pve has replaced theirs."""
 _RESET_S = (55, 110)
 """A node that rejoins and finds its lock taken is reset by its watchdog, and lost by its peers, within this span."""
@@ -105,7 +105,7 @@ def _lines_of_same_process(
         return ()
     pid_before, line_before = before_split[-1]
     pid_after, line_after = after_split[0]
-    pid_after_reset = next((pid for at, pid, _ in processes if at.us > reset.us + _MERGE_US), None)
+    pid_after_reset = next((pid for at, pid, _ in processes if at.us > reset.us + MERGE_US), None)
     # A node may get the same process id after every boot. Then the id proves nothing.
     if pid_before != pid_after or pid_after_reset == pid_before:
         return ()
@@ -132,28 +132,3 @@ def _splits_of(view: TimelineIndex, node: str) -> Iterator[ForcedSplit]:
         if window.start is not None and window.end is not None:
             restart = view.starts_of_boots(node).after(window.end.us)  # A restart restores the expected votes.
             yield ForcedSplit(members, window.start, window.end, min(filter(None, (grown, restart)), default=None))
-
-
-def is_shown_running(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
-    """Return whether a node was still running at `at`, during a network split in which one side forced quorum.
-
-    Any log of a boot that lasted from before the split until `at` can show this: the node's own log, or that of a peer
-    whose corosync membership still included the node. For a node without a log, it is also enough that the forced side
-    lost its HA locks when the split ended, because the other side must then have kept writing.
-    """
-    for observer in view.nodes:
-        boot = view.boot_at(observer, at)
-        if boot is None or boot.end is None or (boot.start is not None and boot.start.us > split.cut.us):
-            continue
-        rings = [ring for ring in ring_memberships(view, observer) if ring.at.us <= at.us]
-        if observer == node or (rings and node in rings[-1].members):
-            return True
-    return view.last_sign(node) is None and _has_lost_merge(view, split)
-
-
-def _has_lost_merge(view: TimelineIndex, split: ForcedSplit) -> bool:
-    """Return whether the forced side lost its locks when it rejoined, which takes another side that kept writing."""
-    if split.healed is None:
-        return False
-    first, last = split.healed.us, split.healed.us + _MERGE_US
-    return any(view.events_between(node, first, last, "ha_lock_lost") for node in split.members)

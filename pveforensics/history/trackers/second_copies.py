@@ -6,9 +6,10 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.nodes import ends_of_node, losses_of_node, unproven_fence
+from pveforensics.history.nodes import WATCHDOG_S, ends_of_node, losses_of_node, state_at, unproven_fence
+from pveforensics.history.rings import ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.forced_splits import ForcedSplit, forced_splits, is_shown_running
+from pveforensics.history.trackers.forced_splits import MERGE_US, ForcedSplit, forced_splits
 from pveforensics.history.trackers.guest_changes import (
     GuestChange,
     GuestChangeKind,
@@ -56,7 +57,7 @@ def _doubled(view: TimelineIndex, copy: _SecondCopy) -> Interval:
     """
     recovery = copy.taken
     second_start = copy.start or recovery
-    are_both_shown = copy.start is not None and is_shown_running(view, copy.split, recovery.was, second_start.at)
+    are_both_shown = copy.start is not None and _is_shown_running(view, copy.split, recovery.was, second_start.at)
     fields = {
         "guest": recovery.guest,
         "vmid": recovery.guest.partition(":")[2],
@@ -74,6 +75,34 @@ def _doubled(view: TimelineIndex, copy: _SecondCopy) -> Interval:
     return Interval(
         f"guest:{recovery.guest}@{recovery.node}", "doubled", second_start.at, copy.surplus.end, fields, lines
     )
+
+
+def _is_shown_running(view: TimelineIndex, split: ForcedSplit, node: str, at: Instant) -> bool:
+    """Return whether a node was still running at `at`, during a network split in which one side forced quorum.
+
+    Any log of a boot that lasted from before the split until `at` can show this: the node's own log, or that of a peer
+    whose corosync membership still included the node. For a node without a log, it is also enough that the forced side
+    lost its HA locks when the split ended, because the other side must then have kept writing.
+    """
+    for observer in view.nodes:
+        boot = view.boot_at(observer, at)
+        if boot is None or boot.end is None or (boot.start is not None and boot.start.us > split.cut.us):
+            continue
+        # A boot with an unknown start may have followed a reset, unless it is shown before the watchdog could expire.
+        if state_at(view, observer, min(at, split.cut.plus(WATCHDOG_S))).boot is not boot:
+            continue
+        rings = [ring for ring in ring_memberships(view, observer) if ring.at.us <= at.us]
+        if observer == node or (rings and node in rings[-1].members):
+            return True
+    return view.last_sign(node) is None and _has_lost_merge(view, split)
+
+
+def _has_lost_merge(view: TimelineIndex, split: ForcedSplit) -> bool:
+    """Return whether the forced side lost its locks when it rejoined, which takes another side that kept writing."""
+    if split.healed is None:
+        return False
+    first, last = split.healed.us, split.healed.us + MERGE_US
+    return any(view.events_between(node, first, last, "ha_lock_lost") for node in split.members)
 
 
 @remembered
