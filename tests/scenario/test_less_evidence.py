@@ -170,3 +170,12 @@ def test_a_dead_node_whose_link_only_one_peer_reports_is_not_a_broken_path(tmp_p
     story.lines["elm"] = [line for line in story.lines["elm"] if line[0] < 600 or "KNET" not in line[3]]
     story.quiet(620, 700, nodes=("oak", "elm"), every=20)
     assert "network" not in likely_causes(analyze_story(story, tmp_path))
+
+
+@pytest.mark.parametrize("last_line", [540, 599])
+def test_a_node_whose_log_ends_before_its_loss_is_reported_as_lost(tmp_path, last_line):
+    story = start_cluster()
+    story.lines["ash"] = [line for line in story.lines["ash"] if line[0] < last_line]
+    story.say("ash", last_line, "systemd", "routine message")
+    story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
+    assert finding_of(analyze_story(story, tmp_path), "vanished").nodes == ("ash",)

@@ -20,7 +20,10 @@ course: outage
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], side: quorate, meanwhile: ""}, on: same}
-  - {as: blind, absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
+  - as: blind  # A log that simply ends before the loss shows no more of it than a missing log does.
+    any:
+      - {absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
+      - {state: node.network_trouble, where: {presence: unseen}, on: same, between: [gone.start - 1m, gone.start]}
   - {as: unexplained, absence: {state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [gone.start - 2m, gone.start + 30s]}, coverage: best_effort}
   - {as: unclaimed, absence: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [gone.start - 2m, gone.start + 10m]}, coverage: best_effort}
   - {as: disarmed, state: ha.disarmed, on: any, between: [gone.start, gone.start], optional: true}
