@@ -179,3 +179,14 @@ def test_a_node_whose_log_ends_before_its_loss_is_reported_as_lost(tmp_path, las
     story.say("ash", last_line, "systemd", "routine message")
     story.lose((("oak", "elm"),), 600, quorate=("oak", "elm"))
     assert finding_of(analyze_story(story, tmp_path), "vanished").nodes == ("ash",)
+
+
+@pytest.mark.parametrize("without", [(), ("ash",)])
+def test_a_lock_that_is_free_at_once_is_no_clean_shutdown_of_a_node_that_vanished(tmp_path, without):
+    story = start_cluster()
+    formed = story.lose((("oak", "elm"), ("ash",)), 600, quorate=("oak", "elm"))
+    story.fence_seen("oak", "ash", formed, formed + 60 - 125, guest="vm:300", target="oak")
+    story.quiet(620, 900, every=60)
+    case = analyze_story(story, tmp_path, without)
+    (claim,) = (interval for interval in case.timeline.intervals if interval.state == "fence_claimed")
+    assert claim.fields["planned"] == "no"

@@ -7,7 +7,7 @@ from msgspec import Struct, field
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node
 from pveforensics.history.evidence import distinct_lines, evidence_of_row
-from pveforensics.history.nodes import state_at, unproven_fence
+from pveforensics.history.nodes import NodeCondition, state_at, unproven_fence
 from pveforensics.history.rings import orderly_leaves
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -253,7 +253,8 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
     The third is the timing of the fence. A clean shutdown releases the node's HA lock, which otherwise expires only
     after 120 s (pve-cluster:src/pmxcfs/memdb.c). Fencing begins after 60 s, so a fence that succeeds at once shows a
     released lock. This does not apply if the master took office in the last 200 s, because the lock may have expired
-    before that.
+    before that. Nor does it apply to a node that vanished without a leave message or kept running, because a node with
+    an idle LRM holds no lock either.
     """
     since = claim.unknown or claim.fence or claim.acknowledged
     if since is None:
@@ -269,6 +270,9 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
         return True
     taken = claim.acknowledged
     if claim.fence is None or taken is None or taken.us - claim.fence.us > _ONE_ROUND_US:
+        return False
+    status = state_at(view, claim.node, claim.fence)
+    if status.condition in (NodeCondition.UP, NodeCondition.ABSENT) and not status.is_planned:
         return False
     changes = view.events_between(master, taken.us - 200 * SECOND, taken.us, "crm_status_changed")
     return not any(event.fields.get("to") == "master" for _, event in changes)
