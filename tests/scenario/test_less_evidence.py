@@ -190,3 +190,14 @@ def test_a_lock_that_is_free_at_once_is_no_clean_shutdown_of_a_node_that_vanishe
     case = analyze_story(story, tmp_path, without)
     (claim,) = (interval for interval in case.timeline.intervals if interval.state == "fence_claimed")
     assert claim.fields["planned"] == "no"
+
+
+@pytest.mark.parametrize("is_connecting", [True, False])
+def test_a_log_that_begins_while_pmxcfs_connects_shows_no_loss_of_quorum(tmp_path, is_connecting):
+    story = start_cluster()
+    story.join(story.names, 600, joined={"ash": ("oak", "elm"), "oak": ("ash",), "elm": ("ash",)}, gained=("ash",))
+    if is_connecting:
+        story.say("ash", 601, "pmxcfs", "[status] notice: update cluster info (cluster name  grove, version = 4)")
+    begin_logs_at(story, 599)
+    classes = {finding.class_ for finding in analyze_story(story, tmp_path).findings}
+    assert ("quorum_loss" in classes) is not is_connecting

@@ -40,6 +40,7 @@ _STARTS = (
     "lrm_status_changed",
 )
 _LAG_US = 2 * SECOND
+_CONNECT_US = 10 * SECOND  # pmxcfs tries to connect to corosync every 6 s.
 _STOP_US = 10 * SECOND
 _HA_ROUNDS_US = 20 * SECOND
 _SORTS_LAST = sys.maxsize
@@ -61,6 +62,16 @@ def _starts_of_daemons(view: TimelineIndex, node: str) -> Iterator[Instant]:
         # A status change of the CRM or LRM is a start only if it leaves `startup`. The other events have no `from`.
         if event.fields.get("from", "startup") == "startup":
             yield at
+
+
+def _is_pmxcfs_connecting(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether pmxcfs connected to corosync just after that time, which shows a start before the log begins.
+
+    pmxcfs reads the name of the cluster when it connects, and otherwise only when the configuration changes.
+    """
+    window = at.us - _CONNECT_US, at.us + _CONNECT_US
+    is_reload = view.times_of(node, "corosync_config_reload", "pmxcfs_corosync_conf_written").any_between(*window)
+    return not is_reload and view.times_of(node, "pmxcfs_cluster_info").any_between(at.us, at.us + _CONNECT_US)
 
 
 class _QuorumChange(Struct, frozen=True):
@@ -161,8 +172,10 @@ class _QuorumReader(Struct):
         If the very first change in the log is a gain of quorum, and no start of the services explains it, the node had
         no quorum before. A window with an unknown start is then opened and closed at once.
         """
-        if self._is_unknown() and not self.begun and change.what in GAINED and not self._is_start(change):
-            self._open(change, "first_line")
+        if self._is_unknown() and not self.begun and change.what in GAINED:
+            is_start = self._is_start(change) or _is_pmxcfs_connecting(self.view, self.node, change.at)
+            if not is_start:
+                self._open(change, "first_line")
         self._close(change, ClosedBy.GAINED)
         self.quorate = True
 
