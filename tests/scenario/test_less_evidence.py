@@ -201,3 +201,14 @@ def test_a_log_that_begins_while_pmxcfs_connects_shows_no_loss_of_quorum(tmp_pat
     begin_logs_at(story, 599)
     classes = {finding.class_ for finding in analyze_story(story, tmp_path).findings}
     assert ("quorum_loss" in classes) is not is_connecting
+
+
+def test_the_reset_of_a_surplus_instance_is_no_outage_if_the_other_node_has_no_log(tmp_path):
+    story = forced_split(("oak", "elm"), ("ash",), reset=("ash",))
+    story.lines["oak"] = [
+        (*line[:3], line[3].replace("to node 'oak'", "to node 'elm'").replace("node = oak", "node = elm"))
+        for line in story.lines["oak"]
+        if not ("vm:203" in line[3] and "pve-ha-lrm" in line[2])
+    ]
+    case = analyze_story(story, tmp_path, without=("elm",))
+    assert [row.effect for row in case.impact if row.guest == "vm:203" and row.effect == "down"] == []

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
@@ -176,17 +177,24 @@ def without_second_copies(view: TimelineIndex, changes: Sequence[GuestChange]) -
     """Return the guest changes without those that a split-brain with forced quorum made misleading.
 
     Two kinds are dropped: HA's fencing steps against a node that is not known to have gone down, and the changes of the
-    surplus instance of a guest that ran on two nodes at once.
+    surplus instance of a guest that ran on two nodes at once. Where no line shows the start of the remaining instance,
+    its recovery is kept as a placement, so that the end of the surplus instance is not taken for an outage.
     """
     if not forced_splits(view):
         return list(changes)
     copies = group_by_key((copy.taken.guest, copy) for copy in _second_copies(view))
-    return [
+    placements = [
+        replace(copy.taken, what=GuestChangeKind.PLACED, was="")
+        for copy in _second_copies(view)
+        if copy.start is None and copy.surplus.end is not None and copy.remaining.node == copy.taken.node
+    ]
+    kept = [
         word
         for word in changes
         if not _is_step_of_unproven_fence(view, word, changes)
         and not any(_is_about_surplus(word, copy) for copy in copies.get(word.guest, ()))
     ]
+    return sorted((*kept, *placements), key=lambda change: change.at.us)
 
 
 def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestChange, changes: Sequence[GuestChange]) -> bool:
