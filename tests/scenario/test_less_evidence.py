@@ -188,7 +188,7 @@ def test_a_lock_that_is_free_at_once_is_no_clean_shutdown_of_a_node_that_vanishe
     story.fence_seen("oak", "ash", formed, formed + 60 - 125, guest="vm:300", target="oak")
     story.quiet(620, 900, every=60)
     case = analyze_story(story, tmp_path, without)
-    (claim,) = (interval for interval in case.timeline.intervals if interval.state == "fence_claimed")
+    (claim,) = (interval for interval in case.history.intervals if interval.state == "fence_claimed")
     assert claim.fields["planned"] == "no"
 
 
@@ -212,3 +212,15 @@ def test_the_reset_of_a_surplus_instance_is_no_outage_if_the_other_node_has_no_l
     ]
     case = analyze_story(story, tmp_path, without=("elm",))
     assert [row.effect for row in case.impact if row.guest == "vm:203" and row.effect == "down"] == []
+
+
+@pytest.mark.parametrize(("first_line", "by"), [(500, "forced"), (790, "forced_unseen")])
+def test_a_log_that_begins_late_in_a_split_does_not_prove_a_second_instance(tmp_path, first_line, by):
+    story = forced_split(("oak", "elm"), ("ash",))
+    story.lines["elm"] = [line for line in story.lines["elm"] if line[0] >= first_line]
+    story.say("elm", first_line, "systemd", "routine message")
+    intervals = analyze_story(story, tmp_path, without=("oak",)).history.intervals
+    (doubled,) = (
+        interval for interval in intervals if interval.subject == "guest:vm:202@ash" and interval.state == "doubled"
+    )
+    assert doubled.fields["by"] == by
