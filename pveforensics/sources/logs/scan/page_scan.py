@@ -239,7 +239,8 @@ class _PageScan:
         """Estimate the number of lines of each format, host and program from a sample at the beginning of the page."""
         size = _FIRST_SAMPLE if self._scan.lines == 0 else _SAMPLE
         sample = page.data if len(page.data) <= size else page.data[: page.data.rfind(b"\n", 0, size)]
-        written = re.findall(rb"(.{%d}\S* +(\S+ +[^\s:\[]+).*)" % (page.column + MINUTE + 3), sample)
+        # Without the anchor, the search would start again at each byte of a long line that does not match.
+        written = re.findall(rb"(?m)^(.{%d}\S* +(\S+ +[^\s:\[]+).*)" % (page.column + MINUTE + 3), sample)
         counts = Counter(map(itemgetter(1), written))
         if not counts.keys() <= self._heads.keys():
             if len(self._heads) > _MOST_HEADS:
