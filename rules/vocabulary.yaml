@@ -74,6 +74,7 @@ states:
     ended_unarmed: {}
     left_watchdog_running: {}
     outlived_log: {}
+    watchdog_due: {}
     stopping: {fields: by stage}
     no_log: {fields: logs, seen_by: any}
     up_since: {fields: logged, seen_by: any}

@@ -224,3 +224,14 @@ def test_a_log_that_begins_late_in_a_split_does_not_prove_a_second_instance(tmp_
         interval for interval in intervals if interval.subject == "guest:vm:202@ash" and interval.state == "doubled"
     )
     assert doubled.fields["by"] == by
+
+
+def test_a_reset_is_not_dated_before_the_watchdog_could_expire(tmp_path):
+    story = start_cluster()
+    formed = story.lose((("oak", "elm"), ("ash",)), 600, quorate=("oak", "elm"))
+    story.expire("ash", formed, 600)
+    story.lines["ash"] = [line for line in story.lines["ash"] if line[0] <= formed + 5]
+    story.fence_seen("oak", "ash", formed, 600)
+    story.rejoin("ash", 800, dirty=True)
+    case = analyze_story(story, tmp_path)
+    assert 45 <= finding_of(case, "self-fence").start.seconds_since(finding_of(case, "node-cut-off").start) <= 70

@@ -9,6 +9,8 @@ from pveforensics.timebase import SECOND, Instant, Meaning
 
 _DETECTION_US = 15 * SECOND  # Peers notice a dead node within this time, so a smaller difference proves nothing.
 _BEFORE_RING_US = 60 * SECOND  # Links and token fail at most this long before the new membership is formed.
+_ERROR_TO_RESET_S = 50  # The watchdog's 60 s, less one round of the LRM.
+_FIRST_ERRORS = ("totem_token_warning", "totem_token_lost", "corosync_quorum_lost", "ha_lock_lost")
 
 
 class LastContact(Struct, frozen=True):
@@ -28,6 +30,24 @@ def find_last_contact(view: TimelineIndex, node: str, last_line: Instant, next_b
     if first.at.us - last_line.us <= doubt_us:
         return None
     return LastContact(first.at.meant_as(Meaning.PEER_REPORT), first.evidence)
+
+
+def earliest_watchdog_reset(view: TimelineIndex, node: str, last_line: Instant, next_boot: Instant) -> Instant | None:
+    """Return the earliest time of a reset by the HA watchdog, if the log ends too soon after the loss of the LRM's lock.
+
+    The last lines before a reset often do not reach the disk. The watchdog runs from the last renewal of the lock,
+    which is at most one round of the LRM before the first error.
+    """
+    window = node, last_line.us - _BEFORE_RING_US, last_line.us
+    changes = view.events_between(*window, "lrm_status_changed")
+    if not changes or changes[-1][1].fields.get("to") != "lost_agent_lock":
+        return None
+    errors = view.events_between(*window, *_FIRST_ERRORS)
+    if not any(event.kind == "corosync_quorum_lost" for _, event in errors):
+        return None
+    due = min(at for at, _ in errors).plus(_ERROR_TO_RESET_S)
+    is_clearly_later = due.us - last_line.us > _DETECTION_US
+    return due.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if is_clearly_later and due.us < next_boot.us else None
 
 
 def is_lost_soon_after(view: TimelineIndex, node: str, last_line: Instant) -> bool:

@@ -21,7 +21,12 @@ from pveforensics.history.trackers.boot_records import (
     wtmp_records,
 )
 from pveforensics.history.trackers.ha_daemons import read_watchdog_state, watchdog_armed_at
-from pveforensics.history.trackers.last_contact import LastContact, find_last_contact, is_lost_soon_after
+from pveforensics.history.trackers.last_contact import (
+    LastContact,
+    earliest_watchdog_reset,
+    find_last_contact,
+    is_lost_soon_after,
+)
 from pveforensics.history.trackers.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.model import Boot, BootManner, Interval, join_names
@@ -66,7 +71,7 @@ def find_boots(view: TimelineIndex) -> tuple[Boot, ...]:
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """Return the `node:<n>` intervals running, stopping, ended, outlived_log and no_log.
+    """Return the `node:<n>` intervals running, stopping, ended, outlived_log, watchdog_due and no_log.
 
     `stopping` lasts from the shutdown request to the last sign of life. `ended` spans the gap in the node's own log,
     and `outlived_log` is the part of it in which the node was still a member. The field `logs` of `no_log` is `none`,
@@ -250,10 +255,20 @@ def _contact_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEn
     A contact is looked for only between the node's last line and its next boot. None is looked for if the node logged
     its own end: a clean shutdown, an expired watchdog, or a fatal message such as a panic.
     """
-    logged_its_end = ending.manner == BootManner.CLEAN or ending.expired or not _FATAL_MARKS.isdisjoint(ending.unclean)
-    if logged_its_end or life.end is None or life.next_at is None:
+    if _has_logged_its_end(ending) or life.end is None or life.next_at is None:
         return None
     return find_last_contact(view, life.node, life.end, life.next_at)
+
+
+def _has_logged_its_end(ending: BootEnd) -> bool:
+    return ending.manner == BootManner.CLEAN or bool(ending.expired) or not _FATAL_MARKS.isdisjoint(ending.unclean)
+
+
+def _reset_after_last_line(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant | None:
+    """Return when the watchdog could first have reset a node whose log ends before that, or None."""
+    if _has_logged_its_end(ending) or life.end is None or life.next_at is None:
+        return None
+    return earliest_watchdog_reset(view, life.node, life.end, life.next_at)
 
 
 def _last_sign_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant | None:
@@ -318,6 +333,8 @@ def _intervals_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> 
     yield from _watchdog_left_running(view, life)
     if contact := _contact_after_last_line(view, life, ending):
         yield Interval(subject, "outlived_log", life.end, contact.at, {}, contact.evidence)
+    elif due := _reset_after_last_line(view, life, ending):
+        yield Interval(subject, "watchdog_due", life.end, due, {}, ending.evidence[:1])
     if ending.asked is not None:
         fields = {"by": ending.by, "stage": "requested" if ending.is_only_requested else "begun"}
         yield Interval(subject, "stopping", ending.asked, life.end, fields, ending.evidence[:1])

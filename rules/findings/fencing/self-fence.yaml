@@ -23,6 +23,7 @@ find:
   - {as: burden, state: node.burdened, where: {how: none}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: expired, event: [watchdog_expired, watchdog_client_died, softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+  - {as: reset, any: [{state: node.outlived_log, on: same, between: [end.start, end.start]}, {state: node.watchdog_due, on: same, between: [end.start, end.start]}], optional: true}
   - {as: memory, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: hang, state: node.lock_renewal, where: {mechanism: [daemon_silent, corosync_silent]}, on: same, between: [end.start, end.start], optional: true}
   - {as: votes, state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start], optional: true}
@@ -38,7 +39,7 @@ find:
       - {state: node.ended, on: same, between: [linked.start, linked.start]}
       - {absence: {event: [knet_link_down, knet_link_up], where: {link: {not: "0"}}, on: any, between: [end.start - 1h, end.end + 10m]}, coverage: best_effort}
     optional: true
-start: member.end
+start: reset.end
 proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
 look:
