@@ -54,6 +54,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   iscsi_sessions: 'output of `iscsiadm -m session -P 1`'
   cluster_lock: listing of /etc/pve/priv/lock
   lock_file: list of lock files from `pveforensics collect`
+  chassis_status: 'output of `ipmitool chassis status`'
   watchdog_identity: /sys/class/watchdog/watchdog0/identity
   machine_id: /etc/machine-id
   bios_version: /sys/class/dmi/id/bios_version
@@ -81,13 +82,14 @@ states:
     inquorate: {fields: opened_by closed_by votes expected needed members awaited}
     expired_undated: {}
     missed: {seen_by: any}
+    powered_off: {seen_by: any}
     without_pmxcfs: {seen_by: any, shown_by: collect_manifest}
     stop_announced: {seen_by: any}
     listed: {seen_by: any}
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic drops times peer_names own_log presence peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}

@@ -226,6 +226,21 @@ def test_a_log_that_begins_late_in_a_split_does_not_prove_a_second_instance(tmp_
     assert doubled.fields["by"] == by
 
 
+@pytest.mark.parametrize(
+    "output", ["System Power         : off\nPower Overload       : false\n", "Chassis Power is off\n"]
+)
+def test_the_survivor_is_not_blamed_if_its_only_peer_is_powered_off(tmp_path, output):
+    story = Story("oak", "elm")
+    story.start_all()
+    story.lose((("oak",),), 600)
+    story.quiet(620, 1500, nodes=("oak",), every=60)
+    write_tree({**story.tree(without=("elm",)), "elm/bmc.txt": output.encode()}, tmp_path)
+    case = analyze([str(tmp_path)], PACK)
+    assert finding_of(case, "powered-off").nodes == ("elm",)
+    assert not any(finding.rule == "node-cut-off" for finding in case.findings)
+    assert finding_of(case, "lost-quorum").causes[0].cause == "others_down"
+
+
 def test_a_reset_is_not_dated_before_the_watchdog_could_expire(tmp_path):
     story = start_cluster()
     formed = story.lose((("oak", "elm"), ("ash",)), 600, quorate=("oak", "elm"))

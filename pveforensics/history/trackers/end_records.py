@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.grouping import group_by_key
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.meanings import meaning_of
+from pveforensics.history.power_states import powered_off
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedSpans
 from pveforensics.history.timeline_index import TimelineIndex
@@ -20,16 +21,18 @@ from pveforensics.timebase import MINUTE, SECOND, Instant
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """Return the states bmc_record, hung and cut_off_alive of `node:<n>`.
+    """Return the states bmc_record, powered_off, hung and cut_off_alive of `node:<n>`.
 
     A bmc_record is a point in time on the BMC's clock. `what` is its meaning, and `part` the component that failed.
     """
     records = [record for dump in view.dumps("sel") for record in _bmc_records(view, dump)]
+    queried = {dump.node for dump in view.dumps("chassis_status")}
     cut_off = _cut_off_spans(view, records)
     hung = (shutdown for node in view.nodes for shutdown in _hung_shutdowns(view, node, records))
     return (
         *records,
         *hung,
+        *filter(None, (powered_off(view, node) for node in sorted(queried))),
         *(life for node in view.nodes for life in _running_after_last_line(view, node, cut_off.get(node, ()))),
     )
 

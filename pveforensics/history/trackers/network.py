@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
+from pveforensics.history.power_states import powered_off
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -370,7 +371,14 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
         "own_log": "yes" if node in reporters else "no",
         "presence": "alive" if node in reporters else _presence_without_report(view, node, start),
         "peer_may_be_down": peer_may_be_down,
+        "peers_off": "yes" if is_one_sided and all(_powered_off_at(view, peer, start) for peer in peers) else "no",
     }
+
+
+def _powered_off_at(view: TimelineIndex, node: str, start: Instant) -> bool:
+    """Return whether a node is powered off, and has been missing since the problem that began at `start`."""
+    off = powered_off(view, node)
+    return off is not None and off.start is not None and abs(off.start.us - start.us) <= MINUTE
 
 
 def _is_no_peer_shown_alive(view: TimelineIndex, peers: list[str], reporters: set[str], start: Instant) -> bool:

@@ -36,7 +36,7 @@ intermittent: {repeated: {above: 1}}
 per: node
 merge: {within: 5s, on: any, edges: both}
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: "", presence: alive}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: "", presence: alive, peers_off: {not: "yes"}}, on: same}
 causes:
   - name: network
     cause: network

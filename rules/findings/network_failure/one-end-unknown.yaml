@@ -32,7 +32,7 @@ course: outage
 intermittent: {repeated: {above: 1}}
 per: node
 find:
-  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", mirror_of: "", explained_by: ""}, on: same}
+  - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", mirror_of: "", explained_by: "", peers_off: {not: "yes"}}, on: same}
   - {as: peer, state: node.network_trouble, where: {mirror_of: "{node}"}, on: other, between: [trouble.start, trouble.start + 30s], optional: true}
   - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
 nodes: [peer]

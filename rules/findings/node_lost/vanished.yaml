@@ -25,6 +25,7 @@ find:
       - {absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
       - {state: node.network_trouble, where: {presence: unseen}, on: same, between: [gone.start - 1m, gone.start]}
   - {as: unexplained, absence: {state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [gone.start - 2m, gone.start + 30s]}, coverage: best_effort}
+  - {as: power, absence: {state: node.powered_off, on: same, between: [gone.start, gone.start]}, coverage: best_effort}
   - {as: unclaimed, absence: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [gone.start - 2m, gone.start + 10m]}, coverage: best_effort}
   - {as: disarmed, state: ha.disarmed, on: any, between: [gone.start, gone.start], optional: true}
 start: gone.start

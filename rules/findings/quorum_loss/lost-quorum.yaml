@@ -121,6 +121,7 @@ causes:
     cause: others_down
     prior: -1.5
     for:
+      - {weight: 4.0, because: "each lost peer is powered off, according to its BMC", state: node.network_trouble, where: {peers_off: "yes"}, on: same, between: [loss.start - 60s, loss.start + 2s]}
       - {weight: 5.0, because: "the BMC of another node recorded a power, reset or failure event at that time", state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [loss.start - 1m, loss.start + 2s]}
       - {weight: 4.0, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: all}, on: same, between: [loss.start - 60s, loss.start + 2s]}
     decided_by: "the logs of the node that went down, and the votes of each (`pvecm status`)"
