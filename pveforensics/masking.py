@@ -202,9 +202,19 @@ def mask_secrets(text: str) -> str:
     """Return the text with its secrets masked. A text without secrets, or one that is already masked, is unchanged."""
     if len(text) < 6 or not _may_hold_secret(text):
         return text
-    for pattern, change in _SECRETS:
-        text = re.sub(pattern, change, text)
-    return text
+    masked, secrets = _apply_patterns(text)
+    for found in _COLLECTORS.get():
+        found.update(secrets)
+    return masked
+
+
+@functools.lru_cache(maxsize=2**8)  # A report repeats its texts, and each pattern passes over the whole text.
+def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
+    """Return the masked text and the secrets that were removed from it."""
+    with collect_secrets() as secrets:
+        for pattern, change in _SECRETS:
+            text = re.sub(pattern, change, text)
+    return text, frozenset(secrets)
 
 
 def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:

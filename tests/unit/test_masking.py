@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from pveforensics.masking import MASK, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets, mask_texts
+from pveforensics.masking import MASK, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets, mask_texts, secrets_in
 from tests.fixtures.secret_forms import CLEAN, SECRETS
 
 HEAD = "2026-11-22T11:13:10.208308+00:00 pve1 app[7]: "
@@ -76,3 +76,9 @@ def test_values_without_secrets_are_the_same_objects():
     assert mask_fields(fields) is fields
     assert mask_texts(fields) is fields
     assert mask_texts({"a": ["password=abc", 3]}) == {"a": [f"password={MASK}", 3]}
+
+
+def test_a_text_that_was_masked_before_still_gives_its_secrets():
+    text = "mount failed: password=Vb4-kestrel-91"
+    assert mask_secrets(text) == f"mount failed: password={MASK}"
+    assert secrets_in(text) == secrets_in([text, text]) == {"Vb4-kestrel-91"}
