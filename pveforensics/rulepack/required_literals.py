@@ -29,6 +29,7 @@ class NoLiteralError(ValueError):
     """The expression has a branch without a long enough literal, or uses a feature that not all engines support."""
 
 
+@functools.lru_cache(maxsize=4096)  # Linting a pack, or adding one, reads the shipped signatures again.
 def required_literals(pattern: str) -> tuple[str, ...]:
     """Return sorted literals of which every match contains at least one.
 

@@ -1,5 +1,6 @@
 """Short forms of a signature's expression: the message without its tag, and the message without its end."""
 
+import functools
 import re
 from collections.abc import Iterator, Sequence
 
@@ -26,6 +27,7 @@ _LEAST_SHARE = 0.6
 _LONGEST_REST = 80
 
 
+@functools.lru_cache(maxsize=4096)
 def find_short_forms(expression: str) -> tuple[ShortForm, ...]:
     """Return the short forms of an expression. They have all of its required fields, except for the tag."""
     forms = []
