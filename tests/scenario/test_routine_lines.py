@@ -6,7 +6,7 @@ from collections import Counter
 from unittest import mock
 
 import pytest
-from hypothesis import HealthCheck, example, given, settings
+from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 
 from pveforensics.model import Options
@@ -229,7 +229,10 @@ DEEDS = st.tuples(
 @given(st.lists(DEEDS, min_size=2, max_size=14))
 @example([("qmstart", "beta", 200, 102, 3), ("qmstop", "alpha", 200, 102, 3), ("qmreboot", "beta", 276, 102, 3)])
 @settings(
-    max_examples=12, derandomize=True, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
+    max_examples=12,
+    derandomize=True,
+    phases=[Phase.explicit, Phase.generate],  # Shrinking a failure takes five minutes, with two analyses per step.
+    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
 def test_every_story_gives_the_same_result(tmp_path, pack, deeds):
     story = Story(2 * DAY)
