@@ -425,6 +425,42 @@ class ComponentVersion(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+class NodeState(enum.StrEnum):
+    """The state of a node. `SHUT_DOWN` is planned, and `DOWN` is not."""
+
+    ONLINE = "online"
+    NO_QUORUM = "no_quorum"
+    CLUSTER_STOPPED = "cluster_stopped"
+    SHUT_DOWN = "shut_down"
+    DOWN = "down"
+    UNKNOWN = "unknown"
+
+
+class PeriodBasis(enum.StrEnum):
+    """What shows the state of a node: its own log, a last line that it cannot have survived, or its peers."""
+
+    OWN_LOG = "own_log"
+    FATAL_LINE = "fatal_line"
+    PEERS = "peers"
+
+
+class NodePeriod(Struct, frozen=True):
+    """A period in which a node was in one state. `end` is None if the state outlasts the logs.
+
+    `since` is when the state began, which may be before the logs show it (`start`), or None if that is unknown.
+    `absent` means that the node's peers had lost it. `planned` means that it was shut down or left the cluster cleanly.
+    """
+
+    state: NodeState
+    start: Instant | None = None
+    end: Instant | None = None
+    since: Instant | None = None
+    basis: PeriodBasis = PeriodBasis.OWN_LOG
+    absent: bool = False
+    planned: bool = False
+    evidence: tuple[Evidence, ...] = ()
+
+
 class NodeInfo(Struct, frozen=True):
     """One node of the cluster, whether or not the bundle has its logs.
 
@@ -455,6 +491,8 @@ class NodeInfo(Struct, frozen=True):
     addresses: tuple[str, ...] = ()
     """Its corosync ring addresses."""
     versions: tuple[ComponentVersion, ...] = ()
+    periods: tuple[NodePeriod, ...] = ()
+    """Its states in order of time. Its state is unknown between them."""
 
 
 class Group(Struct, frozen=True):
@@ -588,6 +626,7 @@ class History(Struct, frozen=True):
     """The versions of each node at the end of the logs."""
     journal_starts: Mapping[str, Instant] = field(default_factory=dict)
     """The time of the oldest entry that the journal of each node still has, if that is known."""
+    node_periods: Mapping[str, tuple[NodePeriod, ...]] = field(default_factory=dict)
 
 
 class Facts(Struct, frozen=True):
@@ -939,17 +978,6 @@ class Status(enum.StrEnum):
     RECOVERED = "recovered"
     UNKNOWN = "unknown"
     NO_FAILURE = "no_failure"
-
-
-class NodeState(enum.StrEnum):
-    """The state of a node at the end of the logs. `SHUT_DOWN` is planned, and `DOWN` is not."""
-
-    ONLINE = "online"
-    NO_QUORUM = "no_quorum"
-    CLUSTER_STOPPED = "cluster_stopped"
-    SHUT_DOWN = "shut_down"
-    DOWN = "down"
-    UNKNOWN = "unknown"
 
 
 class GuestState(enum.StrEnum):

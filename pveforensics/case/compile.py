@@ -172,6 +172,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         machine_id=history.machine_ids.get(name, ""),
         addresses=next((member.addresses for member in history.cluster.members if member.name == name), ()),
         versions=history.versions.get(name, ()),
+        periods=history.node_periods.get(name, ()),
     )
 
 

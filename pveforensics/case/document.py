@@ -137,6 +137,14 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
     return replace(document, findings=findings, evidence=cited.lines, **parts)
 
 
+def replace_periods(document: schema.Document, case: model.Case) -> schema.Document:
+    """Return a report with the periods of each node of the case that was restored from it."""
+    cited = CitedLines(document.evidence)
+    pairs = zip(document.nodes, case.nodes, strict=True)
+    nodes = [replace(stored, periods=_for_document(node.periods, cited)) for stored, node in pairs]
+    return replace(document, nodes=nodes)
+
+
 def _with_derived_keys(stored: schema.Finding, finding: model.Finding, cited: "CitedLines") -> schema.Finding:
     """Return a stored finding with the keys that were derived when its report was brought up to date."""
     names = ("end", "headline", "course", "ending", "proof")

@@ -105,6 +105,17 @@ class ComponentVersion(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
+class NodePeriod(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    state: str = "unknown"
+    start: Time = None
+    end: Time = None
+    since: Time = None
+    basis: str = "own_log"
+    absent: bool = False
+    planned: bool = False
+    evidence: list[str] = []
+
+
 class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     name: str
     name_basis: str = ""
@@ -122,6 +133,7 @@ class Node(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     machine_id: str = ""
     addresses: list[str] = []
     versions: list[ComponentVersion] = []
+    periods: list[NodePeriod] = []
 
 
 class Source(msgspec.Struct, frozen=True, kw_only=True, gc=False):

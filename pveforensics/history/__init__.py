@@ -7,6 +7,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.cluster_state.build import build_cluster_state
 from pveforensics.history.configuration import machines, unknown_keys, versions
 from pveforensics.history.from_configuration import add_configuration
+from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
@@ -80,7 +81,10 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
             notes, history.journal_starts, boot_records.find_journal_starts, view, loss="journal starts are missing"
         ),
     )
-    history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, notes=tuple(notes))
+    periods = attempt(notes, history.node_periods, record_node_periods, view, intervals, loss="node states are missing")
+    history = replace(
+        history, intervals=intervals, partitions=parts, beliefs=beliefs, node_periods=periods, notes=tuple(notes)
+    )
     return Reconstruction(history, view)
 
 

@@ -38,7 +38,7 @@ _TREATED_AS_DOWN_US = 10 * MINUTE
 """HA may treat the guests of a failed node as down for this long, even if the node is up again by then."""
 _HA_REPORT_DELAY_US = 10 * MINUTE
 """HA may log the consequences of a shutdown this long after it."""
-_LOSS_NOTICED_US = 30 * SECOND
+LOSS_NOTICED_US = 30 * SECOND
 """Corosync forms a membership without a dead node within this time, unless its token timeout is unusually long."""
 _WRITES_UNTIL_RESET_US = 3 * MINUTE
 """A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
@@ -128,13 +128,12 @@ def state_at(view: TimelineIndex, node: str, at: Instant) -> NodeStatus:
 
     A node is up only until its last sign of life. To learn whether it survived an event, ask for a time after it.
     """
-    return (
-        _running_by_own_log(view, node, at)
-        or _down_by_own_log(view, node, at)
-        or _lost_by_peers(view, node, at)
-        or _member_for_peers(view, node, at)
-        or NodeStatus()
-    )
+    return _running_by_own_log(view, node, at) or _down_by_own_log(view, node, at) or state_for_peers(view, node, at)
+
+
+def state_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus:
+    """Return a node as absent, up or unknown, from the logs of its peers alone."""
+    return _lost_by_peers(view, node, at) or _member_for_peers(view, node, at) or NodeStatus()
 
 
 def corosync_at(view: TimelineIndex, node: str, at: Instant) -> CorosyncStatus:
@@ -310,7 +309,7 @@ def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | 
 
 def _member_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
     """Return the node as up if a peer had it as a member, and would have logged its loss but did not."""
-    noticed_by = Instant(at.us + _LOSS_NOTICED_US)
+    noticed_by = Instant(at.us + LOSS_NOTICED_US)
     for peer in view.nodes:
         rings = _rings_in_force(view, peer, at, noticed_by) if peer != node else ()
         if not rings or any(node not in ring.members for ring in rings):

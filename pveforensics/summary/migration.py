@@ -2,15 +2,17 @@
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import replace_summary
+from pveforensics.case.document import replace_periods, replace_summary
 from pveforensics.case.restore import restore_case
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
+from pveforensics.grouping import group_by_key
+from pveforensics.history.node_periods import join_periods
 from pveforensics.model import (
     AdvisedStep,
     Boot,
@@ -22,11 +24,15 @@ from pveforensics.model import (
     Finding,
     Headline,
     Interval,
+    NodeInfo,
+    NodePeriod,
+    NodeState,
+    PeriodBasis,
     Remedy,
 )
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
-from pveforensics.timebase import SECOND, Meaning
+from pveforensics.timebase import SECOND, Instant, Meaning
 
 _FIRST_RELEASE_HEADLINES = {
     "self-fence": Headline(says="was reset by its watchdog (fenced)", many="were reset by their watchdogs (fenced)"),
@@ -44,17 +50,78 @@ _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 
 
 def complete_document(document: schema.Document) -> schema.Document:
-    """Return the report with `summary`, `at_end`, `impact` and `story`. One that has them is returned as it is."""
-    if document.summary.headline:
+    """Return the report with `summary`, `at_end`, `impact`, `story` and the periods of its nodes, if it lacks them."""
+    has_periods = any(node.periods for node in document.nodes)
+    if document.summary.headline and has_periods:
         return document
     case = restore_case(document)
+    intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
+    if not has_periods:
+        case = replace(case, nodes=tuple(add_periods(node, intervals) for node in case.nodes))
+        document = replace_periods(document, case)
+    if document.summary.headline:
+        return document
     with_course = {finding.id for finding in document.findings if finding.course}
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
     findings = tuple(_mark_last_line(finding, case.history.boots) for finding in findings)
-    intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
     history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
     return replace_summary(document, add_summary(add_state_at_end(case)))
+
+
+def add_periods(node: NodeInfo, intervals: Sequence[Interval]) -> NodeInfo:
+    """Return a node with the periods that its boots, its logs and the stored intervals imply."""
+    layers = [period for period in _layers_of_node(node, intervals) if period.start is not None]
+    edges = sorted({edge for period in layers for edge in (period.start, period.end) if edge is not None})
+    return replace(node, periods=join_periods((edge, _top_layer(layers, edge)) for edge in edges))
+
+
+def _top_layer(layers: Sequence[NodePeriod], at: Instant) -> NodePeriod | None:
+    """Return the last of the periods that include a time, without its edges."""
+    for period in reversed(layers):
+        if period.start is not None and period.start.us <= at.us and (period.end is None or at.us < period.end.us):
+            return replace(period, start=None, end=None)
+    return None
+
+
+def _layers_of_node(node: NodeInfo, intervals: Sequence[Interval]) -> Iterator[NodePeriod]:
+    """Yield overlapping periods of a node. A later one outranks an earlier one, so its own log follows its peers."""
+    subjects = (f"node:{node.name}", f"service:corosync@{node.name}")
+    by_state = group_by_key((interval.state, interval) for interval in intervals if interval.subject in subjects)
+    # An isolated node sees all others vanish, which says nothing about them.
+    for loss in (loss for loss in by_state["unreachable"] if loss.fields.get("side") != "inquorate"):
+        absence = NodePeriod(NodeState.UNKNOWN, loss.start, loss.end, loss.start, PeriodBasis.PEERS, absent=True)
+        yield replace(absence, planned=loss.fields.get("manner") == "clean", evidence=loss.evidence[:1])
+        if loss.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED:
+            yield NodePeriod(NodeState.ONLINE, loss.end, _end_of_watch(loss, intervals), loss.end, PeriodBasis.PEERS)
+    for first, last_line in node.coverage:
+        last = Instant(last_line.us + 1)  # A state still holds at its last line.
+        yield NodePeriod(NodeState.ONLINE, first, last)
+        for name, state in (("down", NodeState.CLUSTER_STOPPED), ("inquorate", NodeState.NO_QUORUM)):
+            for interval in by_state[name]:
+                start, end = max(interval.start or first, first), min(interval.end or last, last)
+                yield NodePeriod(state, start, end, interval.start, evidence=interval.evidence[:3])
+    has_only_stopped_services = any(end.fields.get("outcome") == "services_stopped" for end in by_state["ended"])
+    for boot in (boot for boot in node.boots if boot.has_ended):
+        gap = NodePeriod(NodeState.UNKNOWN, boot.end, boot.next_start, boot.end)
+        if boot.manner == BootManner.CLEAN and (boot.next_start or not has_only_stopped_services):
+            gap = replace(gap, state=NodeState.SHUT_DOWN, planned=True, evidence=boot.evidence[::-1][:3])
+        elif boot.manner == BootManner.UNCLEAN:
+            gap = replace(gap, state=NodeState.DOWN, evidence=boot.evidence[:3])
+        yield gap
+
+
+def _end_of_watch(loss: Interval, intervals: Sequence[Interval]) -> Instant | None:
+    """Return until when the peers that saw a node rejoin kept running corosync, and so would have logged a new loss."""
+    peers = loss.fields.get("seen_by", "").split()
+    last_runs = {run.subject: run for run in intervals if run.state == "running"}
+    ends = []
+    for peer in peers:
+        run = last_runs.get(f"service:corosync@{peer}")
+        if run is None or run.end is None:
+            return None
+        ends.append(run.end)
+    return max(ends, default=loss.end)
 
 
 def _upgrade_finding(finding: Finding, case: Case) -> Finding:

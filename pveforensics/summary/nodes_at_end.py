@@ -1,8 +1,12 @@
-"""The state of each node at the end of the logs, from its own log and from what its peers saw."""
+"""The state of each node at the end of the logs, from the last of its recorded periods.
+
+This module decides only whether that period is recent and certain enough for the status line, and whether later command
+output supersedes it.
+"""
 
 from pveforensics.findings.later_output import is_ended_by_output
 from pveforensics.history.trackers.node_life import FINAL_EVENTS
-from pveforensics.model import Boot, BootManner, ClosedBy, Evidence, Finding, Interval, NodeAtEnd, NodeState
+from pveforensics.model import Boot, BootManner, Evidence, Finding, NodeAtEnd, NodePeriod, NodeState, PeriodBasis
 from pveforensics.summary.case_index import CURRENT_US, CaseIndex
 from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
 from pveforensics.timebase import MINUTE, Instant
@@ -26,16 +30,14 @@ def find_nodes_at_end(index: CaseIndex) -> tuple[NodeAtEnd, ...]:
     return tuple(_Node(index, name).state_at_end() for name in sort_names(index.nodes))
 
 
-def _last_open(index: CaseIndex, subject: str, state: str) -> Interval | None:
-    """Return the last interval of a subject in this state that neither a log nor later command output has ended."""
-    last = next((each for each in reversed(index.intervals(subject, state)) if each.end is None), None)
-    return None if last is None or is_ended_by_output(last, index.working) else last
-
-
 def _boot_order(boot: Boot) -> int:
     """Return the time by which to sort a boot: its start, or else its end, or 0 if it is undated."""
     moment = boot.start or boot.end
     return moment.us if moment else 0
+
+
+def _is_logged_running(period: NodePeriod) -> bool:
+    return period.basis is PeriodBasis.OWN_LOG and period.state not in (NodeState.DOWN, NodeState.SHUT_DOWN)
 
 
 class _Node:
@@ -46,11 +48,16 @@ class _Node:
         self.name = name
         self.log_end = index.log_ends.get(name)
         self.boot = max(index.nodes[name].boots, key=_boot_order, default=None)
+        self.periods = index.nodes[name].periods
+        self.last_logged = next(filter(_is_logged_running, reversed(self.periods)), None)
         self.failures = [each for each in index.case.findings if name in each.nodes and is_failure(each)]
 
     def state_at_end(self) -> NodeAtEnd:
         """Return the first state that the evidence supports. The peers' view is newer than a log that has ended."""
-        state = self._as_member_for_peers() or self._as_ended() or self._as_lost() or self._as_logging()
+        state = None
+        if self.periods:
+            last = self.periods[-1]
+            state = self._as_rejoined(last) or self._as_ended(last) or self._as_lost(last) or self._as_logging()
         if state is None or not state.evidence:
             return self._as_listed() or NodeAtEnd(self.name)
         return state
@@ -69,74 +76,51 @@ class _Node:
     def _state(self, state: NodeState, since: Instant | None, evidence: tuple[Evidence, ...]) -> NodeAtEnd:
         return NodeAtEnd(self.name, state, since, evidence[:3])
 
-    def _as_member_for_peers(self) -> NodeAtEnd | None:
-        """Return the state `online` if other nodes saw this node rejoin after its own log ended, or else None.
+    def _as_rejoined(self, last: NodePeriod) -> NodeAtEnd | None:
+        """Return the state `online` if the node rejoined after its own log ended, and is still a member, or else None."""
+        end = self.index.end
+        if last.basis is not PeriodBasis.PEERS or last.state is not NodeState.ONLINE or last.since is None:
+            return None
+        is_current = last.end is None or end is None or end.us - last.end.us < CURRENT_US
+        if not is_current or (self.log_end is not None and self.log_end.us > last.since.us):
+            return None
+        return self._state(NodeState.ONLINE, last.since, self._lines_of_change(last.since))
 
-        Every loss of the node must have ended. One of the peers that saw the last loss must also have run corosync and
-        kept logging to the end, so that another loss would have shown.
-        """
+    def _lines_of_change(self, at: Instant) -> tuple[Evidence, ...]:
+        """Return the lines in which peers logged that the node left or joined at that time."""
         losses = self.index.intervals(f"node:{self.name}", "unreachable")
-        if not losses or any(loss.end is None for loss in losses):
-            return None
-        last = losses[-1]
-        if last.end is None or last.end not in self.index.returns_of(self.name):
-            return None
-        own_ends = (self.log_end, self.boot.end if self.boot else None)
-        if any(end is not None and end.us > last.end.us for end in own_ends):
-            return None
-        peers = last.fields.get("seen_by", "").split()
-        if not any(self._would_log_loss(peer, last.end) for peer in peers):
-            return None
-        lines = (*reversed(last.evidence), *self._membership_lines(peers))
-        return self._state(NodeState.ONLINE, last.end, self.index.lines_at(last.end, lines))
+        lines = [line for loss in losses if at in (loss.start, loss.end) for line in reversed(loss.evidence)]
+        return self.index.lines_at(at, lines)
 
-    def _membership_lines(self, peers: list[str]) -> list[Evidence]:
-        return [line for peer in peers for event in self.index.events(peer, *_MEMBERSHIPS) for line in event.evidence]
-
-    def _would_log_loss(self, peer: str, since: Instant) -> bool:
-        """Return whether a peer's corosync ran from a moment to the end of the logs, and so would show a new loss."""
-        runs = self.index.intervals(f"service:corosync@{peer}", "running")
-        has_stopped = any(run.end is not None and run.end.us >= since.us for run in runs)
-        return self.index.has_current_log(peer) and not has_stopped
-
-    def _as_ended(self) -> NodeAtEnd | None:
-        """Return the state `shut down` or `down` if the node's last boot ended cleanly or uncleanly, or else None.
-
-        The state is unknown if the log only shows services stopping.
-        """
-        boot = self.boot
-        if boot is None or boot.next_start is not None:
+    def _as_ended(self, last: NodePeriod) -> NodeAtEnd | None:
+        """Return the state `shut down` or `down` if the node's last boot is known to be over, or else None."""
+        if last.end is not None or last.basis is not PeriodBasis.OWN_LOG or _is_logged_running(last):
             return None
-        ends = self.index.intervals(f"node:{self.name}", "ended")
-        if any(end.fields.get("outcome") == "services_stopped" for end in ends):
-            return NodeAtEnd(self.name)  # The services may only have been restarted.
-        if boot.manner == BootManner.CLEAN:
-            return self._state(NodeState.SHUT_DOWN, boot.end, boot.evidence[::-1])
-        if boot.manner == BootManner.UNCLEAN:
-            return self._state(NodeState.DOWN, boot.end, boot.evidence)
-        return None
+        return self._state(last.state, last.since, last.evidence)
 
-    def _as_lost(self) -> NodeAtEnd | None:
+    def _as_lost(self, last: NodePeriod) -> NodeAtEnd | None:
         """Return the node as absent if its peers lost it and its own log does not continue, and otherwise None.
 
         An absent node is down only if its log ends with a fence or crash and it has had time to rejoin. In any other
         case, its state is unknown.
         """
-        loss = _last_open(self.index, f"node:{self.name}", "unreachable")
-        if loss is None or loss.start is None or self._logged_after(loss.start):
+        since = last.since
+        if not last.absent or last.end is not None or since is None or self._is_ended_by_output("unreachable"):
             return None
-        if self._ran_commands_after(loss.start):
+        if self._logged_after(since) or self._ran_commands_after(since):
             return None
-        if self.index.has_current_log(self.name) and self._stopped_corosync():
+        has_stopped_corosync = self.last_logged is not None and self.last_logged.state is NodeState.CLUSTER_STOPPED
+        if has_stopped_corosync and self.index.has_current_log(self.name):
             return None  # Its own log says why it left.
-        if loss.fields.get("side") == "inquorate":
-            # An isolated node sees all others vanish, which says nothing about them.
-            return None if self.index.has_current_log(self.name) else NodeAtEnd(self.name)
-        state = NodeState.UNKNOWN
-        if self._is_fenced_for_good(loss.start):
-            state = NodeState.DOWN
-        lines = self.index.lines_at(loss.start, reversed(loss.evidence)) or loss.evidence
-        return NodeAtEnd(self.name, state, loss.start, lines[:3], absent=True)
+        state = NodeState.DOWN if self._is_fenced_for_good(since) else NodeState.UNKNOWN
+        lines = self._lines_of_change(since) or last.evidence
+        return NodeAtEnd(self.name, state, since, lines[:3], absent=True)
+
+    def _is_ended_by_output(self, state: str, subject: str = "") -> bool:
+        """Return whether later command output shows that the last open state of the node, or of a subject, is over."""
+        intervals = self.index.intervals(subject or f"node:{self.name}", state)
+        last = next((interval for interval in reversed(intervals) if interval.end is None), None)
+        return last is not None and is_ended_by_output(last, self.index.working)
 
     def _logged_after(self, loss: Instant) -> bool:
         """Return whether the log continues for longer than a node that is about to be fenced can write."""
@@ -158,34 +142,21 @@ class _Node:
 
         The result is None if that log ends in a crash, a shutdown, or a token loss whose outcome it does not show.
         """
+        period = self.last_logged
+        if period is None or period.state is NodeState.UNKNOWN:
+            return None
         if not self.index.has_current_log(self.name) or self._may_have_ended():
             return None
-        if stopped := self._stopped_corosync():
-            if stopped.start and self.boot and self.boot.start and stopped.start.us < self.boot.start.us:
-                return None  # The log ends before corosync starts in the new boot.
-            return self._state(NodeState.CLUSTER_STOPPED, stopped.start, stopped.evidence[::-1])
-        inquorate = _last_open(self.index, f"node:{self.name}", "inquorate") or self._quorum_never_regained()
-        if inquorate is None and self._ends_in_token_loss():
+        is_stopped = period.state is NodeState.CLUSTER_STOPPED
+        if is_stopped and not self._is_ended_by_output("down", f"service:corosync@{self.name}"):
+            return self._state(period.state, period.since, period.evidence)
+        if period.state is NodeState.NO_QUORUM and not self._is_ended_by_output("inquorate"):
+            # A node that has just started has no quorum for a moment. That matters only where something failed.
+            return self._state(period.state, period.since, period.evidence) if self.failures else None
+        if self._ends_in_token_loss():
             return None
-        if inquorate is None:
-            booted = self.boot.start if self.boot else None
-            return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
-        # A node that has just started has no quorum for a moment. That matters only where something failed.
-        return self._state(NodeState.NO_QUORUM, inquorate.start, inquorate.evidence) if self.failures else None
-
-    def _quorum_never_regained(self) -> Interval | None:
-        """Return the last time without quorum if only a reboot ended it, and the other nodes still miss this one."""
-        windows = self.index.intervals(f"node:{self.name}", "inquorate")
-        loss = _last_open(self.index, f"node:{self.name}", "unreachable")
-        if (
-            not windows
-            or windows[-1].fields.get("closed_by") != ClosedBy.END_OF_BOOT
-            or loss is None
-            or loss.start is None
-        ):
-            return None
-        peers = loss.fields.get("seen_by", "").split() if loss.fields.get("side") == "quorate" else ()
-        return windows[-1] if any(self._would_log_loss(peer, loss.start) for peer in peers) else None
+        booted = self.boot.start if self.boot else None
+        return self._state(NodeState.ONLINE, booted, self.index.last_line(self.name))
 
     def _ends_in_token_loss(self) -> bool:
         """Return whether the log ends before the new membership that would show if the node kept its peers."""
@@ -195,18 +166,6 @@ class _Node:
             return False
         formed = (event.last or event.at for event in self.index.events(self.name, *_MEMBERSHIPS))
         return not any(at is not None and at.us >= lost.us for at in formed)
-
-    def _stopped_corosync(self) -> Interval | None:
-        """Return the interval in which corosync is stopped on this node, if it lasts to the end of the log.
-
-        The result is None if there is no such interval, or if the node gained quorum after it began.
-        """
-        stopped = _last_open(self.index, f"service:corosync@{self.name}", "down")
-        if stopped is None or stopped.start is None:
-            return stopped
-        windows = self.index.intervals(f"node:{self.name}", "inquorate")
-        returns = [each.end for each in windows if each.fields.get("closed_by") == ClosedBy.GAINED]
-        return None if any(at and at.us > stopped.start.us for at in returns) else stopped
 
     def _may_have_ended(self) -> bool:
         """Return whether the log gives a reason to doubt that the node is still running.

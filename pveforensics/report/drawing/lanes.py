@@ -17,6 +17,11 @@ from pveforensics.wording import count_words, guest_label, sort_names
 
 _NODE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss", "planned_shutdown", "evidence_gap", "misconfiguration"}
 _MOST_NODES, _MOST_GUESTS, _MOST_COMPONENTS = 5, 3, 2
+_BARS_OF_RUNNING_NODE = {
+    "online": ("up", ""),
+    "no_quorum": ("degraded", "No quorum"),
+    "cluster_stopped": ("degraded", "Corosync stopped"),
+}
 
 
 class Bar(NamedTuple):
@@ -65,28 +70,40 @@ def _node_bars(
 ) -> Iterator[Bar]:
     """Yield the bars that show the state of a node over time in the chart. Later bars are painted over earlier ones.
 
-    The background is `unknown`, and the periods with logs are `up`. Network faults, lost quorum and unreachability
-    follow as `degraded`, and downtimes come last. An interval in the state `ended` is the time between two boots.
+    The background is `unknown`. Network faults cover the periods in which the node was online, and all its other
+    periods cover those. An interval in the state `ended` is the time between two boots.
     """
     yield Bar("unknown", *window)
-    logged = [edges for span in node.coverage if len(edges := known_times(span.start, span.end)) == 2]
-    yield from (Bar("up", start, end) for start, end in logged)
-    last_line = max((end for _, end in logged), default=window[0])
+    last_line = max(known_times(*(span.end for span in node.coverage)), default=window[0])
     end_of_logs = report.end_of_logs or window[1]
-    by_state = group_by_key((each.state, each) for each in intervals)
+    bars = list(_period_bars(report, node, end_of_logs))
+    yield from (bar for bar in bars if bar.state == "up")
+    by_state = group_by_key((interval.state, interval) for interval in intervals)
     yield from _network_faults(by_state["network_trouble"], by_state["ended"], last_line)
-    # Every node is without quorum while it starts, which is not a fault.
-    lost = (each for each in by_state["inquorate"] if each.fields.get("opened_by", "lost") == "lost")
-    yield from _bars(lost, "degraded", "No quorum", last_line)
-    yield from _bars(by_state["ended"], "unknown", "", end_of_logs)
-    # An isolated node sees all others vanish, which says nothing about them.
-    lost_to_majority = (each for each in by_state["unreachable"] if each.fields.get("side") != "inquorate")
-    vanished = (each for each in lost_to_majority if each.fields.get("manner") == "vanished")
-    for bar in _bars(vanished, "degraded", "Unreachable", end_of_logs):
-        # A node that still wrote its own log was running, so the bar begins no earlier than its last line.
-        yield bar._replace(start=max(bar.start, last_line))
-    yield from _downtimes(report, node.name, by_state["ended"])
+    yield from (bar for bar in bars if bar.state != "up")
     yield from _final_downtime(report, node.name, end_of_logs)
+
+
+def _period_bars(report: ReportContent, node: schema.Node, end_of_logs: int) -> Iterator[Bar]:
+    """Yield a bar for each recorded period of a node.
+
+    The log may stop before the node does, so if a finding dates the failure within a downtime, the bar starts only then.
+    """
+    failures = (finding for finding in report.doc.findings if finding.class_ in NODE_ENDING_CLASSES)
+    failure_times = known_times(*(finding.start for finding in failures if node.name in finding.nodes))
+    for period in node.periods:
+        start, end = time_us(period.start), time_us(period.end) or end_of_logs
+        if start is None:
+            continue
+        if period.state in ("down", "shut_down"):
+            since = time_us(period.since) or start
+            failed = min((us for us in failure_times if since <= us < end), default=start)
+            yield _down_bar(max(start, failed), end, is_planned=period.planned)
+        elif period.state in _BARS_OF_RUNNING_NODE:
+            state, label = _BARS_OF_RUNNING_NODE[period.state]
+            yield Bar(state, start, end, label)
+        elif period.absent and not period.planned:
+            yield Bar("degraded", start, end, "Unreachable")
 
 
 def _final_downtime(report: ReportContent, node: str, end_of_logs: int) -> Iterator[Bar]:
@@ -124,22 +141,6 @@ def _bars(intervals: Iterable[schema.Interval], state: str, label: str, open_end
     for each in intervals:
         if (start := time_us(each.start)) is not None:
             yield Bar(state, start, time_us(each.end) or open_end, label)
-
-
-def _downtimes(report: ReportContent, node: str, ends: Iterable[schema.Interval]) -> Iterator[Bar]:
-    """Yield a bar for each time that a node was down between two boots. `ends` are the gaps between its boots.
-
-    A gap is skipped unless both of its edges are known and the boot ended cleanly or uncleanly for certain. The log may
-    stop before the node does, so if a finding dates the node's failure within the gap, the bar starts only then.
-    """
-    findings = (each for each in report.doc.findings if each.class_ in NODE_ENDING_CLASSES and node in each.nodes)
-    failures = known_times(*(each.start for each in findings))
-    for each in ends:
-        start, end, manner = time_us(each.start), time_us(each.end), each.fields.get("manner")
-        if start is None or end is None or manner not in ("clean", "unclean"):
-            continue
-        start = min((us for us in failures if start <= us < end), default=start)
-        yield _down_bar(start, end, is_planned=manner == "clean")
 
 
 def _down_bar(start: int, end: int, *, is_planned: bool) -> Bar:

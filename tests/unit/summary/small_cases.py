@@ -22,6 +22,7 @@ from pveforensics.model import (
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.summary.migration import add_periods
 from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")
@@ -113,7 +114,7 @@ def rebooted(name, down=600, up=720):
 def account(*findings, intervals=(), nodes=(), changes=(), **keys):
     """The case of three nodes with an hour of logs, in which a network failure leads to any failure within 5 minutes."""
     given = {each.name: each for each in nodes}
-    infos = tuple(given.get(name) or node(name) for name in NODES)
+    infos = tuple(add_periods(given.get(name) or node(name), intervals) for name in NODES)
     history = History(Cluster(expected_votes=3), tuple(intervals), changes=tuple(changes))
     path = CausalPath(("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300)
     case = Case(
