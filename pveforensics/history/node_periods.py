@@ -72,6 +72,7 @@ class _Recorder:
             changes += [state.start, state.end]
         changes += [start for start, _ in self._logged]
         last_lines = [*(boot.end for boot in boots), *(end for _, end in self._logged)]
+        last_lines += [loss.end for loss in losses_of_node(view, self._node)]
         for peer in view.nodes:
             if peer != self._node:
                 changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))

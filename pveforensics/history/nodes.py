@@ -133,7 +133,16 @@ def state_at(view: TimelineIndex, node: str, at: Instant) -> NodeStatus:
 
 def state_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus:
     """Return a node as absent, up or unknown, from the logs of its peers alone."""
-    return _lost_by_peers(view, node, at) or _member_for_peers(view, node, at) or NodeStatus()
+    status = _lost_by_peers(view, node, at) or _member_for_peers(view, node, at)
+    return status or _rejoining(view, node, at) or NodeStatus()
+
+
+def _rejoining(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
+    """Return the node as up if its peers saw it join at that very time, even if their logs end there."""
+    for loss in losses_of_node(view, node):
+        if loss.end is not None and loss.end.us == at.us and loss.fields["closed_by"] == ClosedBy.JOINED:
+            return NodeStatus(NodeCondition.UP, loss.end, loss.evidence[-1:])
+    return None
 
 
 def corosync_at(view: TimelineIndex, node: str, at: Instant) -> CorosyncStatus:
