@@ -809,6 +809,10 @@ class Acceptance(Struct, frozen=True):
     expires: str | None = None
 
 
+NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
+"""The classes of findings in which a node went down unexpectedly."""
+
+
 class Finding(Struct, frozen=True, dict=True):
     """A rule's conclusion, with its severity, its confidence, the affected objects and all of its evidence."""
 

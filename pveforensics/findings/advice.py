@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.later_boots import has_booted_since
 from pveforensics.findings.preconditions import PreconditionEvidence
+from pveforensics.findings.recovery import Recoveries
 from pveforensics.findings.recovery_steps import ENDS_A_NODE, write_recovery_steps
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -17,7 +18,6 @@ from pveforensics.model import (
     AdvisedStep,
     AtEnd,
     Course,
-    Ending,
     Finding,
     GuestState,
     History,
@@ -76,7 +76,8 @@ class _Adviser:
         self._boots = history.boots
         self._journal_starts = history.journal_starts
         self._versions = _major_versions(history)
-        self._forbidden = _forbidden_commands(findings)
+        self._recoveries = Recoveries(history.intervals, history.boots, at_end)
+        self._forbidden = _forbidden_commands(findings, self._recoveries)
         self._preconditions = PreconditionEvidence(history, at_end)
         self._owners = _owners_by_vmid(history, at_end)
 
@@ -146,7 +147,7 @@ class _Adviser:
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
-        if _ends_with_problem(remedy, finding) and _has_recovered(finding):
+        if _ends_with_problem(remedy, finding) and self._recoveries.has_recovered(finding):
             return True
         if remedy.while_offline:
             is_online = [self._states.get(node) is NodeState.ONLINE for node in finding.nodes]
@@ -225,13 +226,6 @@ def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
     return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
 
 
-def _has_recovered(finding: Finding) -> bool:
-    """Return whether the logs or later command output show a recovery."""
-    if finding.recovered_by is not None:
-        return True
-    return finding.course is not Course.EVENT and finding.end is not None and finding.ending is Ending.RECOVERY
-
-
 def _owners_by_vmid(history: History, at_end: AtEnd) -> dict[str, str]:
     """Return the node of each guest at the end of the logs, or else the node that has its configuration."""
     nodes = {**history.guest_nodes, **{guest.guest: guest.node for guest in at_end.guests if guest.node}}
@@ -249,14 +243,15 @@ def _major_versions(history: History) -> dict[str, str]:
     return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
 
 
-def _forbidden_commands(findings: Iterable[Finding]) -> Mapping[str, set[str]]:
+def _forbidden_commands(findings: Iterable[Finding], recoveries: Recoveries) -> Mapping[str, set[str]]:
     """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it.
 
     A precaution that applies only while its problem lasts forbids nothing after the recovery.
     """
     forbidden: dict[str, set[str]] = defaultdict(set)
     for finding in findings:
-        in_force = (remedy for remedy in finding.remedies if not (remedy.lasting and _has_recovered(finding)))
+        has_recovered = recoveries.has_recovered(finding)
+        in_force = (remedy for remedy in finding.remedies if not (remedy.lasting and has_recovered))
         for command in (command for remedy in in_force for command in remedy.forbids):
             forbidden[command].add(finding.id)
     return forbidden

@@ -4,9 +4,19 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.model import POSSIBLE, AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    POSSIBLE,
+    AtEnd,
+    Case,
+    Course,
+    Finding,
+    GuestState,
+    NodeAtEnd,
+    NodeState,
+)
 from pveforensics.summary.case_index import CURRENT_US, CaseIndex
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.summary.failures import is_failure
 from pveforensics.summary.guests_at_end import find_guests_at_end
 from pveforensics.summary.nodes_at_end import find_nodes_at_end
 from pveforensics.summary.start_times import first_seen, mark_starts

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from operator import itemgetter
 
+from pveforensics.findings.recovery import Recoveries
 from pveforensics.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord, guest_records
-from pveforensics.model import Case, ClosedBy, Event, Evidence, Finding, Interval, working_things
+from pveforensics.model import NODE_ENDING_CLASSES, Case, Event, Evidence, Finding, Interval, working_things
 from pveforensics.summary.cluster_size import find_cluster_size
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.times import find_wall_clock
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -63,11 +63,19 @@ class CaseIndex:
     def _events_by_line(self) -> Mapping[tuple[str, int], Sequence[Event]]:
         return group_by_key(((line.path, line.line), event) for event in self.case.events for line in event.evidence)
 
+    @cached_property
+    def _recoveries(self) -> Recoveries:
+        boots = (boot for node in self.case.nodes for boot in node.boots)
+        return Recoveries(self.case.history.intervals, boots, self.case.at_end)
+
+    def has_recovered(self, finding: Finding) -> bool:
+        """Return whether there is positive evidence that a failure is over."""
+        is_dated = finding.start is not None or finding.end is not None
+        return self._recoveries.has_recovered(finding, None if is_dated else self.time_of_node_end(finding))
+
     def returns_of(self, node: str) -> list[Instant]:
-        """Return when a node booted or rejoined. A loss that ended because its observer stopped is no return."""
-        losses = self.intervals(f"node:{node}", "unreachable")
-        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED]
-        return list(filter(None, (*(boot.start for boot in self.nodes[node].boots), *rejoins)))
+        """Return when a node booted or rejoined."""
+        return self._recoveries.returns_of(node)
 
     def joins_of(self, node: str) -> list[tuple[Instant, Evidence]]:
         """Return the times and lines of the memberships in which other nodes saw a node join."""

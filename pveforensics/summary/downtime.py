@@ -4,9 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestImpact, GuestState, ImpactRow, Interval
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_nodes

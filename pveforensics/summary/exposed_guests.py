@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from pveforensics.history.guests import GuestRecord, overlaps
-from pveforensics.model import Evidence, Finding, ImpactRow, Interval
+from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, Interval
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.summary.failures import is_failure
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.timebase import Instant
 

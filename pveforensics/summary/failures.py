@@ -3,9 +3,6 @@
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding
 from pveforensics.timebase import Instant
 
-NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
-
-
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
 
 

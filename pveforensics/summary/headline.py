@@ -3,10 +3,20 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Finding, ImpactRow, Phrase
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    NODE_ENDING_CLASSES,
+    Course,
+    Criticality,
+    Ending,
+    Finding,
+    ImpactRow,
+    Phrase,
+)
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, is_failure
+from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.summary.milestones import find_fence_by_peers

@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pveforensics.findings.incidents.links import reach, start_us
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality, Finding, Incident
+from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_problem
+from pveforensics.summary.failures import is_problem
 from pveforensics.timebase import DAY, MINUTE
 
 _SIDE_EFFECTS = frozenset(

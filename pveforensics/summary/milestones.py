@@ -6,10 +6,9 @@ from collections.abc import Iterable, Iterator
 from msgspec import Struct
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, Interval
+from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import downtime_interval
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.timebase import MINUTE, Instant
 

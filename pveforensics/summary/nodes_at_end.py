@@ -6,9 +6,19 @@ output supersedes it.
 
 from pveforensics.findings.later_output import is_ended_by_output
 from pveforensics.history.trackers.node_life import FINAL_EVENTS
-from pveforensics.model import Boot, BootManner, Evidence, Finding, NodeAtEnd, NodePeriod, NodeState, PeriodBasis
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Boot,
+    BootManner,
+    Evidence,
+    Finding,
+    NodeAtEnd,
+    NodePeriod,
+    NodeState,
+    PeriodBasis,
+)
 from pveforensics.summary.case_index import CURRENT_US, CaseIndex
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.summary.failures import is_failure
 from pveforensics.timebase import MINUTE, Instant
 from pveforensics.wording import sort_names
 

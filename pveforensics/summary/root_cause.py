@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from pveforensics.findings.incidents.links import names_as_cause, reach
-from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Cause, Criticality, Finding
+from pveforensics.model import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, Cause, Criticality, Finding
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
 from pveforensics.summary.clauses import nodes_of
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, is_problem
+from pveforensics.summary.failures import failure_time, is_problem
 from pveforensics.summary.fences import mechanism_clause, missing_votes_clause
 from pveforensics.summary.incident_view import IncidentView, is_same_failure
 from pveforensics.timebase import MINUTE

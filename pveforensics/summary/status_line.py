@@ -6,11 +6,20 @@ from msgspec.structs import replace
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import AtEnd, Course, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, Status
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    AtEnd,
+    Course,
+    Finding,
+    GuestAtEnd,
+    GuestState,
+    NodeAtEnd,
+    NodeState,
+    Status,
+)
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
 from pveforensics.summary.last_messages import seconds_of_silence
 from pveforensics.timebase import duration_words

@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
-from pveforensics.model import Course, Ending, Evidence, Finding, StoryRow
+from pveforensics.model import NODE_ENDING_CLASSES, Course, Ending, Evidence, Finding, StoryRow
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import describe, nodes_of, write_clause
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, failure_time, is_risk
+from pveforensics.summary.failures import failure_time, is_risk
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.summary.last_messages import is_logged_again
 from pveforensics.summary.milestones import Milestone, find_fence_by_peers, find_milestones

@@ -19,7 +19,6 @@ from pveforensics.summary.headline import (
     write_headline,
 )
 from pveforensics.summary.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.summary.status import has_recovered
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import HOUR, Instant, duration_words, parse_moment
 from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
@@ -153,7 +152,7 @@ def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:
         return Opening(headline, Status.NO_FAILURE, view)
     if index.is_from_logs(worst):
         # Something did go wrong, even if its class is not a failure.
-        is_over = all(has_recovered(index, each) for each in equals)
+        is_over = all(map(index.has_recovered, equals))
         return Opening(headline, Status.RECOVERED if is_over else Status.UNKNOWN, view)
     return Opening(headline, Status.NO_FAILURE, view)
 

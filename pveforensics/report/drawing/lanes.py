@@ -6,12 +6,12 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
+from pveforensics.model import NODE_ENDING_CLASSES
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import duration_text
 from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.timebase import SECOND
 from pveforensics.wording import count_words, guest_label, sort_names
 

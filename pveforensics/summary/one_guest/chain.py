@@ -7,11 +7,11 @@ from msgspec import Struct
 from pveforensics.findings.incidents.impact import RECOVERY_S, impact_of_downtime
 from pveforensics.findings.incidents.links import reach
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Finding, GuestImpact, Incident, Interval
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestImpact, Incident, Interval
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.downtime import has_kept_running
 from pveforensics.summary.exposed_guests import find_node_outages
-from pveforensics.summary.failures import NODE_ENDING_CLASSES, is_failure
+from pveforensics.summary.failures import is_failure
 from pveforensics.summary.one_guest.surroundings import find_impairments, find_obstacles
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")

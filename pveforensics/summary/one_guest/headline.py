@@ -4,12 +4,11 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
 from pveforensics.summary.exposed_guests import find_node_outages
-from pveforensics.summary.failures import NODE_ENDING_CLASSES
 from pveforensics.summary.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.summary.headline import state_failure
 from pveforensics.summary.incident_view import IncidentView

@@ -1,0 +1,66 @@
+"""Decides whether a failure is over at the end of the logs. The recommended steps and the summary both ask here."""
+
+from collections.abc import Iterable
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import NODE_ENDING_CLASSES, AtEnd, Boot, ClosedBy, Course, Ending, Finding, Interval, NodeState
+from pveforensics.timebase import Instant
+
+_STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED)
+
+
+class Recoveries:
+    """The returns of nodes and the starts of guests, with the state of the cluster at the end of the logs."""
+
+    def __init__(self, intervals: Iterable[Interval], boots: Iterable[Boot], at_end: AtEnd) -> None:
+        self._intervals = group_by_key(((interval.subject, interval.state), interval) for interval in intervals)
+        self._boots = group_by_key((boot.node, boot) for boot in boots)
+        self._ongoing = frozenset(at_end.ongoing)
+        self._states = {node.name: node.state for node in at_end.nodes}
+
+    def has_recovered(self, finding: Finding, dated_at: Instant | None = None) -> bool:
+        """Return whether there is positive evidence that a failure is over. `dated_at` dates one that has no time."""
+        if finding.id in self._ongoing:
+            return False
+        if finding.recovered_by is not None:
+            return True
+        failed_at = finding.start or finding.end or dated_at
+        if finding.course is Course.EVENT:
+            if finding.class_ in NODE_ENDING_CLASSES | {"planned_shutdown"}:
+                return self._have_nodes_returned(finding, failed_at)
+            return self._have_guests_restarted(finding)
+        if finding.ending is Ending.RECOVERY:
+            return True
+        # Messages that merely stop show no recovery. A restart of the node ends an outage, but repairs no fault.
+        is_interrupted = finding.ending is Ending.INTERRUPTED and finding.end is not None
+        return is_interrupted and finding.course is not Course.FAULT and self._have_nodes_returned(finding, failed_at)
+
+    def returns_of(self, node: str) -> list[Instant]:
+        """Return when a node booted or rejoined. A loss that ended because its observer stopped is no return."""
+        losses = self._intervals[f"node:{node}", "unreachable"]
+        rejoins = [loss.end for loss in losses if loss.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED]
+        return list(filter(None, (*(boot.start for boot in self._boots[node]), *rejoins)))
+
+    def _have_nodes_returned(self, finding: Finding, failed_at: Instant | None) -> bool:
+        """Return whether each node booted or rejoined after the failure, and has not failed by the end of the logs."""
+        if failed_at is None or not finding.nodes:
+            return False
+        for name in finding.nodes:
+            if self._states.get(name) not in _STATES_AFTER_RETURN:
+                return False
+            if not any(at.us >= failed_at.us for at in self.returns_of(name)):
+                return False
+        return True
+
+    def _have_guests_restarted(self, finding: Finding) -> bool:
+        """Return whether a finding took guests down or kept them from starting, and each was started afterward."""
+        needs_only_a_start = set(finding.needs_working) == {f"running:{guest}" for guest in finding.guests}
+        is_about_downtime = finding.impact.effect == "down" or needs_only_a_start
+        if not is_about_downtime or finding.start is None or not finding.guests:
+            return False
+        for guest in finding.guests:
+            starts = [down.end for down in self._intervals[f"guest:{guest}", "down"]]
+            starts += [run.start for run in self._intervals[f"guest:{guest}", "running"]]
+            if not any(at is not None and at.us >= (finding.end or finding.start).us for at in starts):
+                return False
+        return True
