@@ -99,7 +99,10 @@ class _Node:
     def _lines_of_change(self, at: Instant) -> tuple[Evidence, ...]:
         """Return the lines in which peers logged that the node left or joined at that time."""
         losses = self.index.intervals(f"node:{self.name}", "unreachable")
-        lines = [line for loss in losses if at in (loss.start, loss.end) for line in reversed(loss.evidence)]
+        changed = [loss for loss in losses if at in (loss.start, loss.end)]
+        lines = [line for loss in changed for line in reversed(loss.evidence)]
+        peers = [peer for loss in changed if loss.end == at for peer in loss.fields.get("seen_by", "").split()]
+        lines += [line for peer in peers for event in self.index.events(peer, *_MEMBERSHIPS) for line in event.evidence]
         return self.index.lines_at(at, lines)
 
     def _as_ended(self, last: NodePeriod) -> NodeAtEnd | None:
