@@ -1031,6 +1031,8 @@ class AtEnd(Struct, frozen=True):
     guests: tuple[GuestAtEnd, ...] = ()
     statement: str = ""
     detail: str = ""
+    guest_nodes: Mapping[str, str] = NO_FIELDS
+    """The node of every guest whose location is known, even if no incident affected it."""
 
 
 class ImpactRow(Struct, frozen=True):

@@ -79,7 +79,7 @@ class _Adviser:
         self._recoveries = Recoveries(history.intervals, history.boots, at_end)
         self._forbidden = _forbidden_commands(findings, self._recoveries)
         self._preconditions = PreconditionEvidence(history, at_end)
-        self._owners = _owners_by_vmid(history, at_end)
+        self._guest_nodes = at_end.guest_nodes
 
     def adapt_remedies(self, finding: Finding) -> Iterator[Remedy]:
         """Yield the remedies that apply, with a caution on those that cannot work yet."""
@@ -142,8 +142,11 @@ class _Adviser:
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
         guest = _NEEDS_OWNER.match(remedy.command) or _ON_OWNER.fullmatch(remedy.node)
-        owner = self._owners.get(guest["vmid"]) if guest else None
-        return replace(remedy, node=owner) if owner else remedy
+        if guest is None:
+            return remedy
+        owner = self._guest_nodes.get(f"vm:{guest['vmid']}") or self._guest_nodes.get(f"ct:{guest['vmid']}", "")
+        is_named = owner in self._states and owner != UNKNOWN_NODE
+        return replace(remedy, node=owner) if is_named else remedy
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
@@ -224,18 +227,6 @@ def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
     if finding.course is Course.FAULT:
         return remedy.step in ("hold", "press")
     return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
-
-
-def _owners_by_vmid(history: History, at_end: AtEnd) -> dict[str, str]:
-    """Return the node of each guest at the end of the logs, or else the node that has its configuration."""
-    nodes = {**history.guest_nodes, **{guest.guest: guest.node for guest in at_end.guests if guest.node}}
-    # HA moves a guest that fails to start, so it may no longer be on the node where it went down.
-    down = {f"guest:{guest.guest}" for guest in at_end.guests if guest.state is GuestState.DOWN}
-    for listing in history.intervals:
-        if listing.state == "listed" and listing.start is not None and listing.subject in down:
-            nodes[listing.subject.removeprefix("guest:")] = listing.fields["node"]
-    known = {node.name for node in at_end.nodes} - {UNKNOWN_NODE}
-    return {guest.partition(":")[2]: node for guest, node in nodes.items() if node in known}
 
 
 def _major_versions(history: History) -> dict[str, str]:

@@ -60,13 +60,16 @@ class GuestRecord(Struct, frozen=True):
         return self.downtimes[-1] if self.downtimes and self.downtimes[-1].end is None else None
 
     @property
+    def _listed_node(self) -> str:
+        return next((listing.fields["node"] for listing in reversed(self.listings) if listing.start), "")
+
+    @property
     def last_node(self) -> str:
         """The node on which the guest was last listed, logged or configured, or an empty string."""
-        listed = [listing.fields["node"] for listing in self.listings if listing.start]
         logged = self.current_stay.fields["node"] if self.current_stay else ""
         ended_on = [down.fields.get("node_after") or down.fields.get("node_before", "") for down in self.downtimes]
         seen = [sighting.fields.get("node", "") for sighting in (*self.listings, *self.runs)]
-        candidates = (*listed[-1:], logged, self.configured_on, *reversed(seen), *reversed(ended_on))
+        candidates = (self._listed_node, logged, self.configured_on, *reversed(seen), *reversed(ended_on))
         return next(filter(None, candidates), "")
 
     def node_at(self, at: Instant | None) -> str:
@@ -142,7 +145,8 @@ class GuestRecord(Struct, frozen=True):
             state = GuestState.DOWN if _is_still_down(down, node, end) else GuestState.UNKNOWN
         if state is GuestState.UNKNOWN:
             return GuestAtEnd(self.guest)
-        return GuestAtEnd(self.guest, state, node.name, down.start, down.evidence[:3])
+        # HA moves a guest that fails to start, so it may no longer be on the node where it went down.
+        return GuestAtEnd(self.guest, state, self._listed_node or node.name, down.start, down.evidence[:3])
 
     def _listing_that_confirms(self, down: Interval, end: EndOfLogs) -> Interval | None:
         """Return the command output that shows the guest stopped after an unplanned end.

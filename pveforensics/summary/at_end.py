@@ -17,7 +17,7 @@ from pveforensics.model import (
 )
 from pveforensics.summary.case_index import CURRENT_US, CaseIndex
 from pveforensics.summary.failures import is_failure
-from pveforensics.summary.guests_at_end import find_guests_at_end
+from pveforensics.summary.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.summary.nodes_at_end import find_nodes_at_end
 from pveforensics.summary.start_times import first_seen, mark_starts
 from pveforensics.timebase import Instant, Meaning
@@ -35,11 +35,13 @@ def add_state_at_end(case: Case) -> Case:
     nodes = find_nodes_at_end(index)
     by_name = {node.name: node for node in nodes}
     ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
+    guests = find_guests_at_end(index, nodes, ongoing)
     at_end = AtEnd(
         _time_of_states(index, nodes),
         tuple(each.id for each in ongoing),
         nodes,
-        find_guests_at_end(index, nodes, ongoing),
+        guests,
+        guest_nodes=find_nodes_of_guests(index, guests),
     )
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
     findings = tuple(replace(each, end=None) if each.id in unresolved else each for each in case.findings)

@@ -32,6 +32,12 @@ def find_guests_at_end(
     return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
 
 
+def find_nodes_of_guests(index: CaseIndex, states: Iterable[GuestAtEnd]) -> dict[str, str]:
+    """Return the node of each guest according to its state at the end of the logs, or else to its record."""
+    nodes = {guest: record.last_node for guest, record in index.guests.items() if record.last_node}
+    return nodes | {state.guest: state.node for state in states if state.node}
+
+
 def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     """Return the guests that were down or that a failure names, and those of them whose state matters if unknown."""
     case = index.case
