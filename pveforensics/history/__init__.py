@@ -28,7 +28,7 @@ class Reconstruction(Struct, frozen=True):
 
     def cluster_state(self) -> ClusterState:
         """Build the last known state. It is neither masked nor redacted, so it is not part of the case."""
-        return build_cluster_state(self.view, self.history.intervals)
+        return build_cluster_state(self.view, self.history)
 
 
 def reconstruct_boots(timeline: Timeline, naming: NodeNames) -> History:

@@ -60,6 +60,27 @@ class GuestRecord(Struct, frozen=True):
         return self.downtimes[-1] if self.downtimes and self.downtimes[-1].end is None else None
 
     @property
+    def last_change(self) -> Interval | None:
+        """The period that began when the logs last show the guest going down, starting or migrating."""
+        if self.open_downtime or self.runs:
+            return self.open_downtime or self.runs[-1]
+        if self.downtimes:
+            ended = self.downtimes[-1]
+            return Interval(ended.subject, "started", ended.end, None, evidence=ended.evidence[-1:])
+        stay = self.current_stay
+        return stay if stay is not None and stay.fields["arrived_by"] == "start" else None
+
+    @property
+    def is_running_by_logs(self) -> bool | None:
+        """Whether the guest was running after its `last_change`, or None if the logs leave that open."""
+        last = self.last_change
+        if last is None or last.state == "started":  # No run followed that start to the end of the logs.
+            return None
+        if last.state == "down":
+            return None if last.fields.get("unseen_on") else False
+        return None if last.fields.get("basis") == "handed_to_lrm" else True
+
+    @property
     def _listed_node(self) -> str:
         return next((listing.fields["node"] for listing in reversed(self.listings) if listing.start), "")
 

@@ -46,6 +46,12 @@ def join_periods(answers: Iterable[tuple[Instant, NodePeriod | None]]) -> tuple[
     return tuple(periods)
 
 
+def last_logged_period(periods: Sequence[NodePeriod]) -> NodePeriod | None:
+    """Return the last period in which a node wrote its own log."""
+    own = (period for period in reversed(periods) if period.basis is PeriodBasis.OWN_LOG)
+    return next((period for period in own if period.state not in (NodeState.DOWN, NodeState.SHUT_DOWN)), None)
+
+
 class _Recorder:
     """Asks for the state of one node at each time at which it can change."""
 

@@ -5,6 +5,7 @@ output supersedes it.
 """
 
 from pveforensics.findings.later_output import is_ended_by_output
+from pveforensics.history.node_periods import last_logged_period
 from pveforensics.history.trackers.node_life import FINAL_EVENTS
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -46,10 +47,6 @@ def _boot_order(boot: Boot) -> int:
     return moment.us if moment else 0
 
 
-def _is_logged_running(period: NodePeriod) -> bool:
-    return period.basis is PeriodBasis.OWN_LOG and period.state not in (NodeState.DOWN, NodeState.SHUT_DOWN)
-
-
 class _Node:
     """The last evidence about one node. Each `_as_...` method returns a state, or None if it does not apply."""
 
@@ -59,7 +56,7 @@ class _Node:
         self.log_end = index.log_ends.get(name)
         self.boot = max(index.nodes[name].boots, key=_boot_order, default=None)
         self.periods = index.nodes[name].periods
-        self.last_logged = next(filter(_is_logged_running, reversed(self.periods)), None)
+        self.last_logged = last_logged_period(self.periods)
         self.failures = [each for each in index.case.findings if name in each.nodes and is_failure(each)]
 
     def state_at_end(self) -> NodeAtEnd:
@@ -107,7 +104,7 @@ class _Node:
 
     def _as_ended(self, last: NodePeriod) -> NodeAtEnd | None:
         """Return the state `shut down` or `down` if the node's last boot is known to be over, or else None."""
-        if last.end is not None or last.basis is not PeriodBasis.OWN_LOG or _is_logged_running(last):
+        if last.end is not None or last.basis is not PeriodBasis.OWN_LOG or last is self.last_logged:
             return None
         return self._state(last.state, last.since, last.evidence)
 

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
+from pveforensics.model import NodeState
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
 from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, Uncertainty, UncertaintyKind
 from pveforensics.whatif.phrases import inflect, label_guests
@@ -84,6 +85,11 @@ _UNCERTAINTIES = {
     UncertaintyKind.OOM_VICTIM: "It is unknown which guests the OOM killer would terminate on {nodes}.",
     UncertaintyKind.STORAGE: "It is unknown whether storage {subject} of {guests} stays available.",
 }
+_ASSUMED_ONLINE = {
+    NodeState.UNKNOWN: "{nodes} {are} assumed to be online. The output of `pvecm status` would confirm it.",
+    NodeState.NO_QUORUM: "{nodes} had no quorum at the end of the logs, and {are} assumed to have regained it.",
+    NodeState.CLUSTER_STOPPED: "{nodes} had stopped corosync at the end of the logs, and {are} assumed to be online again.",
+}
 _FILES_FOR_ROW = {
     PlacementRow.REPLICATED: " /var/lib/pve-manager/pve-replication-state.json or `zfs list -t all` would show it.",
     PlacementRow.PCI_DEVICE: " The output of `lspci -nn` on both nodes would show it.",
@@ -121,12 +127,22 @@ def _list_sentences(
     doubts = (doubt for outcome in outcomes for doubt in outcome.connectivity.doubts)
     guests = [guest for outcome in outcomes for guest in outcome.guests.values()]
     sentences = (
+        *_describe_assumed_nodes(state),
         *_describe_unknown_starts(state, guests),
         *_describe_unknown_ages(state, guests),
         *(_describe_uncertainty(state, each) for each in _merge_uncertainties(others)),
         *map(_describe_doubt, _merge_doubts(doubts)),
     )
     return list(dict.fromkeys(sentences))
+
+
+def _describe_assumed_nodes(state: ClusterState) -> Iterator[str]:
+    """Yield a sentence for the nodes that are simulated as online, although the bundle does not show them so."""
+    taking_part = (node for node in state.nodes.values() if not node.is_offline)
+    by_state = group_by_key((node.last_state, node.name) for node in taking_part)
+    for last_state, sentence in _ASSUMED_ONLINE.items():
+        if nodes := by_state[last_state]:
+            yield sentence.format(nodes=list_nodes(nodes), are=inflect(nodes, "is", "are"))
 
 
 def _merge_doubts(doubts: Iterable[ConnectivityDoubt]) -> Iterator[ConnectivityDoubt]:

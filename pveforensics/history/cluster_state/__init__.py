@@ -10,7 +10,7 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from msgspec import Struct, field
 
 from pveforensics.history.configuration import Configuration
-from pveforensics.model import Cluster, Evidence
+from pveforensics.model import Cluster, Evidence, NodeState
 from pveforensics.timebase import Instant
 
 IpAddress = IPv4Address | IPv6Address
@@ -58,6 +58,8 @@ class ClusterNode(Struct, frozen=True):
     in_maintenance: bool = False
     is_offline: bool = False
     """Whether the bundle shows that the node was already down or out of the cluster."""
+    last_state: NodeState = NodeState.UNKNOWN
+    """The last state that the bundle shows. A node that is not offline takes part in the cluster whatever this is."""
     status_evidence: Evidence | None = None
     """The line that shows that the node is offline or in maintenance."""
     memory_bytes: int | None = None

@@ -10,16 +10,17 @@ from pveforensics.history.cluster_state.settings import corosync_settings
 from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.guests import guest_records
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import History, Interval
+from pveforensics.model import History
 
 
-def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) -> ClusterState:
-    """Return the state at the newest timestamp of the bundle. `intervals` are the states that the logs show."""
+def build_cluster_state(view: TimelineIndex, history: History) -> ClusterState:
+    """Return the state at the newest timestamp of the bundle."""
+    intervals = history.intervals
     configured = configuration_of_view(view)
     corosync = corosync_settings(view)
-    nodes = find_nodes(view, corosync, intervals)
+    nodes = find_nodes(view, corosync, history)
     ha = find_ha_manager(view, configured, intervals)
-    records = guest_records(History(view.cluster, intervals))
+    records = guest_records(history)
     configuration = with_guests_on_last_nodes(view, configured, ha, nodes, records)
     replicas = (interval.fields for interval in intervals if interval.state == "replica")
     locks = (
@@ -30,7 +31,7 @@ def build_cluster_state(view: TimelineIndex, intervals: tuple[Interval, ...]) ->
         cluster=view.cluster,
         as_of=newest_time(view),
         nodes=nodes,
-        guests=find_guests(view, configuration, ha, nodes),
+        guests=find_guests(view, configuration, ha, nodes, records),
         ha=ha,
         qdevice=find_qdevice(view, corosync, intervals),
         shared_storages=find_shared_storages(view, configuration),

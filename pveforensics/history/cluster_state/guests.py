@@ -1,6 +1,6 @@
 """Finds where each guest is, whether it runs, and how much memory it has."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -14,19 +14,11 @@ from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.guests import GuestRecord
 from pveforensics.history.placement import move_stranded_guests_back
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
 
 _MIB = 1024 * 1024
 _DEFAULT_MEMORY_MIB = 512  # VMs and containers have the same default.
 
 _RUNS_BY_HA_STATE = {"started": True, "migrate": True, "stopped": False, "fence": False, "recovery": False}
-_RUNS_BY_CHANGE = {
-    GuestChangeKind.STARTED: True,
-    GuestChangeKind.STOPPED: False,
-    GuestChangeKind.ENDED: False,
-    GuestChangeKind.UNIT_ENDED: False,
-    GuestChangeKind.FAILED: False,
-}
 _RUNS_BY_LISTED_STATUS = {
     "running": True,
     "paused": True,  # A paused VM keeps its process and its memory.
@@ -109,18 +101,21 @@ def _nodes_in_later_logs(
 
 
 def find_guests(
-    view: TimelineIndex, configuration: Configuration, ha: HaManager, nodes: Mapping[str, ClusterNode]
+    view: TimelineIndex,
+    configuration: Configuration,
+    ha: HaManager,
+    nodes: Mapping[str, ClusterNode],
+    records: Mapping[str, GuestRecord],
 ) -> dict[str, GuestRuntime]:
-    """Return the state of each guest in the configuration."""
+    """Return the state of each guest in the configuration, from its record unless a status file is newer."""
     listed = group_by_key(_listings(view))
-    changes = group_by_key(((change.guest, change.node), change) for change in guest_changes(view))
     booted_us = {boot.node: boot.start.us for boot in view.boots if boot.start is not None}
     offline = {name for name, node in nodes.items() if node.is_offline}
     ha_status_us = time_of_ha_status_us(view)
     found = {}
     for sid, guest in configuration.guests.items():
-        key = sid, guest.node
-        last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[key], *_running_in_logs(changes[key])))
+        logged = _running_by_record(records.get(sid) or GuestRecord(sid))
+        last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[sid, guest.node], *logged))
         is_before_boot = last is not None and UNDATED_US < last.at_us < booted_us.get(guest.node, 0)
         if guest.template:
             last = Observation(UNDATED_US, False, guest.lines.get("template"))
@@ -136,7 +131,7 @@ def find_guests(
     return found
 
 
-def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observation[bool]]:
+def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observation[bool | None]]:
     """Yield whether a guest runs if the state of its HA service implies it."""
     service = (ha.services or {}).get(guest.sid)
     if service is not None and service.state in _RUNS_BY_HA_STATE:
@@ -144,13 +139,14 @@ def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observa
         yield Observation(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
 
 
-def _running_in_logs(changes: Sequence[GuestChange]) -> Iterator[Observation[bool]]:
-    for change in changes:
-        if change.what in _RUNS_BY_CHANGE:
-            yield Observation(change.at.us, _RUNS_BY_CHANGE[change.what], first_line(change.evidence))
+def _running_by_record(record: GuestRecord) -> Iterator[Observation[bool | None]]:
+    """Yield the last word of the logs on whether a guest runs. The value is None if they leave it open."""
+    last = record.last_change
+    if last is not None and last.start is not None:
+        yield Observation(last.start.us, record.is_running_by_logs, first_line(last.evidence))
 
 
-def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], Observation[bool]]]:
+def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], Observation[bool | None]]]:
     """Yield the guest and node of each row of `qm list`, `pct list` and `qm status`, and whether the guest runs."""
     for dump in view.dumps("qm_list", "pct_list", "qm_status"):
         kind = "ct" if dump.kind == "pct_list" else "vm"

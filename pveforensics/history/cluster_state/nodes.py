@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from msgspec.structs import replace
 
@@ -11,12 +12,9 @@ from pveforensics.history.cluster_state.network import links_of_member, subnets_
 from pveforensics.history.cluster_state.recency import Observation, first_line, newest, quorate_dumps, time_of_dump_us
 from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
-from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
+from pveforensics.history.node_periods import last_logged_period
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Interval, Member, Snapshot
-from pveforensics.timebase import FOREVER_US, Instant
-
-_AFTER_THE_LOGS = Instant(FOREVER_US)
+from pveforensics.model import History, Member, NodePeriod, NodeState, Snapshot
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
 """The states that the HA master gives a node that is not a member (pve-ha-manager:src/PVE/HA/NodeStatus.pm)."""
@@ -34,25 +32,21 @@ _LRM_OF_STATUS_WORD = {
 """The state and mode of an LRM for each status that `ha-manager status` prints."""
 
 
-def find_nodes(view: TimelineIndex, corosync: FileSettings, intervals: Sequence[Interval]) -> dict[str, ClusterNode]:
+def find_nodes(view: TimelineIndex, corosync: FileSettings, history: History) -> dict[str, ClusterNode]:
     """Return the members in corosync.conf, or none if the bundle lacks that file."""
     if not view.timeline.clusters:
         return {}
-    outages = [each for each in intervals if each.state in ("unreachable", "inquorate")]
-    return {member.name: _node(view, corosync, member, outages) for member in view.cluster.members}
+    periods = history.node_periods
+    return {member.name: _node(view, corosync, member, periods.get(member.name, ())) for member in view.cluster.members}
 
 
-def _node(view: TimelineIndex, corosync: FileSettings, member: Member, outages: Sequence[Interval]) -> ClusterNode:
+def _node(view: TimelineIndex, corosync: FileSettings, member: Member, periods: Sequence[NodePeriod]) -> ClusterNode:
     name = member.name
     lrm = newest(_lrm_statuses(view, name))
     ha_states = list(_states_for_ha(view, name))
-    offline = newest(
-        (
-            *(Observation(each.at_us, each.value in _OFFLINE_FOR_HA, each.evidence) for each in ha_states),
-            *_offline_by_member_lists(view, member),
-            *_offline_by_logs(view, name, outages),
-        )
-    )
+    reports = [Observation(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in ha_states]
+    reports += _offline_by_member_lists(view, member)
+    offline = newest((*reports, *_offline_by_logs(periods)))
     maintenance = _maintenance(newest(ha_states), lrm)
     reasons = [each for each in (offline, maintenance) if each is not None and each.value]
     memory = newest(_memory_sizes(view, name))
@@ -65,6 +59,7 @@ def _node(view: TimelineIndex, corosync: FileSettings, member: Member, outages: 
         lrm=lrm.value if lrm else None,
         in_maintenance=maintenance is not None and maintenance.value,
         is_offline=offline is not None and offline.value,
+        last_state=_last_state(periods, offline),
         status_evidence=reasons[0].evidence if reasons else None,
         memory_bytes=memory.value if memory else None,
         memory_evidence=memory.evidence if memory else None,
@@ -112,20 +107,31 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[Ob
             yield Observation(dump.at.us, member.name not in listed, first_line(dump.evidence))
 
 
-def _offline_by_logs(view: TimelineIndex, node: str, outages: Sequence[Interval]) -> Iterator[Observation[bool]]:
+def _offline_by_logs(periods: Sequence[NodePeriod]) -> Iterator[Observation[bool]]:
     """Yield each time that a node returned to the cluster, and since when it is gone at the end of the logs."""
-    for outage in outages:
-        has_returned = outage.fields.get("closed_by") in (ClosedBy.JOINED, ClosedBy.GAINED)
-        if outage.node == node and outage.end is not None and has_returned:
-            yield Observation(outage.end.us, False)
-    status = state_at(view, node, _AFTER_THE_LOGS)
-    if status.condition in (NodeCondition.DOWN, NodeCondition.ABSENT) and status.since is not None:
-        yield Observation(status.since.us, True, first_line(status.evidence))
-    # A node without corosync gives no vote. After a clean stop, the administrator is expected to start it again.
-    last_sign = view.last_sign(node)
-    corosync = corosync_at(view, node, last_sign) if last_sign is not None else None
-    if corosync is not None and corosync.has_crashed and corosync.since is not None:
-        yield Observation(corosync.since.us, True, first_line(corosync.evidence))
+    for before, period in pairwise(periods):
+        has_returned = period.state is NodeState.ONLINE and (before.absent or before.state is NodeState.NO_QUORUM)
+        if has_returned and period.start is not None:
+            yield Observation(period.start.us, False)
+    for period in (*periods[-1:], last_logged_period(periods)):
+        if period is not None and period.since is not None and _is_out_of_cluster(period):
+            yield Observation(period.since.us, True, first_line(period.evidence))
+
+
+def _is_out_of_cluster(last: NodePeriod) -> bool:
+    """Return whether a node gives no vote. After a clean stop of corosync, it is expected to be started again."""
+    if last.state is NodeState.CLUSTER_STOPPED:
+        return not last.planned
+    return last.end is None and (last.absent or last.state in (NodeState.DOWN, NodeState.SHUT_DOWN))
+
+
+def _last_state(periods: Sequence[NodePeriod], offline: Observation[bool] | None) -> NodeState:
+    """Return the last recorded state of a node, unless a newer status shows it as a member."""
+    last = periods[-1] if periods else NodePeriod(NodeState.UNKNOWN)
+    if offline is not None and offline.value:
+        return NodeState.UNKNOWN if last.state is NodeState.ONLINE else last.state
+    is_member_since = offline is not None and (last.since is None or offline.at_us > last.since.us)
+    return NodeState.ONLINE if is_member_since else last.state
 
 
 def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[Observation[LrmStatus]]:
