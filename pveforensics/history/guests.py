@@ -71,16 +71,6 @@ class GuestRecord(Struct, frozen=True):
         return stay if stay is not None and stay.fields["arrived_by"] == "start" else None
 
     @property
-    def is_running_by_logs(self) -> bool | None:
-        """Whether the guest was running after its `last_change`, or None if the logs leave that open."""
-        last = self.last_change
-        if last is None or last.state == "started":  # No run followed that start to the end of the logs.
-            return None
-        if last.state == "down":
-            return None if last.fields.get("unseen_on") else False
-        return None if last.fields.get("basis") == "handed_to_lrm" else True
-
-    @property
     def _listed_node(self) -> str:
         return next((listing.fields["node"] for listing in reversed(self.listings) if listing.start), "")
 

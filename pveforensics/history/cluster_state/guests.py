@@ -5,20 +5,23 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.bundle_time import end_of_logs
 from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
 from pveforensics.history.cluster_state.ha_manager import newest_ha_status, time_of_ha_status_us
 from pveforensics.history.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
 from pveforensics.history.configuration import Configuration, Guest, ReplicationJob
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row, whole_number
-from pveforensics.history.guests import GuestRecord
+from pveforensics.history.guests import EndOfLogs, GuestRecord
 from pveforensics.history.placement import move_stranded_guests_back
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import GuestState, NodeAtEnd
 
 _MIB = 1024 * 1024
 _DEFAULT_MEMORY_MIB = 512  # VMs and containers have the same default.
 
 _RUNS_BY_HA_STATE = {"started": True, "migrate": True, "stopped": False, "fence": False, "recovery": False}
+_RUNS_BY_STATE = {GuestState.RUNNING: True, GuestState.STOPPED: False, GuestState.DOWN: False}
 _RUNS_BY_LISTED_STATUS = {
     "running": True,
     "paused": True,  # A paused VM keeps its process and its memory.
@@ -112,9 +115,11 @@ def find_guests(
     booted_us = {boot.node: boot.start.us for boot in view.boots if boot.start is not None}
     offline = {name for name, node in nodes.items() if node.is_offline}
     ha_status_us = time_of_ha_status_us(view)
+    nodes_at_end = {name: NodeAtEnd(name, node.last_state, absent=node.is_offline) for name, node in nodes.items()}
+    end = EndOfLogs(end_of_logs(view), nodes_at_end)
     found = {}
     for sid, guest in configuration.guests.items():
-        logged = _running_by_record(records.get(sid) or GuestRecord(sid))
+        logged = _running_by_record(records.get(sid) or GuestRecord(sid), end)
         last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[sid, guest.node], *logged))
         is_before_boot = last is not None and UNDATED_US < last.at_us < booted_us.get(guest.node, 0)
         if guest.template:
@@ -139,11 +144,14 @@ def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observa
         yield Observation(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
 
 
-def _running_by_record(record: GuestRecord) -> Iterator[Observation[bool | None]]:
-    """Yield the last word of the logs on whether a guest runs. The value is None if they leave it open."""
+def _running_by_record(record: GuestRecord, end: EndOfLogs) -> Iterator[Observation[bool | None]]:
+    """Yield whether a guest runs according to the logs, dated by its last change. None means that they leave it open."""
     last = record.last_change
-    if last is not None and last.start is not None:
-        yield Observation(last.start.us, record.is_running_by_logs, first_line(last.evidence))
+    if last is None or last.start is None:
+        return
+    is_only_started = last is record.current_stay
+    is_running = True if is_only_started else _RUNS_BY_STATE.get(record.logged_state(end).state)
+    yield Observation(last.start.us, is_running, None if is_running is None else first_line(last.evidence))
 
 
 def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], Observation[bool | None]]]:

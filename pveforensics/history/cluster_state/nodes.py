@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
 
 from msgspec.structs import replace
 
@@ -14,7 +13,7 @@ from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
 from pveforensics.history.node_periods import last_logged_period
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import History, Member, NodePeriod, NodeState, Snapshot
+from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, NodeState, Snapshot
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
 """The states that the HA master gives a node that is not a member (pve-ha-manager:src/PVE/HA/NodeStatus.pm)."""
@@ -36,17 +35,17 @@ def find_nodes(view: TimelineIndex, corosync: FileSettings, history: History) ->
     """Return the members in corosync.conf, or none if the bundle lacks that file."""
     if not view.timeline.clusters:
         return {}
-    periods = history.node_periods
-    return {member.name: _node(view, corosync, member, periods.get(member.name, ())) for member in view.cluster.members}
+    return {member.name: _node(view, corosync, member, history) for member in view.cluster.members}
 
 
-def _node(view: TimelineIndex, corosync: FileSettings, member: Member, periods: Sequence[NodePeriod]) -> ClusterNode:
+def _node(view: TimelineIndex, corosync: FileSettings, member: Member, history: History) -> ClusterNode:
     name = member.name
+    periods = history.node_periods.get(name, ())
     lrm = newest(_lrm_statuses(view, name))
     ha_states = list(_states_for_ha(view, name))
     reports = [Observation(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in ha_states]
     reports += _offline_by_member_lists(view, member)
-    offline = newest((*reports, *_offline_by_logs(periods)))
+    offline = newest((*reports, *_returns(name, history.intervals), *_offline_by_record(periods)))
     maintenance = _maintenance(newest(ha_states), lrm)
     reasons = [each for each in (offline, maintenance) if each is not None and each.value]
     memory = newest(_memory_sizes(view, name))
@@ -107,12 +106,16 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[Ob
             yield Observation(dump.at.us, member.name not in listed, first_line(dump.evidence))
 
 
-def _offline_by_logs(periods: Sequence[NodePeriod]) -> Iterator[Observation[bool]]:
-    """Yield each time that a node returned to the cluster, and since when it is gone at the end of the logs."""
-    for before, period in pairwise(periods):
-        has_returned = period.state is NodeState.ONLINE and (before.absent or before.state is NodeState.NO_QUORUM)
-        if has_returned and period.start is not None:
-            yield Observation(period.start.us, False)
+def _returns(node: str, intervals: Sequence[Interval]) -> Iterator[Observation[bool]]:
+    """Yield each time that a node rejoined or regained quorum, which supersedes an older status."""
+    for outage in intervals:
+        has_returned = outage.fields.get("closed_by") in (ClosedBy.JOINED, ClosedBy.GAINED)
+        if has_returned and outage.subject == f"node:{node}" and outage.end is not None:
+            yield Observation(outage.end.us, False)
+
+
+def _offline_by_record(periods: Sequence[NodePeriod]) -> Iterator[Observation[bool]]:
+    """Yield since when a node is out of the cluster at the end of the logs."""
     for period in (*periods[-1:], last_logged_period(periods)):
         if period is not None and period.since is not None and _is_out_of_cluster(period):
             yield Observation(period.since.us, True, first_line(period.evidence))

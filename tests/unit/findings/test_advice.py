@@ -3,12 +3,14 @@
 The most urgent comes first, and actions that are held back or premature are omitted.
 """
 
+import pytest
 from facts import at, line, span
 from msgspec.structs import replace
 
 from pveforensics.findings.advice import give_advice
 from pveforensics.model import (
     AtEnd,
+    Boot,
     Cluster,
     Course,
     Criticality,
@@ -153,6 +155,23 @@ def test_a_precaution_ends_with_the_outage_unless_it_concerns_damaged_data():
     lasting = replace(finding("lost", "quorum_loss", *holds), course=Course.OUTAGE)
     recovered = replace(lasting, end=at(9), ending=Ending.RECOVERY)
     assert [len(advise(outage)[1]) for outage in (lasting, recovered)] == [2, 1]
+
+
+@pytest.mark.parametrize(("state", "is_in_force"), [(NodeState.ONLINE, False), (NodeState.NO_QUORUM, True)])
+def test_a_precaution_ends_with_a_reboot_only_if_the_node_has_returned(state, is_in_force):
+    outage = finding("lost", "quorum_loss", Remedy("Do not force quorum", "hold"))
+    outage = replace(outage, course=Course.OUTAGE, end=at(60), ending=Ending.INTERRUPTED)
+    history = History(Cluster(), boots=(Boot("alpha", at(200), at(900)),))
+    [advised], _ = give_advice([outage], history, AtEnd(nodes=(NodeAtEnd("alpha", state),)))
+    assert bool(advised.remedies) is is_in_force
+
+
+@pytest.mark.parametrize(("owner", "expected"), [("beta", "beta"), ("removed", "alpha")])
+def test_a_command_for_a_guest_runs_on_the_node_that_has_it_at_the_end(owner, expected):
+    check = finding("lock", "stuck_lock", Remedy("Check it", "look", command="pct config 204", node="alpha"))
+    at_end = AtEnd(nodes=(NodeAtEnd("alpha"), NodeAtEnd("beta")), guest_nodes={"ct:204": owner})
+    [advised], _ = give_advice([check], History(Cluster()), at_end)
+    assert advised.remedies[0].node == expected
 
 
 def test_a_precaution_for_a_lost_node_ends_once_it_is_online_and_no_guest_is_down():

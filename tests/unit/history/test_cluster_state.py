@@ -152,6 +152,17 @@ def test_a_lost_node_does_not_return_because_its_observer_stops(tmp_path):
     assert SampleCluster(files=files).state(tmp_path).nodes["pve2"].is_offline
 
 
+def test_a_guest_whose_start_only_a_missing_log_would_show_has_an_unknown_state(tmp_path):
+    files = log_of(
+        "pve1",
+        (60, "pve-ha-crm[900]: service 'vm:100': state changed from 'started' to 'fence'"),
+        (180, "pve-ha-crm[900]: recover service 'vm:100' from fenced node 'pve2' to node 'pve3'"),
+        (180, "pve-ha-crm[900]: service 'vm:100': state changed from 'recovery' to 'started'  (node = pve3)"),
+    )
+    guest = SampleCluster(guests=(DB,), files=files).state(tmp_path).guests["vm:100"]
+    assert (guest.node, guest.is_running) == ("pve3", None)
+
+
 def test_logs_before_the_status_change_nothing(tmp_path):
     state = SampleCluster(guests=(DB,), files=fence_of_pve2(start_s=-3600)).state(tmp_path)
     assert (state.guests["vm:100"].node, state.guests["vm:100"].is_running) == ("pve2", True)

@@ -4,9 +4,10 @@ import pytest
 from factory import at, naming
 from nodelog import event
 
+from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.nodes import corosync_at, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import guest_changes, guests, lost_votes
+from pveforensics.history.trackers import guest_changes, guests, lost_votes, membership, quorum
 from pveforensics.history.trackers.node_life import find_boots
 from pveforensics.model import Cluster, Coverage, Member, Timeline
 
@@ -162,3 +163,25 @@ def test_a_fenced_node_kept_its_guests_only_if_its_boot_is_older_than_the_reset(
     recovered = "pve-ha-crm: recover service 'vm:140' from fenced node 'alpha' to node 'beta'"
     peer = (0, 2000, *joins(100), *vanishes(1000), (1120, FENCED), (1120, recovered), (1130, GUEST_STARTED))
     assert bool(guest_changes.track(view_of(alpha=own, beta=peer))) == is_doubled
+
+
+def periods_of(view, node):
+    periods = record_node_periods(view, (*quorum.track(view), *membership.track(view)))[node]
+    return [(period.state, period.absent, period.start) for period in periods]
+
+
+def test_a_node_has_no_quorum_from_its_boot_until_it_gains_it():
+    gained = "corosync:   [QUORUM] This node is within the primary component and will provide service."
+    view = view_of(alpha=(0, 900, (300, BOOT), (301, UNCLEAN), (320, STARTED), (700, gained)))
+    assert periods_of(view, "alpha")[-3:] == [
+        ("no_quorum", False, at(300)),
+        ("no_quorum", False, at(320)),
+        ("online", False, at(700)),
+    ]
+
+
+def test_a_node_without_a_log_is_recorded_as_online_when_it_rejoins_in_the_last_line():
+    left = "corosync:   [TOTEM ] A new membership (2.1c) was formed. Members left: 1"
+    joined = "corosync:   [TOTEM ] A new membership (1.20) was formed. Members joined: 1"
+    view = view_of(beta=(0, 500, (100, left), (500, joined)))
+    assert periods_of(view, "alpha")[-2:] == [("unknown", True, at(100)), ("online", False, at(500))]

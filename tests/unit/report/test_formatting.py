@@ -209,17 +209,22 @@ def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
 
 
 def lane_of(document, node, *intervals):
-    report = ReportContent(replace(document, intervals=list(intervals)))
-    lanes, _ = find_lanes(report, (cases.t(0).us, cases.t(600).us))
+    """Return the bars of a node in a report of an earlier release, whose periods are derived from its intervals."""
+    nodes = [replace(stored, periods=[]) for stored in document.nodes]
+    return bars_of(replace(document, nodes=nodes, intervals=list(intervals)), node)
+
+
+def bars_of(document, node):
+    lanes, _ = find_lanes(ReportContent(document), (cases.t(0).us, cases.t(600).us))
     return [(bar.state, bar.label) for bar in next(lane for lane in lanes if lane.name == node).bars]
 
 
-@pytest.mark.parametrize(("opened_by", "is_drawn"), [("start", False), ("lost", True)])
-def test_the_wait_for_quorum_at_startup_is_not_drawn_as_a_fault(fenced, opened_by, is_drawn):
+@pytest.mark.parametrize("opened_by", ["start", "lost"])
+def test_a_node_without_quorum_is_not_drawn_as_healthy(fenced, opened_by):
     window = schema.Interval(
         subject="node:alpha", state="inquorate", start=at(9), end=at(20), fields={"opened_by": opened_by}
     )
-    assert (("degraded", "No quorum") in lane_of(fenced, "alpha", window)) is is_drawn
+    assert lane_of(fenced, "alpha", window) == [("up", ""), ("degraded", "No quorum"), ("up", "")]
 
 
 @pytest.mark.parametrize(("own_log", "is_drawn"), [("no", False), ("yes", True)])
@@ -232,7 +237,12 @@ def test_retransmits_are_drawn_only_on_a_node_that_logged_them(fenced, own_log, 
 def test_a_network_fault_is_not_drawn_into_the_next_startup(fenced):
     fault = schema.Interval(subject="node:alpha", state="network_trouble", start=at(10), end=at(300))
     reset = replace(fault, state="ended", start=at(70), end=at(200), fields={"manner": "unclean"})
-    assert [state for state, _ in lane_of(fenced, "alpha", fault, reset)] == ["up", "degraded", "down", "up"]
+    periods = [
+        schema.NodePeriod(state=state, start=at(start), end=at(end))
+        for state, start, end in (("online", 0, 70), ("down", 70, 200), ("online", 200, 600))
+    ]
+    document = replace(fenced, nodes=[schema.Node(name="alpha", periods=periods)], intervals=[fault, reset])
+    assert [state for state, _ in bars_of(document, "alpha")] == ["up", "degraded", "down", "up"]
 
 
 def test_a_lost_node_without_a_log_has_a_lane_and_is_never_drawn_as_up(fenced):

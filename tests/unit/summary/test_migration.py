@@ -25,6 +25,8 @@ def as_second_release(document):
         for key in NEW_FINDING_KEYS:
             del finding[key]
         finding["headline"] = {key: finding["headline"][key] for key in OLD_HEADLINE_KEYS}
+    for node in old["nodes"]:
+        del node["periods"]
     old["intervals"] = [
         each for each in old["intervals"] if (each["subject"][:6], each["state"]) != ("guest:", "running")
     ]

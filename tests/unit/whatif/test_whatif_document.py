@@ -209,3 +209,10 @@ def test_frozen_guests_share_a_sentence_that_holds_for_each(tmp_path):
     cluster = SampleCluster(guests=(SampleGuest("vm:100", "pve2"), SampleGuest("vm:101", "pve2")))
     [step] = pf.whatif(cluster.write(tmp_path), fail="reboot:pve2").scenarios[0].guest_steps
     assert step.text.endswith("Each guest stays down until pve2 is back, because HA has frozen it.")
+
+
+def test_a_node_that_is_only_assumed_to_be_online_is_named(document, tmp_path):
+    without_status = SampleCluster(files={"pve1/etc/pve/ha/manager_status": None}).write(tmp_path)
+    assumption = "pve1, pve2 and pve3 are assumed to be online"
+    assert assumption in repr(pf.whatif(without_status).document)
+    assert assumption not in repr(document)
