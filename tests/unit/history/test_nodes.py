@@ -181,7 +181,5 @@ def test_a_node_has_no_quorum_from_its_boot_until_it_gains_it():
 
 
 def test_a_node_without_a_log_is_recorded_as_online_when_it_rejoins_in_the_last_line():
-    left = "corosync:   [TOTEM ] A new membership (2.1c) was formed. Members left: 1"
-    joined = "corosync:   [TOTEM ] A new membership (1.20) was formed. Members joined: 1"
-    view = view_of(beta=(0, 500, (100, left), (500, joined)))
+    view = view_of(beta=(0, 500, *vanishes(100), *joins(500)))
     assert periods_of(view, "alpha")[-2:] == [("unknown", True, at(100)), ("online", False, at(500))]
