@@ -83,9 +83,9 @@ class _Recorder:
             if peer != self._node:
                 changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))
                 last_lines += self._outside_of_own_log(self._ends_of_witness(peer))
-        yield from ((at.us, at) for at in changes if at is not None)
+        yield from ((at.us, at) for at in filter(None, changes))
         # A state still holds at its last line.
-        yield from ((at.us + 1, at) for at in last_lines if at is not None)
+        yield from ((at.us + 1, at) for at in filter(None, last_lines))
 
     def _ends_of_witness(self, peer: str) -> Iterator[Instant]:
         """Yield the last times at which a peer can vouch for the node, before its log, corosync or membership ends."""

@@ -101,7 +101,12 @@ def _layers_of_node(node: NodeInfo, intervals: Sequence[Interval]) -> Iterator[N
             for interval in by_state[name]:
                 start, end = max(interval.start or first, first), min(interval.end or last, last)
                 yield NodePeriod(state, start, end, interval.start, evidence=interval.evidence[:3])
-    has_only_stopped_services = any(end.fields.get("outcome") == "services_stopped" for end in by_state["ended"])
+    yield from _gaps_after_boots(node, by_state["ended"])
+
+
+def _gaps_after_boots(node: NodeInfo, ends: Sequence[Interval]) -> Iterator[NodePeriod]:
+    """Yield the period after each boot that has ended. Its state is unknown unless the manner of that end is certain."""
+    has_only_stopped_services = any(end.fields.get("outcome") == "services_stopped" for end in ends)
     for boot in (boot for boot in node.boots if boot.has_ended):
         gap = NodePeriod(NodeState.UNKNOWN, boot.end, boot.next_start, boot.end)
         if boot.manner == BootManner.CLEAN and (boot.next_start or not has_only_stopped_services):

@@ -90,7 +90,7 @@ def _nodes_in_later_logs(
     """
     status = newest_ha_status(view)
     copied = status.at if status is not None else None
-    offline = {name for name, node in nodes.items() if node.is_offline}
+    offline = _offline_nodes(nodes)
     found: dict[str, str] = {}
     for sid, record in records.items():
         stay = record.current_stay
@@ -103,6 +103,10 @@ def _nodes_in_later_logs(
     return found
 
 
+def _offline_nodes(nodes: Mapping[str, ClusterNode]) -> set[str]:
+    return {name for name, node in nodes.items() if node.is_offline}
+
+
 def find_guests(
     view: TimelineIndex,
     configuration: Configuration,
@@ -113,7 +117,7 @@ def find_guests(
     """Return the state of each guest in the configuration, from its record unless a status file is newer."""
     listed = group_by_key(_listings(view))
     booted_us = {boot.node: boot.start.us for boot in view.boots if boot.start is not None}
-    offline = {name for name, node in nodes.items() if node.is_offline}
+    offline = _offline_nodes(nodes)
     ha_status_us = time_of_ha_status_us(view)
     nodes_at_end = {name: NodeAtEnd(name, node.last_state, absent=node.is_offline) for name, node in nodes.items()}
     end = EndOfLogs(end_of_logs(view), nodes_at_end)
