@@ -14,6 +14,7 @@ from pveforensics.findings.index import FactIndex, start_us
 from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.starts import mark_starts
 from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Outcome, Verdicts, join_names
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
 from pveforensics.wording import count_words, sort_names
@@ -54,7 +55,7 @@ def apply_rules(
         key=lambda finding: (*time_order(finding)[:3], finding.rule, finding.nodes),
     )
     return Verdicts(
-        findings=tuple(findings),
+        findings=mark_starts(findings, facts),
         checks=qualify_checks(chain.from_iterable(each.checks for each in by_rule), rules, findings, facts),
         benign=_drop_disputed([row for each in by_rule for row in each.benign], findings),
         notes=tuple(chain.from_iterable(each.notes for each in by_rule)),

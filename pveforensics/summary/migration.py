@@ -32,6 +32,7 @@ from pveforensics.model import (
 )
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.summary.start_times import mark_stored_starts
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 _FIRST_RELEASE_HEADLINES = {
@@ -66,7 +67,7 @@ def complete_document(document: schema.Document) -> schema.Document:
     findings = tuple(_mark_last_line(finding, case.history.boots) for finding in findings)
     history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
-    return replace_summary(document, add_summary(add_state_at_end(case)))
+    return replace_summary(document, add_summary(add_state_at_end(mark_stored_starts(case))))
 
 
 def add_periods(node: NodeInfo, intervals: Sequence[Interval]) -> NodeInfo:

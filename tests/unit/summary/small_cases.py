@@ -23,6 +23,7 @@ from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
 from pveforensics.summary.migration import add_periods
+from pveforensics.summary.start_times import mark_stored_starts
 from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")
@@ -132,7 +133,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
         findings=findings,
         incidents=order_incidents(findings, history, (path,)),
     )
-    return add_summary(add_state_at_end(replace(case, **keys)))
+    return add_summary(add_state_at_end(mark_stored_starts(replace(case, **keys))))
 
 
 def fact(case, topic):
