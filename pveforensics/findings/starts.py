@@ -77,7 +77,7 @@ class FirstLines:
         # A line has the time of its node, which can differ from the common clock, so the nearest line counts.
         distances = {(line.path, line.line): abs(line.at.us - start.us) for line in finding.evidence if line.at}
         limit_us = min(distances.values(), default=0) + SECOND
-        return any(place in self._kernel_lines for place, distance in distances.items() if distance <= limit_us)
+        return any(line in self._kernel_lines for line, distance in distances.items() if distance <= limit_us)
 
     def _is_in_first_poll(self, finding: Finding, start: Instant) -> bool:
         """Return whether a failure already shows at the very start of its node's log."""
