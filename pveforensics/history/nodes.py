@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
+from pveforensics.history.power_states import powered_off
 from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
@@ -568,7 +569,9 @@ def _death_seen_by_peers(view: TimelineIndex, gone: Interval, own: list[NodeDeat
     if last_line is not None and last_line.us > last_contact.us:
         last_sign = last_line.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
     lag_s = max(0, round(start.seconds_since(last_sign)) + WATCHDOG_S)
-    return NodeDeath(last_sign, node, end, evidence, sure=_was_fenced_during(view, gone, start), lag_s=lag_s)
+    is_powered_off = end is None and powered_off(view, node) is not None
+    is_sure = is_powered_off or _was_fenced_during(view, gone, start)
+    return NodeDeath(last_sign, node, end, evidence, sure=is_sure, lag_s=lag_s)
 
 
 def _last_contact(view: TimelineIndex, gone: Interval, start: Instant) -> tuple[Instant, tuple[Evidence, ...]]:
