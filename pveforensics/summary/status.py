@@ -35,10 +35,22 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
         return Status.ONGOING
     has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
     has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
-    if has_bad_node or has_bad_guest:
+    if has_bad_node or has_bad_guest or _is_reset_node_missing(index):
         return Status.UNKNOWN
     if leading is not Status.NO_FAILURE:
         return leading
     if not any(map(is_failure, index.case.findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+
+
+def _is_reset_node_missing(index: CaseIndex) -> bool:
+    """Return whether a node was fenced, and the logs end before anything shows that it came back."""
+    unknown = {node.name for node in index.case.at_end.nodes if node.state is NodeState.UNKNOWN}
+    for finding in index.case.findings:
+        if finding.class_ != "fencing" or finding.start is None or not is_failure(finding):
+            continue
+        for name in unknown.intersection(finding.nodes):
+            if not any(at.us >= finding.start.us for at in index.returns_of(name)):
+                return True
+    return False

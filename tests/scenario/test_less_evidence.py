@@ -7,7 +7,7 @@ import compose
 import pytest
 from cluster_story import Story, write_tree
 from less_evidence import find_other_stories
-from stories_split import fenced_twice, forced_split
+from stories_split import HEALED, fenced_twice, forced_split
 
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
@@ -250,3 +250,10 @@ def test_a_reset_is_not_dated_before_the_watchdog_could_expire(tmp_path):
     story.rejoin("ash", 800, dirty=True)
     case = analyze_story(story, tmp_path)
     assert 45 <= finding_of(case, "self-fence").start.seconds_since(finding_of(case, "node-cut-off").start) <= 70
+
+
+def test_a_split_brain_has_not_recovered_while_the_reset_node_is_missing(tmp_path):
+    story = forced_split(("oak", "elm"), ("ash",), reset=("ash",))
+    for node in story.names:
+        story.lines[node] = [line for line in story.lines[node] if line[0] <= HEALED + 63]
+    assert analyze_story(story, tmp_path).summary.status != "recovered"
