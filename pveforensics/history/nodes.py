@@ -569,9 +569,13 @@ def _death_seen_by_peers(view: TimelineIndex, gone: Interval, own: list[NodeDeat
     if last_line is not None and last_line.us > last_contact.us:
         last_sign = last_line.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
     lag_s = max(0, round(start.seconds_since(last_sign)) + WATCHDOG_S)
-    is_powered_off = end is None and powered_off(view, node) is not None
-    is_sure = is_powered_off or _was_fenced_during(view, gone, start)
-    return NodeDeath(last_sign, node, end, evidence, sure=is_sure, lag_s=lag_s)
+    return NodeDeath(last_sign, node, end, evidence, sure=_is_shown_down(view, gone, start), lag_s=lag_s)
+
+
+def _is_shown_down(view: TimelineIndex, gone: Interval, start: Instant) -> bool:
+    """Return whether its BMC or a fence shows that a lost node was down, and not only isolated."""
+    is_powered_off = gone.end is None and powered_off(view, gone.node) is not None
+    return is_powered_off or _was_fenced_during(view, gone, start)
 
 
 def _last_contact(view: TimelineIndex, gone: Interval, start: Instant) -> tuple[Instant, tuple[Evidence, ...]]:

@@ -268,6 +268,11 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
             return boot.manner == BootManner.CLEAN
     if any(node == claim.node and -_LEAVE_US <= at.us - since.us <= 10 * SECOND for node, at in orderly_leaves(view)):
         return True
+    return _was_lock_released(view, claim, master)
+
+
+def _was_lock_released(view: TimelineIndex, claim: _LostNode, master: str) -> bool:
+    """Return whether a fence succeeded at once, and only a clean shutdown of the node explains that."""
     taken = claim.acknowledged
     if claim.fence is None or taken is None or taken.us - claim.fence.us > _ONE_ROUND_US:
         return False

@@ -371,14 +371,14 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
         "own_log": "yes" if node in reporters else "no",
         "presence": "alive" if node in reporters else _presence_without_report(view, node, start),
         "peer_may_be_down": peer_may_be_down,
-        "peers_off": "yes" if is_one_sided and all(_powered_off_at(view, peer, start) for peer in peers) else "no",
+        "peers_off": "yes" if is_one_sided and _are_powered_off(view, peers, start) else "no",
     }
 
 
-def _powered_off_at(view: TimelineIndex, node: str, start: Instant) -> bool:
-    """Return whether a node is powered off, and has been missing since the problem that began at `start`."""
-    off = powered_off(view, node)
-    return off is not None and off.start is not None and abs(off.start.us - start.us) <= MINUTE
+def _are_powered_off(view: TimelineIndex, nodes: list[str], start: Instant) -> bool:
+    """Return whether all nodes are powered off, and have been missing since the problem that began at `start`."""
+    states = (powered_off(view, node) for node in nodes)
+    return all(off is not None and off.start is not None and abs(off.start.us - start.us) <= MINUTE for off in states)
 
 
 def _is_no_peer_shown_alive(view: TimelineIndex, peers: list[str], reporters: set[str], start: Instant) -> bool:

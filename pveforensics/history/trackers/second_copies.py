@@ -188,13 +188,13 @@ def without_second_copies(view: TimelineIndex, changes: Sequence[GuestChange]) -
         for copy in _second_copies(view)
         if copy.start is None and copy.surplus.end is not None and copy.remaining.node == copy.taken.node
     ]
-    kept = [
+    reliable = [
         word
         for word in changes
         if not _is_step_of_unproven_fence(view, word, changes)
         and not any(_is_about_surplus(word, copy) for copy in copies.get(word.guest, ()))
     ]
-    return sorted((*kept, *placements), key=lambda change: change.at.us)
+    return sorted((*reliable, *placements), key=lambda change: change.at.us)
 
 
 def _is_step_of_unproven_fence(view: TimelineIndex, word: GuestChange, changes: Sequence[GuestChange]) -> bool:
