@@ -56,7 +56,7 @@ _Patterns = dict[str, tuple[str, str]]
 
 def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
     """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
-    at_end = _without_placeholders(index)
+    at_end = _without_unrelated_guests(index, _without_placeholders(index), leading)
     size = index.count_nodes()
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_node_sentences(at_end, _BAD_NODES, size)]
@@ -148,6 +148,19 @@ def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
     """
     basis = index.nodes[node.name].name_basis
     return basis != "placeholder" and (basis, _label(node)) != ("id", "unknown")
+
+
+def _without_unrelated_guests(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> AtEnd:
+    """Leave out the guests that only a past failure outside the leading incident names, such as an earlier backup."""
+    if index.case.guest_story is not None:
+        return at_end
+    current = (*leading, *(index.findings[key] for key in at_end.ongoing))
+    related = {guest for finding in current for guest in finding.guests}
+    hits = (hit for incident in index.case.incidents for hit in incident.guests)
+    related.update(hit.guest for hit in hits if hit.planned is not True)
+    impaired = (GuestState.DOWN, GuestState.HUNG)
+    guests = (guest for guest in at_end.guests if guest.guest in related or guest.state in impaired)
+    return replace(at_end, guests=tuple(guests))
 
 
 def _without_hosts(at_end: AtEnd) -> AtEnd:

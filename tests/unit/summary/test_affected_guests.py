@@ -4,6 +4,7 @@ import pytest
 from msgspec.structs import replace
 from small_cases import account, downtime, finding, interval, node, rebooted, reset
 
+from pveforensics.model import Course, Criticality
 from pveforensics.summary.assemble import add_summary
 
 
@@ -23,6 +24,16 @@ def test_an_isolated_node_does_not_put_the_guests_of_its_peers_into_the_impact()
     losses = [interval(f"node:{name}", "unreachable", 600, None, manner="vanished") for name in ("beta", "gamma")]
     case = account(finding(end=None), intervals=losses, nodes=[node("beta", None), node("gamma", None)])
     assert not with_guests_on(case, _102="beta").impact
+
+
+@pytest.mark.parametrize("is_only_failure", [True, False])
+def test_the_status_line_omits_the_guest_of_an_unrelated_failed_task(is_only_failure):
+    keys = {"rule": "backup", "class_": "task_failure", "course": Course.EVENT, "criticality": Criticality.LOW}
+    backup = finding("beta", 100, 110, guests=("vm:102",), **keys)
+    listing = interval("guest:vm:102", "listed", 3590, 3590, "beta", node="beta", status="stopped")
+    outages = () if is_only_failure else (finding(start=3000, end=None),)
+    at_end = account(backup, *outages, intervals=[listing]).at_end
+    assert ("VM 102" in at_end.statement + at_end.detail) is is_only_failure
 
 
 @pytest.mark.parametrize(("planned", "state"), [("no", "down"), ("yes", "stopped")])
