@@ -159,7 +159,7 @@ states:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     hosted: {fields: node arrived_by came_from, seen_by: any}
-    frozen: {fields: guest}
+    frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}
     error: {fields: sid node source, seen_by: any}
     flagged: {fields: guest status, seen_by: any}
@@ -170,7 +170,7 @@ states:
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
-    stuck: {fields: guest ha node, seen_by: any}
+    stuck: {fields: guest ha node lacks_quorum, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
 

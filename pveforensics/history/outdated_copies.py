@@ -20,12 +20,16 @@ def is_from_outdated_copy(view: TimelineIndex, dump: Snapshot) -> bool:
     return _has_outdated_copy(view, view.naming.node_of_path.get(path, ""))
 
 
+def has_ended_without_quorum(view: TimelineIndex, node: str) -> bool:
+    """Return whether nothing shows that a node regained quorum after its last loss. A reboot alone does not."""
+    last_loss = windows_without_quorum(view, node)[-1:]
+    return any(loss.fields["closed_by"] not in (ClosedBy.GAINED, ClosedBy.DUMP) for loss in last_loss)
+
+
 @remembered
 def _has_outdated_copy(view: TimelineIndex, node: str) -> bool:
     """Return whether the last thing known of a node is that it was outside the quorum or that its pmxcfs failed."""
-    last_loss = windows_without_quorum(view, node)[-1:]
-    # A reboot ends the time without quorum in the log, but only a return to the cluster updates /etc/pve.
-    lacks_quorum = any(loss.fields["closed_by"] not in (ClosedBy.GAINED, ClosedBy.DUMP) for loss in last_loss)
+    lacks_quorum = has_ended_without_quorum(view, node)
     absences = (lost for lost in unreachable_nodes(view) if lost.node == node and lost.fields.get("side") == "quorate")
     lasting = (state for state in (*absences, *blocked_pmxcfs(view, node)) if LAPSED_AT not in state.fields)
     return lacks_quorum or any(state.end is None for state in lasting) or hung_pmxcfs(view, node) is not None

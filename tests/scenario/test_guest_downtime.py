@@ -104,6 +104,22 @@ def test_a_takeover_that_never_ended_comes_first(told):
     assert text.startswith("VM 310 has been stuck in the HA fence state")
 
 
+@pytest.mark.parametrize("is_quorum_lost", [True, False])
+def test_a_stuck_takeover_asks_for_quorum_only_if_it_was_lost(told, is_quorum_lost):
+    files = {"birch/etc/pve/nodes/maple/qemu-server/310.conf": GUEST.format("ledger", 1)}
+    rows = [*lost(3, (1, 2), 2), *TAKEN_OVER[:3]]
+    if is_quorum_lost:
+        rows += [
+            *lost(2, (1,), 3, link="02:11:20", formed="02:11:25"),
+            "02:11:25 pmxcfs[900]: [status] notice: node lost quorum",
+        ]
+    else:
+        rows.append("02:11:25 systemd[1]: pve-ha-crm.service: Main process exited, code=killed, status=11/SEGV")
+    text = told({"birch": rows}, files)
+    assert ("restore quorum" in text) is is_quorum_lost
+    assert ("Start pve-ha-crm" in text) is not is_quorum_lost
+
+
 def test_a_guest_that_ha_took_from_a_living_node_ran_twice(told):
     own = [
         "02:10:05 pve-ha-lrm[1410]: status change active => lost_agent_lock",

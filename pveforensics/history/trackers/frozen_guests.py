@@ -1,5 +1,6 @@
-"""Finds the guests that HA froze for the reboot of their node and did not unfreeze afterward."""
+"""Finds the guests that HA froze, usually for the reboot of their node, and did not unfreeze afterward."""
 
+from pveforensics.history.nodes import losses_of_node
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import GuestChange
 from pveforensics.model import Boot
@@ -23,6 +24,38 @@ def reboot_without_resumption(view: TimelineIndex, node: str, freeze: GuestChang
         is_observed = view.covered(node, boot.next_start.plus(60), boot.next_start.plus(_RESUMES_S))
         return boot if is_observed and not _has_become_active(view, node, boot.next_start) else None
     return None
+
+
+def is_kept_frozen_by_master(view: TimelineIndex, node: str, freeze: GuestChange) -> bool:
+    """Return whether the HA master's log shows that a freeze lasts, although no log of the guest's node shows why.
+
+    `freeze` is the last change of the guest. A node that is still absent explains the freeze, and so does disarmed HA.
+    """
+    due = Instant(freeze.at.us + _SHUTDOWN_US)
+    last_own_line = view.last_sign(node)
+    has_own_log = last_own_line is not None and last_own_line.us >= due.us
+    if has_own_log or _has_become_active(view, node, freeze.at) or _was_disarmed(view, freeze.at):
+        return False
+    last_loss = losses_of_node(view, node)[-1:]
+    if any(loss.end is None for loss in last_loss):
+        return False
+    due = max([due, *(loss.end.plus(_RESUMES_S) for loss in last_loss if loss.end is not None)])
+    return _has_stayed_master(view, freeze.evidence[0].node, freeze.at, due)
+
+
+def _was_disarmed(view: TimelineIndex, frozen_at: Instant) -> bool:
+    orders = view.events_of_all("ha_disarm_freeze", "ha_disarmed")
+    return any(abs(at.us - frozen_at.us) <= _SHUTDOWN_US for at, _ in orders)
+
+
+def _has_stayed_master(view: TimelineIndex, master: str, since: Instant, due: Instant) -> bool:
+    """Return whether a master kept its role to the end of a complete log that lasts until `due` or longer."""
+    end = view.last_sign(master)
+    if end is None or end.us < due.us or not view.covered(master, since, end):
+        return False
+    has_rebooted = view.starts_of_boots(master).any_between(since.us, end.us)
+    has_changed_role = any(at.us > since.us for at, _ in view.dated_events(master, "crm_status_changed"))
+    return not has_rebooted and not has_changed_role
 
 
 def _has_become_active(view: TimelineIndex, node: str, since: Instant) -> bool:

@@ -21,7 +21,7 @@ from pveforensics.history.nodes import (
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
-from pveforensics.history.trackers.frozen_guests import reboot_without_resumption
+from pveforensics.history.trackers.frozen_guests import is_kept_frozen_by_master, reboot_without_resumption
 from pveforensics.history.trackers.guest_changes import (
     DOWN,
     ENDED,
@@ -56,7 +56,7 @@ _UNPLANNED_STATES = ("error", "killed", "crashed")
 class _TrackedGuest(Struct):
     """What holds for one guest while its changes are read.
 
-    `since` is when it went down (None if before the log), and `start_basis` what shows that. `handed` is the CRM's
+    `since` is when it went down (None if before the log), and `start_basis` is only reported. `handed` is the CRM's
     order to start it, `bookkeeping` the HA state that followed the failure without showing a start, and `last_start`
     what ended its latest downtime. `source` is the node that it is being migrated from. `missed` are the times at
     which the CRM lost contact with a node. `lag_s` is how long it may have kept running after `since`. `sighting` is
@@ -100,8 +100,9 @@ class _TrackedGuest(Struct):
         self.planned = planned
         self.since = change.at
         self.evidence = list(change.evidence[:1])
-        self.start_basis = "ha_state" if change.what in (GuestChangeKind.STATE, GuestChangeKind.RECOVERED) else "logged"
-        if self.start_basis == "ha_state":
+        self.start_basis = "logged"
+        if change.what in (GuestChangeKind.STATE, GuestChangeKind.RECOVERED):
+            self.start_basis = "ha_state"
             self.since = change.at.meant_as(Meaning.FENCE_ORDER if state == "fence" else Meaning.DETECTED)
         self.lag_s = _RESET_AFTER_FENCE_STATE_S if state == "fence" else 0
         self.is_presumed = False
@@ -347,19 +348,27 @@ def _has_ended_unexpectedly(view: TimelineIndex, down: Interval) -> bool:
 
 
 def _apply_lasting_freeze(view: TimelineIndex, guest: _TrackedGuest, configuration: Snapshot | None) -> list[Interval]:
-    """Return `guest:<sid>@<n>` frozen if HA never unfroze a guest after a reboot, whose downtime is then unplanned."""
+    """Return `guest:<sid>@<n>` frozen if HA never unfroze a guest.
+
+    If the node's log shows a reboot, the guest is down and its downtime is unplanned. If only the master's log shows
+    the freeze, the guest may be running.
+    """
     freeze = guest.last_state
     if freeze is None or (freeze.was, freeze.to) != ("started", "freeze"):
         return []
     node = guest.home or (configuration.fields.get("node", "") if configuration else "")
-    boot = reboot_without_resumption(view, node, freeze)
-    if boot is None or boot.end is None or guest.started_us > freeze.at.us:
+    if not node or guest.started_us > freeze.at.us:
         return []
+    subject = f"guest:{guest.name}@{node}"
+    boot = reboot_without_resumption(view, node, freeze)
+    if boot is None or boot.end is None:
+        frozen = Interval(subject, "frozen", freeze.at, None, {"guest": guest.name, "basis": "master"}, freeze.evidence)
+        return [frozen] if is_kept_frozen_by_master(view, node, freeze) else []
     if not guest.down:
         guest.goes_down_with_node(NodeDeath(boot.end, node, boot.next_start, freeze.evidence))
     guest.planned, guest.is_frozen = "no", True
     lines = tuple(dict.fromkeys((*freeze.evidence, *guest.evidence)))
-    return [Interval(f"guest:{guest.name}@{node}", "frozen", guest.since, None, {"guest": guest.name}, lines)]
+    return [Interval(subject, "frozen", guest.since, None, {"guest": guest.name, "basis": "reboot"}, lines)]
 
 
 def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
@@ -477,7 +486,7 @@ def _date_downtime_by_node_failure(guest: _TrackedGuest) -> None:
     node is known.
     """
     since = guest.since
-    if since is None or guest.start_basis != "ha_state":
+    if since is None or not since.meaning.is_latest:
         return
     # The CRM notices a loss last, so its report counts only if nothing else shows the end of the node.
     signs = (*reversed(guest.deaths), *reversed(guest.missed))

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.outdated_copies import is_outdated_status
+from pveforensics.history.outdated_copies import has_ended_without_quorum, is_outdated_status
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
@@ -63,12 +63,13 @@ def _services_waiting_for_lost_node(view: TimelineIndex) -> Iterator[Interval]:
         lost.node for lost in unreachable_nodes(view) if lost.end is None and lost.fields.get("side") == "quorate"
     }
     end_us = max((at.us for at in filter(None, map(view.last_sign, view.nodes))), default=0)
+    lacks_quorum = any(has_ended_without_quorum(view, name) for name in view.nodes if name not in missing)
     states = {change.guest: change for change in guest_changes(view) if change.what == GuestChangeKind.STATE}
     for sid, last in sorted(states.items()):
         node = homes.get(sid, "")
         # A fence takes two minutes and a reboot rarely ten, so a service that waits longer is stuck.
         if last.to in ("fence", "freeze") and node in missing and end_us - last.at.us >= 15 * MINUTE:
-            fields = {"guest": sid, "ha": last.to, "node": node}
+            fields = {"guest": sid, "ha": last.to, "node": node, "lacks_quorum": "yes" if lacks_quorum else "no"}
             yield Interval(f"guest:{sid}@{node}", "stuck", last.at, None, fields, last.evidence)
 
 

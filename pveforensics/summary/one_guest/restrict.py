@@ -37,6 +37,7 @@ from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
+from pveforensics.timebase import Meaning
 from pveforensics.wording import count_words, guest_label
 
 _Assessments = Mapping[IncidentView, IncidentAssessment]
@@ -236,7 +237,8 @@ class _StoryWriter:
         """Yield the rows for the edges of a downtime, as far as a line shows the guest itself stopping or starting."""
         hit, fields = outage.hit, outage.interval.fields
         edges = []
-        if fields.get("start_basis") == "logged":
+        is_exact = hit.down_from is not None and hit.down_from.meaning is Meaning.ITSELF
+        if is_exact and fields.get("state") != "node":
             edges.append((hit.down_from, "was stopped on request" if hit.planned else "went down", hit.node_before))
         if fields.get("end_basis") == "start_logged":
             edges.append((hit.down_to, "was started", hit.node_after))

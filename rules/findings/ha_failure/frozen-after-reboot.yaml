@@ -24,7 +24,7 @@ confidence: 0.95
 per: node
 merge: {within: 1h, on: same}
 find:
-  - {as: frozen, state: guest.frozen, on: same}
+  - {as: frozen, state: guest.frozen, where: {basis: reboot}, on: same}
   - {as: agent, state: service.down, where: {unit: pve-ha-lrm}, on: same, between: [frozen.start, frozen.start + 1h], optional: true, pick: last}
 guests: "{frozen.fields.guest}"
 look:

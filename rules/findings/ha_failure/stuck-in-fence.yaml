@@ -32,6 +32,11 @@ hold:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 press:
   - text: "Bring enough nodes online to restore quorum, so that HA can recover {guests}"
+    where: {lacks_quorum: "yes"}
+    haste: off
+  - text: "Start pve-ha-crm on each quorate node where it is not running, so that an HA master can recover {guests}"
+    where: {lacks_quorum: "no"}
+    follows_check: true
     haste: off
 why: |
   A service stays in the fence state until the HA master acquires the lock of the lost node. Only a master in a quorate
