@@ -871,6 +871,13 @@
 
 - causes: service_failure
   effects: ha_failure
+  effect_rules: stuck-in-fence
+  shared: line
+  logged_late: 3m
+  because: only a running HA master can complete a recovery
+
+- causes: service_failure
+  effects: ha_failure
   cause_rules: watchdog-not-available
   effect_rules: stuck-in-queue
   shared: any

@@ -239,6 +239,12 @@ def _finds_a_state(rule: Rule) -> bool:
     return all(isinstance(clause, StateClause) for clause in alternatives)
 
 
+def _fields_by_step(draft: FindingDraft) -> dict[str, str]:
+    """Return the fields of all matches under the names that sentences use for them, such as `lock.fields.pid`."""
+    matches = draft.bound.items()
+    return {f"{step}.fields.{name}": value for step, match in matches for name, value in match.fields.items()}
+
+
 def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str], *, dated: bool) -> Finding:
     """Return the finding with its sentences."""
     finding = draft.finding
@@ -261,7 +267,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
             rule.remedies,
             error,
             SentenceWords(draft.bound, values, dated=True, without_zone=without_zone),
-            primary.fields,
+            {**primary.fields, **_fields_by_step(draft)},
             over=is_over,
         ),
         why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),

@@ -105,7 +105,7 @@ def test_a_takeover_that_never_ended_comes_first(told):
 
 
 @pytest.mark.parametrize("is_quorum_lost", [True, False])
-def test_a_stuck_takeover_asks_for_quorum_only_if_it_was_lost(told, is_quorum_lost):
+def test_a_stuck_takeover_asks_for_quorum_only_if_it_was_lost(told, tmp_path, pack, is_quorum_lost):
     files = {"birch/etc/pve/nodes/maple/qemu-server/310.conf": GUEST.format("ledger", 1)}
     rows = [*lost(3, (1, 2), 2), *TAKEN_OVER[:3]]
     if is_quorum_lost:
@@ -116,8 +116,23 @@ def test_a_stuck_takeover_asks_for_quorum_only_if_it_was_lost(told, is_quorum_lo
     else:
         rows.append("02:11:25 systemd[1]: pve-ha-crm.service: Main process exited, code=killed, status=11/SEGV")
     text = told({"birch": rows}, files)
-    assert ("restore quorum" in text) is is_quorum_lost
-    assert ("Start pve-ha-crm" in text) is not is_quorum_lost
+    steps = " ".join(step.remedy.text for step in analyze([str(tmp_path)], pack, Options()).steps)
+    assert ("restore quorum" in steps) is is_quorum_lost
+    assert ("an HA master can recover" in steps) is not is_quorum_lost
+    assert ("pve-ha-crm on birch" in text.partition("TIMELINE")[2]) is not is_quorum_lost
+
+
+@pytest.mark.parametrize("has_group", [True, False])
+def test_a_known_restriction_explains_the_lack_of_a_recovery_node(told, has_group):
+    files = {"birch/etc/pve/nodes/maple/qemu-server/310.conf": GUEST.format("ledger", 1)}
+    if has_group:
+        files["birch/etc/pve/ha/resources.cfg"] = "vm: 310\n\tstate started\n\tgroup solo\n"
+        files["birch/etc/pve/ha/groups.cfg"] = "group: solo\n\tnodes maple\n\trestricted 1\n"
+    failure = (
+        "02:12:00 pve-ha-crm[1301]: recovering service 'vm:310' from fenced node 'maple' failed, no recovery node found"
+    )
+    text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER[:7], failure]}, files)
+    assert ("Check whether a " in text) is not has_group
 
 
 def test_a_guest_that_ha_took_from_a_living_node_ran_twice(told):

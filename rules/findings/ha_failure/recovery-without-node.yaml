@@ -1,7 +1,7 @@
 id: recovery-without-node
 class: ha_failure
 title: "HA found no recovery node for {guests}"
-summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ The problem was detected at {failed.at}.]]"
+summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ According to the HA configuration, {limit.fields.why}.]][[ The problem was detected at {failed.at}.]]"
 headline:
   subject: "{guests}"
   says: "could not be recovered by HA"
@@ -18,12 +18,14 @@ per: node
 merge: {within: 10m, on: any}
 find:
   - {as: failed, event: ha_service_recovery_failed, on: same}
+  - {as: limit, state: guest.placement, where: {about: nodes, guest: "{failed.fields.sid}"}, on: any, optional: true}
 guests: "{failed.fields.sid}"
 causes:
   - name: rules
     cause: configuration
     prior: 1.0
     for:
+      - {weight: 3.0, because: "the HA configuration leaves the guest no other node", state: guest.placement, where: {about: nodes, guest: "{failed.fields.sid}"}, on: any}
       - {weight: 1.0, because: "another node's HA manager was on standby", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
     decided_by: "the nodes that /etc/pve/ha/groups.cfg or rules.cfg allows for the guest"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the files in /etc/pve/ha/ and the nodes that were online at that time"}
@@ -32,10 +34,12 @@ look:
     on: "any node"
     command: "ha-manager groupconfig"
     pve: "7 8"
+    where: {limit.fields.about: ""}
   - text: "Check whether a strict node affinity rule limits the nodes for {guests}"
     on: "any node"
     command: "ha-manager rules config"
     pve: "9"
+    where: {limit.fields.about: ""}
 hold: []
 press:
   - text: "Bring an allowed node back online, or allow another node that has the disks of {guests}"

@@ -1,7 +1,7 @@
 id: stuck-in-fence
 class: ha_failure
 title: "HA has not recovered {guests} from {node}"
-summary: "HA set {guests} to the fence state at {stuck.start}. No recovery and no return of {node} were detected by the end of the logs. A recovery needs quorum and an active HA master for about two minutes."
+summary: "HA set {guests} to the fence state at {stuck.start}. No recovery and no return of {node} were detected by the end of the logs.[[ pve-ha-crm failed on {master.node} at {master.start}.]] A recovery needs quorum and an active HA master for about two minutes."
 headline:
   subject: "{guests}"
   says: "got stuck in the HA fence state"
@@ -22,6 +22,7 @@ per: node
 merge: {within: 1h, on: same}
 find:
   - {as: stuck, state: guest.stuck, where: {ha: fence}, on: same}
+  - {as: master, state: service.down, where: {unit: pve-ha-crm}, on: any, between: [stuck.start, stuck.start + 3m], optional: true}
 guests: "{stuck.fields.guest}"
 look:
   - text: "Check that the cluster has quorum and an active HA master"
