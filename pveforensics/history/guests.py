@@ -3,12 +3,12 @@
 The trackers establish these facts as intervals. Later stages ask the record, so that they all give the same answer.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import GuestAtEnd, GuestState, History, Interval, NodeAtEnd, NodeState
+from pveforensics.model import LAPSED_AT, GuestAtEnd, GuestState, History, Interval, NodeAtEnd, NodeState
 from pveforensics.timebase import Instant
 
 _RUNNING_NODES = (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
@@ -100,6 +100,24 @@ class GuestRecord(Struct, frozen=True):
         """Return the nodes that had the guest at any time of a period, whose edges may be unknown."""
         stays = (stay for stay in self.stays if start is not None and overlaps(stay, start, end))
         return {self.node_at(start), *(stay.fields["node"] for stay in stays)} - {""}
+
+    def was_exposed_to(self, fault: Interval) -> bool:
+        """Return whether the guest was on the node of a fault, such as a storage outage, while that lasted.
+
+        The configuration decides unless the logs show a later move, because they may lack the most recent one.
+        """
+        since = fault.start
+        moves = (stay.end or stay.start for stay in self.stays if stay.end or stay.fields["came_from"])
+        has_moved = since is not None and any(move is not None and move.us > since.us for move in moves)
+        until = Instant(int(fault.fields[LAPSED_AT])) if fault.fields.get(LAPSED_AT) else fault.end
+        nodes = self.nodes_between(since, until) if has_moved else set()
+        return fault.node in (nodes or {self.configured_on})
+
+    def has_left(self, nodes: Collection[str], since: Instant | None) -> bool:
+        """Return whether the guest was on one of these nodes at or after a time, and has moved on to none of them."""
+        was_there = since is not None and not self.nodes_between(since, None).isdisjoint(nodes)
+        stay = self.current_stay
+        return was_there and bool(self.stays) and (stay is None or stay.fields["node"] not in nodes)
 
     def downtime_at(self, at: Instant) -> Interval | None:
         """Return the downtime that includes a time. None does not mean that the guest was running."""
@@ -214,6 +232,15 @@ def guest_records(history: History) -> dict[str, GuestRecord]:
         )
         for guest in guests
     }
+
+
+def location_records(intervals: Iterable[Interval], homes: Mapping[str, str]) -> dict[str, GuestRecord]:
+    """Return records that hold only where each guest was, for the stages that complete the history.
+
+    `homes` maps the guests to their configured nodes.
+    """
+    stays = group_by_key((_guest_of(interval), interval) for interval in intervals if interval.state == "hosted")
+    return {guest: GuestRecord(guest, configured_on=home, stays=stays.get(guest, ())) for guest, home in homes.items()}
 
 
 def _guest_of(interval: Interval) -> str:

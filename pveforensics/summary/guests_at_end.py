@@ -91,8 +91,10 @@ def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None
     """Return a guest's state from its logged history, or else from command output; unknown without evidence.
 
     `ongoing` is a persisting failure that stops or hangs the guest. Its effect overrides that state, unless the guest
-    is already known to be down or has started since the failure began.
+    is already known to be down, or has started or left the failed storage's node since the failure began.
     """
+    if ongoing is not None and ongoing.class_ == "storage_failure" and record.has_left(ongoing.nodes, ongoing.start):
+        ongoing = None
     state = record.logged_state(end)
     listed = record.listed_state(end)
     # A start in the logs does not outrank later output that shows the guest stopped.

@@ -155,3 +155,28 @@ def test_a_brief_rejoin_before_the_fence_does_not_shorten_the_downtime(told):
     assert "2 min 15 s" in told(
         {"birch": sorted([*flapping, *TAKEN_OVER], key=lambda row: row[:8]), "cedar": [*flapping, *STARTED]}
     )
+
+
+def migration(source, started, ended):
+    """Return the lines of a migration of VM 310 on its source node."""
+    upid = f"UPID:{source}:00001A2B:0A31F7C2:69B4C000:qmigrate:310:root@pam:"
+    return [
+        f"{started} pvedaemon[900]: <root@pam> starting task {upid}",
+        f"{ended} pvedaemon[900]: <root@pam> end task {upid} OK",
+    ]
+
+
+@pytest.mark.parametrize(("source", "target"), [("birch", "cedar"), ("cedar", "birch")])
+def test_a_storage_outage_affects_the_guests_that_were_on_its_node_at_that_time(told, source, target):
+    files = {
+        f"birch/etc/pve/nodes/{target}/qemu-server/310.conf": GUEST.format("ledger", 1),
+        "birch/etc/pve/storage.cfg": "nfs: san\n\tserver 192.0.2.50\n\texport /vms\n\tpath /mnt/pve/san\n\tcontent images\n",
+    }
+    logs = {
+        "birch": [f"02:1{minute}:00 pvestatd[1501]: storage 'san' is not online" for minute in range(6)],
+        "cedar": [],
+    }
+    logs[source] += migration(source, "04:00:00", "04:01:00")
+    start = f"UPID:{target}:00001A2C:0A31F7C3:69B4C005:qmstart:310:root@pam:"
+    logs[target].append(f"04:00:05 qm[950]: <root@pam> end task {start} OK")
+    assert ("VM 310 (ledger):" in told(logs, files)) is (source == "birch")

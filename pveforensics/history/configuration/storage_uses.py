@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration, Guest, Storage, is_set, name_guests, split_words
+from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names
 from pveforensics.timebase import HOUR, MINUTE
@@ -26,15 +27,17 @@ def find_uses(
     backup_targets = _backup_targets(view)
     users = _guests_by_storage(configuration)
     shutdowns = _planned_shutdowns(intervals)
+    homes = {guest.sid: guest.landed or guest.node for guest in configuration.guests.values()}
+    records = location_records(intervals, homes)
     for index, each in enumerate(intervals):
         if each.subject.startswith("job:") and (replicated := configuration.guest_of(each.fields.get("guest", ""))):
             yield index, {"sid": replicated.sid}
         elif each.subject.startswith("storage:"):
-            for fields in _impact_of_outage(view, configuration, each, users, shutdowns, backup_targets):
+            for fields in _impact_of_outage(view, configuration, each, users, records, shutdowns, backup_targets):
                 yield index, fields
         elif each.state == "damaged" and each.fields.get("how") in ("readonly", "stopped"):
             ids = _storages_on_device(view, configuration, each.node, each.fields["dev"])
-            yield index, _guests_of_node(_users_of(ids, users), each)
+            yield index, _guests_of_node(_users_of(ids, users), records, each)
 
 
 def storages_of(guest: Guest) -> tuple[str, ...]:
@@ -74,6 +77,7 @@ def _impact_of_outage(
     configuration: Configuration,
     outage: Interval,
     users: Mapping[str, Mapping[str, Guest]],
+    records: Mapping[str, GuestRecord],
     shutdowns: Mapping[str, Sequence[Interval]],
     backup_targets: Mapping[str, str],
 ) -> Iterator[dict[str, str]]:
@@ -91,7 +95,7 @@ def _impact_of_outage(
     if ids and configuration.guests:
         guests = _users_of(ids, users)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
-        yield _guests_on_storages(configuration, guests, outage, off)
+        yield _guests_on_storages(configuration, guests, records, outage, off)
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
     yield _server_that_was_off(view, configuration, enabled, outage)
@@ -165,13 +169,13 @@ def _storages_on_device(view: TimelineIndex, configuration: Configuration, node:
     return found
 
 
-def _guests_of_node(users: Mapping[str, Guest], outage: Interval) -> dict[str, str]:
-    """Return the fields that list those of the guests that are on the node of the outage.
+def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:
+    """Return the fields that list those of the guests that were on the node of the outage while it lasted.
 
-    `guests` holds up to 40 service IDs for the rules, and `lying` names the guests for the reader.
+    `guests` holds the service IDs for the rules, and `lying` names the guests for the reader.
     """
-    here = [guest for guest in users.values() if (guest.landed or guest.node) == outage.node]
-    return {"guests": " ".join(guest.sid for guest in here[:40]), "lying": name_guests(here, 9)}
+    here = [guest for guest in users.values() if records[guest.sid].was_exposed_to(outage)]
+    return {"guests": " ".join(guest.sid for guest in here), "lying": name_guests(here, 9)}
 
 
 def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
@@ -186,7 +190,11 @@ def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
 
 
 def _guests_on_storages(
-    configuration: Configuration, users: Mapping[str, Guest], outage: Interval, off: Mapping[str, int]
+    configuration: Configuration,
+    users: Mapping[str, Guest],
+    records: Mapping[str, GuestRecord],
+    outage: Interval,
+    off: Mapping[str, int],
 ) -> dict[str, str]:
     """Return the fields that list the guests affected by a storage outage and say what the storage `holds`.
 
@@ -196,7 +204,7 @@ def _guests_on_storages(
     `holds` is `guests`, or `resting` if all users were shut down for maintenance. If the storage allows guest disks
     but has no known user, it is `nothing` with a complete copy of /etc/pve and `perhaps` without one.
     """
-    fields = _guests_of_node(users, outage)
+    fields = _guests_of_node(users, records, outage)
     fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off)
     if users:
         # An administrator shuts down the guests of a storage before doing maintenance on it.

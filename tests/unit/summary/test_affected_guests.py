@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 from small_cases import account, downtime, finding, interval, node, rebooted, reset
 
-from pveforensics.model import Course, Criticality
+from pveforensics.model import Course, Criticality, GuestEffect
 from pveforensics.summary.assemble import add_summary
 
 
@@ -42,3 +42,14 @@ def test_a_listing_does_not_make_an_unplanned_downtime_a_planned_stop(planned, s
     intervals = [*downtime("vm:101", 600, None, state="node", planned=planned), listing]
     case = account(reset(guests=("vm:101",)), intervals=intervals, nodes=[rebooted("alpha")])
     assert case.at_end.guests[0].state == state
+
+
+@pytest.mark.parametrize(("target", "is_hung"), [("beta", False), ("gamma", True)])
+def test_a_guest_no_longer_hangs_once_it_has_left_the_nodes_of_a_failed_storage(target, is_hung):
+    outage = finding(end=None, class_="storage_failure", guests=("vm:101",), impact=GuestEffect("hung"))
+    stays = [
+        interval("guest:vm:101", "hosted", 100, 900, node="alpha", arrived_by="start", came_from=""),
+        interval("guest:vm:101", "hosted", 900, None, node=target, arrived_by="migration", came_from="alpha"),
+    ]
+    case = account(replace(outage, nodes=("alpha", "gamma")), intervals=stays)
+    assert (case.at_end.guests[0].state == "hung") is is_hung
