@@ -10,6 +10,7 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
     Course,
+    Criticality,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -20,6 +21,7 @@ from pveforensics.model import (
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
+from pveforensics.summary.failures import is_failure
 from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
 from pveforensics.summary.last_messages import seconds_of_silence
 from pveforensics.timebase import duration_words
@@ -151,10 +153,11 @@ def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
 
 
 def _without_unrelated_guests(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> AtEnd:
-    """Leave out the guests that only a past failure outside the leading incident names, such as an earlier backup."""
+    """Leave out the guests that only a lesser past failure outside the leading incident names, such as a backup."""
     if index.case.guest_story is not None:
         return at_end
-    current = (*leading, *(index.findings[key] for key in at_end.ongoing))
+    serious = (finding for finding in index.case.findings if finding.criticality.rank >= Criticality.HIGH.rank)
+    current = (*leading, *filter(is_failure, serious), *(index.findings[key] for key in at_end.ongoing))
     related = {guest for finding in current for guest in finding.guests}
     hits = (hit for incident in index.case.incidents for hit in incident.guests)
     related.update(hit.guest for hit in hits if hit.planned is not True)
