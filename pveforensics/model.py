@@ -793,6 +793,8 @@ class Headline(Struct, frozen=True):
     about: str = "nodes"
     node_state: str = ""
     lead: str = ""
+    logged: bool = False
+    """The cited lines state this clause. A low confidence then concerns only what the event means."""
 
 
 class GuestEffect(Struct, frozen=True):
@@ -1098,6 +1100,26 @@ class KeyFact(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+class NarrativeRole(enum.StrEnum):
+    """The part that a sentence plays in the narrative of an incident."""
+
+    UNKNOWN = "unknown"  # What the bundle cannot show.
+    TRIGGER = "trigger"
+    MECHANISM = "mechanism"
+    EFFECT = "effect"
+    RECOVERY = "recovery"
+    CONTRIBUTING = "contributing"  # Why the fault became an outage.
+
+
+class NarrativeSentence(Struct, frozen=True):
+    """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
+
+    role: NarrativeRole
+    text: str
+    evidence: tuple[Evidence, ...] = ()
+    link: str = ""
+
+
 class FindingRole(Struct, frozen=True):
     """The part that equal findings play in an incident.
 
@@ -1123,6 +1145,7 @@ class IncidentSummary(Struct, frozen=True):
     nodes: tuple[str, ...] = ()
     roles: tuple[FindingRole, ...] = ()
     impact: str = ""
+    narrative: tuple[NarrativeSentence, ...] = ()
 
 
 class WallClock(Struct, frozen=True):
@@ -1149,6 +1172,7 @@ class Summary(Struct, frozen=True):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
+    narrative: tuple[NarrativeSentence, ...] = ()
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()
 

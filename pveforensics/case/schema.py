@@ -468,6 +468,13 @@ class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
+class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    role: str = "unknown"
+    text: str = ""
+    link: str = ""
+    evidence: list[str] = []
+
+
 class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident: str
     title: str = ""
@@ -481,6 +488,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     nodes: list[str] = []
     roles: list[FindingRole] = []
     impact: str = ""
+    narrative: list[NarrativeSentence] = []
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -497,6 +505,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
+    narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []
 

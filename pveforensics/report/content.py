@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, Phrase, join_names
 from pveforensics.report.clock import clock_of, timestamp
-from pveforensics.report.labels import STATUSES, label_of
+from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.summary.failures import HARMLESS_CLASSES
 from pveforensics.summary.migration import complete_document
@@ -21,6 +21,8 @@ AnyDocument = Mapping[str, Any] | schema.Document
 _PROOF_LINES = 3
 
 _MOST_NODE_NAMES = 5
+
+_TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
 
 
 class Action(NamedTuple):
@@ -55,6 +57,25 @@ def action_of(
     )
 
 
+class Paragraph(NamedTuple):
+    """Sentences of the narrative that are shown together, after a label that may be empty."""
+
+    label: str
+    sentences: Sequence[schema.NarrativeSentence]
+
+    @property
+    def text(self) -> str:
+        """The sentences without their links."""
+        return " ".join(sentence.text for sentence in self.sentences)
+
+
+def paragraphs_of(narrative: Sequence[schema.NarrativeSentence]) -> list[Paragraph]:
+    """Return what happened, why it became an outage, and what is unknown. A part without sentences is left out."""
+    by_label = group_by_key((NARRATIVE_PARTS.get(sentence.role, ""), sentence) for sentence in narrative)
+    labels = ("", *NARRATIVE_PARTS.values())
+    return [Paragraph(label, by_label[label]) for label in labels if label in by_label]
+
+
 class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
@@ -64,8 +85,9 @@ class ReportContent:
         self.clock = clock_of(doc)
         self.findings = {finding.id: finding for finding in doc.findings}
         self.incidents = {incident.id: incident for incident in doc.incidents}
-        self.lead = next((each for each in doc.summary.incidents if each.incident == doc.summary.incident), None)
+        self.summaries = {summary.incident: summary for summary in doc.summary.incidents}
         self.lead_id = doc.summary.incident or ""
+        self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.actions = [self._action(step) for step in doc.steps]
@@ -96,6 +118,23 @@ class ReportContent:
     def headline(self) -> Sequence[Phrase]:
         """Return the parts of the headline."""
         return self.summary.headline_parts or [Phrase(self.summary.headline)]
+
+    @property
+    def paragraphs(self) -> list[Paragraph]:
+        """Return the narrative of the leading incident."""
+        return paragraphs_of(self.summary.narrative)
+
+    @property
+    def facts(self) -> Sequence[schema.KeyFact]:
+        """Return the key facts that the narrative does not already state."""
+        if not self.summary.narrative:
+            return self.summary.facts
+        return [fact for fact in self.summary.facts if fact.topic not in _TOPICS_IN_NARRATIVE]
+
+    @property
+    def story_title(self) -> str:
+        """Return the heading of the narrative and the key facts."""
+        return "What happened" if self.summary.narrative else "Summary"
 
     @property
     def status(self) -> str:

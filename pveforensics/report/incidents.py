@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, join_names
 from pveforensics.report.cards import Card
-from pveforensics.report.content import ReportContent
+from pveforensics.report.content import ReportContent, paragraphs_of
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.wording import sort_names
@@ -33,6 +33,8 @@ class IncidentPart:
 
     def __init__(self, report: ReportContent, incident: str, roles: Sequence[FindingRole]) -> None:
         story = report.stories[incident]
+        summary = report.summaries.get(incident)
+        self.paragraphs = paragraphs_of(summary.narrative if summary else ())
         self.key_rows = [row for row in story if row.key]
         other_rows = [row for row in story if not row.key]
         self.other_rows = other_rows[:_MOST_ROWS]

@@ -17,6 +17,9 @@ TOPICS = {
     "accepted": "Accepted findings",
 }
 
+NARRATIVE_PARTS = {"contributing": "Why this became an outage", "unknown": "Still unknown"}
+"""The roles of sentences that have a paragraph of their own. All others form the first paragraph."""
+
 ROLES = {
     "root_cause": "Root cause",
     "failure": "Failure",

@@ -103,6 +103,9 @@ class _Postmortem:
     def _summary(self) -> Iterator[str]:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
+        for paragraph in report.paragraphs:
+            text = self._prose(paragraph.text)
+            yield _labeled(paragraph.label, text) if paragraph.label else text
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
         yield "" if outline.has_outage or self.guest else self._no_outage()
         if not report.doc.complete:

@@ -33,8 +33,8 @@ def terminal_summary(
         status = f"{RED if report.summary.status == 'ongoing' else BOLD}{status}{PLAIN}"
     context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
     sections = {
+        report.story_title.upper(): list(screen.story()),
         "IMMEDIATE ACTIONS": list(screen.actions()),
-        "SUMMARY": list(screen.facts()),
         "IMPACT": list(screen.impact()),
         "TIMELINE": list(screen.timeline()),
         "EVIDENCE": list(screen.evidence()),
@@ -86,10 +86,13 @@ class _Screen:
         if report.next_failure:
             yield self.wrap(f"Next time: {report.next_failure}")
 
-    def facts(self) -> Iterator[str]:
-        for fact in self.report.summary.facts:
-            label = f"{as_one_line(label_of(TOPICS, fact.topic))[:18]:<20}"
-            yield self.wrap(f"{fact.answer} {fact.detail}", label, self.report.near(fact.findings))
+    def story(self) -> Iterator[str]:
+        report = self.report
+        for paragraph in report.paragraphs:
+            yield self.wrap(f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text)
+        for fact in report.facts:
+            text = f"{label_of(TOPICS, fact.topic)}: {fact.answer} {fact.detail}"
+            yield self.wrap(text, near=report.near(fact.findings))
 
     def impact(self) -> Iterator[str]:
         report = self.report

@@ -75,9 +75,9 @@ class _Ticket:
             f"{status} {severity}{self._prose(report.severity_ending)}",
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
+            self._story(),
             self._actions(),
             self._next_failure() if extent.has_next_failure else "",
-            self._facts(),
             self._impact(extent.guests),
             self._timeline() if extent.has_timeline else "",
             self._evidence(extent.lines),
@@ -139,12 +139,19 @@ class _Ticket:
         line = self.report.next_failure
         return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
 
-    def _facts(self) -> str:
-        items = []
-        for fact in self.report.summary.facts:
-            topic = self.markup.bold(f"{self._plain(label_of(TOPICS, fact.topic), 80)}:")
-            items.append(f"{topic} {self._prose(f'{fact.answer} {fact.detail}', self.report.near(fact.findings))}")
-        return self._section("Summary", self._list(items))
+    def _story(self) -> str:
+        report = self.report
+        blocks = []
+        for paragraph in report.paragraphs:
+            text = " ".join(self._prose(sentence.text) for sentence in paragraph.sentences)
+            blocks.append(self._labeled(paragraph.label, text))
+        for fact in report.facts:
+            text = self._prose(f"{fact.answer} {fact.detail}", report.near(fact.findings))
+            blocks.append(self._labeled(label_of(TOPICS, fact.topic), text))
+        return self._section(report.story_title, ["\n\n".join(blocks)] if blocks else [])
+
+    def _labeled(self, label: str, text: str) -> str:
+        return f"{self.markup.bold(f'{self._plain(label, 80)}:')} {text}" if label else text
 
     def _impact(self, most: int) -> str:
         report = self.report

@@ -6,7 +6,18 @@ from msgspec.structs import replace
 
 from pveforensics.findings.actions import order_actions
 from pveforensics.findings.pacemaker import drop_proxmox_steps
-from pveforensics.model import Case, Criticality, Finding, KeyFact, Status, StoryRow, Summary
+from pveforensics.model import (
+    Case,
+    Criticality,
+    Finding,
+    IncidentSummary,
+    KeyFact,
+    NarrativeRole,
+    NarrativeSentence,
+    Status,
+    StoryRow,
+    Summary,
+)
 from pveforensics.summary import key_facts
 from pveforensics.summary.accepted_findings import (
     accepted_failures,
@@ -18,6 +29,7 @@ from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import settle_causes
 from pveforensics.summary.failures import failure_time, is_risk
 from pveforensics.summary.fences import add_mechanisms
+from pveforensics.summary.gaps import describe_gaps
 from pveforensics.summary.headline import plain_text, write_headline
 from pveforensics.summary.impact import find_impact
 from pveforensics.summary.incident_summary import most_severe, summarize_impact, summarize_incident
@@ -31,8 +43,9 @@ from pveforensics.summary.incident_view import (
     view_alone,
     view_incidents,
 )
+from pveforensics.summary.narrative import write_narrative
 from pveforensics.summary.recent_changes import describe_recent_changes
-from pveforensics.summary.root_cause import explain, find_root
+from pveforensics.summary.root_cause import explain, find_risks, find_root
 from pveforensics.summary.status import overall_status, status_of_incident
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.story import write_story
@@ -52,6 +65,12 @@ class IncidentAssessment:
         self.impact = find_impact(index, view)
         self.status = status_of_incident(index, view, self.impact)
         self.story = write_story(index, view, self.root)
+        self.narrative = write_narrative(index, view, self.root, self.explanation, self.impact)
+
+    def summarize(self, index: CaseIndex) -> IncidentSummary:
+        """Return the incident as the first screen lists it."""
+        summary = summarize_incident(index, self.view, self.root, self.status, self.impact)
+        return replace(summary, narrative=self.narrative)
 
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAssessment]], Opening]
@@ -139,10 +158,8 @@ def _summarize(
         clock=times.clock,
         node_count=index.size.nodes,
         is_node_count_exact=index.size.is_exact,
-        facts=tuple(_key_facts(index, lead, [each.view for each in assessments])),
-        incidents=tuple(
-            summarize_incident(index, each.view, each.root, each.status, each.impact) for each in assessments
-        ),
+        facts=tuple(filter(None, _key_facts(index, lead, [each.view for each in assessments]))),
+        incidents=tuple(assessment.summarize(index) for assessment in assessments),
     )
     if lead is None:
         return summary
@@ -152,6 +169,7 @@ def _summarize(
         incident=lead.view.incident.id,
         root_cause=lead.root.id if has_failed else None,
         impact=summarize_impact(index, lead.impact) if has_failed else "",
+        narrative=(*lead.narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in describe_gaps(index))),
     )
 
 
@@ -177,16 +195,18 @@ def _time_of_collection(index: CaseIndex) -> Instant | None:
     return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
 
 
-def _key_facts(index: CaseIndex, lead: IncidentAssessment | None, views: Sequence[IncidentView]) -> Iterator[KeyFact]:
-    """Yield the key facts in their order on the page. Only a failure has a root cause and a risk of recurrence."""
+def _key_facts(
+    index: CaseIndex, lead: IncidentAssessment | None, views: Sequence[IncidentView]
+) -> Iterator[KeyFact | None]:
+    """Yield the key facts in order, and None for one without content. Only a failure has a root cause."""
     if lead is None or is_risk(lead.view.head):
-        if lead is None and (risk := key_facts.describe_configuration_risk(index)):
-            yield risk
+        if lead is None:
+            yield key_facts.describe_configuration_risk(index)
         yield describe_recent_changes(index, index.end, has_incident=False)
     else:
         view = lead.view
         yield key_facts.describe_root_cause(index, view, lead.root, lead.explanation)
-        yield key_facts.describe_recurrence(key_facts.find_risks(index, view), lead.status, count_repeats(views, view))
+        yield key_facts.describe_recurrence(find_risks(index, view), count_repeats(views, view))
         yield describe_recent_changes(index, _start_of_first(views, view), has_incident=True)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.root if lead else None)

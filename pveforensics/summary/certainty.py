@@ -6,7 +6,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from pveforensics.model import LIKELY, POSSIBLE, Case, Cause, Finding
+from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Case, Cause, Finding
 from pveforensics.resources import read_table
 from pveforensics.summary.failures import confidence_word
 
@@ -40,6 +40,15 @@ def certainty_as_cause(finding: Finding) -> float:
         each.confidence < LIKELY and weighed.intersection(CAUSES[each.cause].get("mimicked_by", ())) for each in own
     )
     return min(finding.confidence, ONLY_POSSIBLE) if is_doubtful else finding.confidence
+
+
+def doubt_about(finding: Finding) -> str:
+    """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
+    if finding.headline.logged:
+        return ""
+    if finding.confidence < LIKELY:
+        return "Not confirmed: "
+    return "Likely: " if finding.class_ == "fencing" and finding.confidence < CONFIRMED else ""
 
 
 def settle_causes(case: Case) -> Case:

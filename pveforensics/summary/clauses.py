@@ -1,7 +1,7 @@
 """Clauses about a group of equal findings: who or what, and the verb phrase in the tense that is needed."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import Literal
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -15,6 +15,8 @@ _COMMON_START = re.compile(
     r"|power|quorum|storage|disks?|packets|nodes|memory|replication|processes|backups"
     r"|hook|datastore|source|volume|snapshot|bridge|only|stop|thin) "
 )
+_CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")
+_PROPER_NOUNS = frozenset({"Ceph", "Debian", "Linux", "Pacemaker", "Proxmox"})
 
 
 def nodes_of(group: Sequence[Finding]) -> list[str]:
@@ -56,6 +58,13 @@ def as_sentence(clause: str) -> str:
     if _COMMON_START.match(clause):
         clause = clause[0].upper() + clause[1:]
     return clause if clause.endswith((".", ".”", "…”")) else f"{clause}."
+
+
+def in_mid_sentence(clause: str, names: Container[str]) -> str:
+    """Return a clause for use after a comma. A common word at its start loses its capital, and `names` keep theirs."""
+    word = clause.partition(" ")[0].rstrip(",")
+    is_common = _CAPITALIZED_WORD.fullmatch(word) and word not in _PROPER_NOUNS and word not in names
+    return clause[0].lower() + clause[1:] if is_common else clause
 
 
 def _subject(group: Sequence[Finding], cluster_size: int) -> tuple[str, int]:

@@ -30,13 +30,26 @@ def add_mechanisms(case: Case) -> Case:
 
 def describe_mechanism(index: CaseIndex, group: Sequence[Finding]) -> str:
     """Return sentences on how the watchdogs of these fences came to expire, and on why other nodes stayed up."""
-    minutes = [minute for finding in group for minute in _minutes_before_reset(index, finding)]
-    known = (each for each in minutes if each.fields["mechanism"] in _MECHANISMS)
-    by_mechanism = group_by_key((each.fields["mechanism"], each) for each in known)
-    sentences = [_fill(_MECHANISMS[name]["sentence"], equals) for name, equals in by_mechanism.items()]
-    if sentences:
-        sentences += _describe_survivors(index, minutes)
-    return " ".join(sentences)
+    return " ".join((*describe_lost_locks(index, group), *describe_survivors(index, group)))
+
+
+def describe_lost_locks(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+    """Return a sentence for each way in which the watchdogs of these fences came to expire."""
+    known = (minute for minute in find_last_minutes(index, group) if minute.fields["mechanism"] in _MECHANISMS)
+    by_mechanism = group_by_key((minute.fields["mechanism"], minute) for minute in known)
+    return [_fill(_MECHANISMS[name]["sentence"], equals) for name, equals in by_mechanism.items()]
+
+
+def describe_survivors(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+    """Return sentences on the nodes that stayed up, if the mechanism of one of these fences is known."""
+    minutes = find_last_minutes(index, group)
+    has_mechanism = any(minute.fields["mechanism"] in _MECHANISMS for minute in minutes)
+    return list(_describe_survivors(index, minutes)) if has_mechanism else []
+
+
+def find_last_minutes(index: CaseIndex, group: Sequence[Finding]) -> list[Interval]:
+    """Return the record of the last minute before each of these fences."""
+    return [minute for finding in group for minute in _minutes_before_reset(index, finding)]
 
 
 def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> str:
@@ -45,7 +58,7 @@ def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> 
     The result is empty unless all fences in `group` had the same mechanism and fences.toml assigns it to `cause`. The
     table may have a separate wording for fences that are all marked as `witnessed`.
     """
-    minutes = [minute for finding in group for minute in _minutes_before_reset(index, finding)]
+    minutes = find_last_minutes(index, group)
     names = {each.fields["mechanism"] for each in minutes}
     entry = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
     if entry.get("cause") != cause:

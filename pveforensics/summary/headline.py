@@ -15,6 +15,7 @@ from pveforensics.model import (
     Phrase,
 )
 from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import doubt_about
 from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
 from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.impact import describe_impact
@@ -194,7 +195,7 @@ def write_headline(
     still down or lost data. The last resort is the failure alone.
     """
     failure = state_failure(index, view.group, times)
-    if qualifier := _qualifier(view.head):
+    if qualifier := doubt_about(view.head):
         failure = (Phrase(qualifier), *failure)
     short = (*failure, Phrase("."))
     full = short if explanation is None else _with_reason(failure, explanation, qualifier)
@@ -238,13 +239,6 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
     """Return the words before the reason. A qualifier at the start covers the sentence, so they do not repeat it."""
     is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
     return " because" if is_covered else explanation.conjunction
-
-
-def _qualifier(head: Finding) -> str:
-    """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
-    if head.confidence < LIKELY:
-        return "Not confirmed: "
-    return "Likely: " if head.class_ == "fencing" and head.confidence < CONFIRMED else ""
 
 
 def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:

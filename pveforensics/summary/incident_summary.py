@@ -9,7 +9,7 @@ from pveforensics.summary.clauses import describe, nodes_of, title_of, write_cla
 from pveforensics.summary.failures import failure_time, is_failure, is_risk
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.key_facts import find_risks
+from pveforensics.summary.root_cause import find_risks
 from pveforensics.wording import list_guests, sort_names
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}

@@ -12,16 +12,14 @@ _LOOK_BACK_US = 7 * DAY
 _NOT_CHANGES = ("login", "routine")
 _TOPIC_RANKS = {"cluster": 0, "kernel": 1, "bulk": 4}
 _KIND_RANKS = {"kernel": 1, "config": 2, "package": 2, "task": 3}
-_LOGS_OF_CHANGES = {"package": ("apt", "dpkg"), "task": ("task",)}
 
 
-def describe_recent_changes(index: CaseIndex, before: Instant | None, *, has_incident: bool) -> KeyFact:
-    """Return the most relevant change up to a moment, and the number of the others."""
+def describe_recent_changes(index: CaseIndex, before: Instant | None, *, has_incident: bool) -> KeyFact | None:
+    """Return the most relevant change up to a moment and the number of the others, or None if the bundle cannot tell."""
     period = "the week before the incident" if has_incident else "the last week of the logs"
     changes = [each for each in index.case.history.changes if not {each.kind, each.topic} & set(_NOT_CHANGES)]
     if before is None:
-        detail = "The start of the incident is unknown." if has_incident else "The bundle has no dated system log."
-        return KeyFact("changes", "Unknown.", detail)
+        return None
     recent = [(each.at, each) for each in changes if each.at and 0 <= before.us - each.at.us <= _LOOK_BACK_US]
     if not recent:
         return _no_change(index, period)
@@ -47,10 +45,10 @@ def _rank(change: Change) -> int:
     return _TOPIC_RANKS.get(change.topic, _KIND_RANKS.get(change.kind, 2))
 
 
-def _no_change(index: CaseIndex, period: str) -> KeyFact:
-    """Return `None found` if the bundle has both package and task logs, and `Unknown` if it lacks either."""
+def _no_change(index: CaseIndex, period: str) -> KeyFact | None:
+    """Return `None found` if the bundle has both package and task logs. Without them, silence proves nothing."""
     joined_kinds = " ".join({source.kind for source in index.case.sources})
-    missing = [name for name, parts in _LOGS_OF_CHANGES.items() if not any(part in joined_kinds for part in parts)]
-    if missing:
-        return KeyFact("changes", "Unknown.", f"No {' or '.join(missing)} logs were recognized in the bundle.")
+    has_package_log = "apt" in joined_kinds or "dpkg" in joined_kinds
+    if not has_package_log or "task" not in joined_kinds:
+        return None
     return KeyFact("changes", "None found.", f"No change in {period} was detected in the package and task logs.")

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.findings.incidents.links import names_as_cause, reach
+from pveforensics.findings.incidents.links import CLASSES, names_as_cause, reach
 from pveforensics.model import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, Cause, Criticality, Finding
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
 from pveforensics.summary.clauses import nodes_of
-from pveforensics.summary.failures import failure_time, is_problem
+from pveforensics.summary.failures import failure_time, is_problem, is_risk
 from pveforensics.summary.fences import mechanism_clause, missing_votes_clause
 from pveforensics.summary.incident_view import IncidentView, is_same_failure
 from pveforensics.timebase import MINUTE
@@ -50,7 +50,7 @@ def cause_name(cause: str) -> str:
 
 def find_root(view: IncidentView) -> Finding:
     """Return the first link in the chain that led to the main failure; the failure itself if nothing led to it."""
-    ancestors = _ancestors(view)
+    ancestors = find_ancestors(view)
     if crash := _crash_during_planned_work(view, ancestors):
         return crash
     if view.incident.root in {each.id for each in ancestors}:
@@ -99,7 +99,7 @@ def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed
     return mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause", "")
 
 
-def _ancestors(view: IncidentView) -> list[Finding]:
+def find_ancestors(view: IncidentView) -> list[Finding]:
     """Return the findings that led to the main failure, causes before their effects."""
     causes_of: dict[str, set[str]] = defaultdict(set)
     for link in view.incident.links:
@@ -149,7 +149,7 @@ def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:
     such as planned work.
     """
     root = find_root(view)
-    candidates = [each for each in _ancestors(view) if each.headline.reason]
+    candidates = [each for each in find_ancestors(view) if each.headline.reason]
     candidates.sort(key=lambda each: (_was_over(each, view.head), each.id != root.id))
     if weighed is None or not CAUSES.get(weighed.cause, {}).get("clause"):
         return candidates[0] if candidates else None
@@ -220,3 +220,33 @@ def _reason_clause(view: IncidentView, cause: Finding) -> str:
     if is_same_nodes and is_subject:
         return cause.headline.reason
     return cause.headline.reason_elsewhere or cause.headline.reason
+
+
+def certainty_of_root(head: Finding, root: Finding, explanation: Explanation | None) -> float:
+    """Return how certain it is that the finding `root` caused the main failure `head`.
+
+    If the reason in the headline (`explanation`) is that same finding, its confidence applies. Otherwise, only a causal
+    link connects the two, which is at most likely, and no more certain than another finding that the headline cites.
+    """
+    if explanation is None or explanation.confidence is None or explanation.finding is None:
+        return limit_of_link(head, root)
+    if explanation.finding.id == root.id:
+        return explanation.confidence
+    return min(explanation.confidence, limit_of_link(head, root))
+
+
+def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
+    """Return the configuration risks that would repeat this incident: those linked to it, or known for its causes."""
+    own = [finding for finding in view.findings if is_risk(finding) and finding.criticality is not Criticality.INFO]
+    # A fault that only followed the failure, or that has a cause of its own, is not one that redundancy would prevent.
+    faults = [fault for fault in (*find_ancestors(view), *view.group) if not _has_other_cause(fault)]
+    rules = {rule for fault in faults for rule in CLASSES.get(fault.class_, {}).get("repeated_by", ())}
+    related = [finding for finding in index.case.findings if finding.rule in rules and finding not in own]
+    return [risk for risk in (*own, *related) if risk.id != view.head.id]
+
+
+def _has_other_cause(fault: Finding) -> bool:
+    """Return whether a network finding shows something other than a failed path, such as a wrong key."""
+    if fault.class_ != "network_failure":
+        return False
+    return bool(claimed_causes(fault)) or fault.rule in CLASSES[fault.class_]["also_weighed_as"]

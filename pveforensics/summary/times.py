@@ -25,6 +25,8 @@ _DETECTION_S = 15
 _ABOUT_S = 60
 """Durations that differ by no more than this are about the same, because a watchdog takes that long to expire."""
 
+_SHORT_GAP_US = 5 * MINUTE
+
 
 def bound_of(meaning: Meaning) -> str:
     """Return how a table qualifies a time: `exact`, `earliest`, `latest` or `detected`."""
@@ -113,6 +115,35 @@ def timeline_time(moment: Instant, clock: WallClock) -> str:
         return ""
     preposition = "in a task that began at" if moment.meaning is Meaning.TASK_START else moment.meaning.preposition
     return f" {preposition} {time_words(moment, clock, seconds=not moment.is_approximate)}"
+
+
+def opening_time(moment: Instant, previous: Instant | None = None) -> str:
+    """Return the words that open a sentence with its time, such as `At 2026-03-14 01:15:03 UTC` or `After 21 s`.
+
+    The time since the `previous` sentence is given only if it is short and both times are exact.
+    """
+    if previous is not None and _is_exact(moment) and _is_exact(previous):
+        gap_us = moment.us - previous.us
+        if abs(gap_us) <= max(SECOND, moment.error_us + previous.error_us):
+            return "At about the same time"
+        if 0 < gap_us < _SHORT_GAP_US:
+            return f"After {duration_words(gap_us / SECOND)}"
+    words = sentence_time(moment)
+    return words[0].upper() + words[1:]
+
+
+def sentence_time(moment: Instant) -> str:
+    """Return a time with the preposition that its meaning allows. Each output converts it to its own time zone."""
+    preposition = moment.meaning.preposition
+    if moment.meaning is Meaning.TASK_START:
+        preposition = "in a task that began at"
+    elif moment.meaning is Meaning.LAST_LINE_BEFORE_LOSS or (moment.is_approximate and preposition == "at"):
+        preposition = "at about"
+    return f"{preposition} {moment.utc_words()}"
+
+
+def _is_exact(moment: Instant) -> bool:
+    return moment.meaning is Meaning.ITSELF and not moment.is_approximate
 
 
 class TimePhrases:

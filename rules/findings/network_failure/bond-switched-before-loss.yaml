@@ -3,6 +3,7 @@ class: network_failure
 title: "Bond {switch.fields.bond}[[ on {node}]] changed its active interface just before corosync errors"
 summary: "Bond {switch.fields.bond}[[ on {node}]] changed its active interface[[ to {switch.fields.iface}]][[ to {switch.fields.iface2}]][[ at {switch.start}]]. Corosync lost a link or its token within 10 seconds. The change is a possible cause if corosync uses this bond."
 headline:
+  logged: true
   subject: "Bond {switch.fields.bond}[[ on {node}]]"
   says: "changed its active interface[[ to {switch.fields.iface}]][[ to {switch.fields.iface2}]]"
   reason: "bond {switch.fields.bond}[[ on {elsewhere}]] changed its active interface"

@@ -20,6 +20,7 @@ phrases:
     quiet: "The errors continued until at least {trouble.end}."
     last_message: "No recovery was detected."
 headline:
+  logged: true
   says: "was unreachable"
   many: "were unreachable"
   since: "has been unreachable"

@@ -5,6 +5,7 @@ component: ha
 title: "HA lost contact with {node} and fenced it"
 summary: "The HA manager reported {node} as lost[[ {claim.when}]] and acquired its lock[[ by {claim.end}]]. The log of {node} ends[[ at {end.at}]], and no lost lock, watchdog message or shutdown was detected before that. A power loss or a freeze is possible, but neither is confirmed."
 headline:
+  logged: true
   says: "stopped responding to the HA manager"
   many: "stopped responding to the HA manager"
   consequence: "No shutdown or watchdog message was detected in the node's log."

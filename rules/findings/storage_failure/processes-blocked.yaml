@@ -5,6 +5,7 @@ summary: "The process list[[ of {node}]] shows {list.fields.names} in uninterrup
 check: "Blocked processes in the process list"
 course: fault
 headline:
+  logged: true
   says: "had processes blocked in state D ({list.fields.names})"
   since: "has had processes blocked in state D ({list.fields.names})"
   since_many: "have had processes blocked in state D"

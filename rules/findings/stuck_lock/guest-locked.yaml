@@ -4,6 +4,7 @@ title: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]]"
 summary: "{guests}[[ on {node}]] was locked[[ ({lock.fields.lock})]] when an action was requested[[ at {lock.start}]]."
 course: event
 headline:
+  logged: true
   subject: "{guests}"
   says: "was locked[[ ({lock.fields.lock})]]"
   many: "were locked"

@@ -1,0 +1,72 @@
+"""What the bundle cannot show: missing and damaged logs, and the evidence that would settle a cause."""
+
+from pveforensics.findings.pacemaker import is_pacemaker_cluster
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import CONFIRMED, LIKELY, LIMIT, Finding, join_names
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import claimed_causes
+from pveforensics.summary.root_cause import is_cause_settled
+from pveforensics.wording import list_nodes, sort_names
+
+
+def describe_gaps(index: CaseIndex) -> list[str]:
+    """Return a sentence on each gap that concerns the whole bundle."""
+    return [*_other_cluster_stack(index), *_missing_logs(index), *_damaged_files(index)]
+
+
+def _other_cluster_stack(index: CaseIndex) -> list[str]:
+    if not is_pacemaker_cluster(index.case):
+        return []
+    return ["The logs show a Pacemaker cluster, not Proxmox VE, so actions for Proxmox VE are omitted."]
+
+
+def _missing_logs(index: CaseIndex) -> list[str]:
+    """Return a sentence on the nodes that have no system log, or an empty list if every node has one."""
+    logged = {source.node for source in index.case.sources if source.format} | index.log_ends.keys()
+    if not logged:
+        return ["The bundle has no system logs."]
+    missing = sort_names(index.nodes.keys() - logged - {UNKNOWN_NODE})
+    if not missing:
+        return []
+    # A log whose node has no real name may belong to one of the missing nodes.
+    if UNKNOWN_NODE in logged or any(node.name_basis in ("placeholder", "id") for node in index.nodes.values()):
+        return [f"No log could be attributed to {join_names(missing)}."]
+    logs = "logs" if index.nodes_with_task_logs().isdisjoint(missing) else "system logs"
+    return [f"The bundle has no {logs} from {list_nodes(missing)}."]
+
+
+def _damaged_files(index: CaseIndex) -> list[str]:
+    """Return a sentence on the files that were damaged or hit a limit, which names the first, or an empty list."""
+    damaged = [each for each in index.case.not_read if each.damage]
+    if not damaged:
+        return []
+    if all(each.reason.startswith(LIMIT) for each in damaged):
+        others = f" Further limits were reached ({len(damaged) - 1})." if len(damaged) > 1 else ""
+        return [f"The analysis of {damaged[0].path} is incomplete: {damaged[0].reason.removeprefix(LIMIT)}.{others}"]
+    first = f"{damaged[0].path} ({damaged[0].reason.rstrip('.')})"
+    files = len({each.path for each in damaged})
+    if files == 1:
+        return [f"1 file had a reading problem: {first}."]
+    return [f"{files} files had a reading problem, including {first}."]
+
+
+def describe_deciding_evidence(head: Finding, root: Finding) -> list[str]:
+    """Return a sentence on what would settle the cause of an incident, or an empty list if the logs state it."""
+    if is_cause_settled(head, root):
+        return []
+    wanted = _deciding_evidence(root) or _deciding_evidence(head)
+    return [f"To determine the cause, check {wanted}."] if wanted else []
+
+
+def _deciding_evidence(finding: Finding) -> str:
+    """Return what to check to settle the cause of a finding; empty if that cause is stated or confirmed.
+
+    If one cause leads, this is the evidence that would confirm it. Otherwise, it is that of the first cause that names
+    any.
+    """
+    if not finding.causes or finding.headline.because:
+        return ""
+    best = finding.causes[0]
+    if best in claimed_causes(finding) or (best.cause != "unknown" and best.confidence >= LIKELY):
+        return best.decided_by if best.confidence < CONFIRMED else ""
+    return next((each.decided_by for each in finding.causes if each.decided_by), "")

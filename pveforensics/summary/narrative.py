@@ -1,0 +1,366 @@
+"""Tells an incident in a few sentences: trigger, mechanism, effect, recovery, why it became an outage, what is unknown.
+
+A logged event is stated as a fact. Only the step from one event to the next is an inference, so only that is hedged.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.findings.incidents.links import reach
+from pveforensics.grouping import group_by_key
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    NODE_ENDING_CLASSES,
+    Course,
+    Criticality,
+    Ending,
+    Evidence,
+    Finding,
+    ImpactRow,
+    NarrativeRole,
+    NarrativeSentence,
+)
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import claimed_causes, doubt_about
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
+from pveforensics.summary.failures import confidence_word, failure_time, is_failure, is_risk
+from pveforensics.summary.fences import (
+    describe_earlier_fault,
+    describe_lost_locks,
+    describe_survivors,
+    find_last_minutes,
+)
+from pveforensics.summary.gaps import describe_deciding_evidence
+from pveforensics.summary.headline import quote_error
+from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, weigh_finding
+from pveforensics.summary.milestones import Milestone, find_milestones
+from pveforensics.summary.root_cause import Explanation, cause_name, certainty_of_root, find_ancestors, find_risks
+from pveforensics.summary.start_times import first_seen
+from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, duration_words
+from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error, start_with_nodes
+
+_MOST_STEPS_BETWEEN = 2
+_MOST_CONSEQUENCES = 2
+_MOST_IMPACT_SENTENCES = 2
+_MOST_LINES = 3
+_QUOTED_WORDS = 30
+_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
+_SIGNS_OF_LOST_NODE = frozenset({"network_failure", "quorum_loss", "node_lost"})
+
+_Group = Sequence[Finding]
+_DatedSentence = tuple[Instant, NarrativeSentence]
+_Sentences = Iterator[NarrativeSentence]
+
+
+def write_narrative(
+    index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None, impact: Sequence[ImpactRow]
+) -> tuple[NarrativeSentence, ...]:
+    """Return the sentences about one incident in reading order. A statement without a line behind it is left out."""
+    narrator = _Narrator(index, view, root, explanation)
+    sentences = [
+        *narrator.tell_chain(),
+        *narrator.tell_aftermath(impact),
+        *narrator.tell_contributing(impact),
+        *narrator.tell_unknown(),
+    ]
+    proven = (sentence for sentence in sentences if sentence.evidence or sentence.role is NarrativeRole.UNKNOWN)
+    return tuple({sentence.text: sentence for sentence in proven}.values())
+
+
+class _Narrator:
+    """Writes the parts of one narrative. Each sentence may date itself relative to the one before it."""
+
+    def __init__(self, index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None) -> None:
+        self._index = index
+        self._view = view
+        self._root = root
+        self._explanation = explanation
+        self._has_earlier_cause = root not in view.group
+        self._cause_ids = {finding.id for finding in find_ancestors(view)}
+        self._told: list[Finding] = []
+        self._previous_time: Instant | None = None
+
+    def tell_chain(self) -> _Sentences:
+        """Yield the events from the first fault to the main failure."""
+        view = self._view
+        if not self._has_earlier_cause:
+            yield self._state(view.group, NarrativeRole.TRIGGER, self._reason_of_main_failure())
+            yield from self._quote(view.head)
+            yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
+            return
+        yield self._state(self._equals(self._root), NarrativeRole.TRIGGER, _stated_reason(self._root))
+        yield from self._quote(self._root)
+        for finding in self._steps_between():
+            yield self._state(self._equals(finding), NarrativeRole.MECHANISM, _stated_reason(finding))
+        yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
+        # The reader looks for the time of the main failure, so it is never given relative to another.
+        self._previous_time = None
+        yield self._state(view.group, NarrativeRole.EFFECT, self._reason_of_main_failure())
+
+    def tell_aftermath(self, impact: Sequence[ImpactRow]) -> _Sentences:
+        """Yield the consequences and the recoveries in order of time, with the impact before the first recovery."""
+        consequences = self._find_consequences(impact)
+        recoveries = self._find_recoveries()
+        late = []
+        for group in consequences:
+            at = self._time_of(group)
+            if at is not None and recoveries and at > recoveries[0][0]:
+                late.append(group)
+            else:
+                yield self._state(group, NarrativeRole.EFFECT)
+        yield from self._tell_impact(impact)
+        yield from (sentence for _, sentence in recoveries)
+        self._previous_time = None
+        for group in late:
+            yield self._state(group, NarrativeRole.EFFECT)
+
+    def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
+        """Return the worst failures that the main one led to, and those of the incident that persist."""
+        effects_of = group_by_key((link.cause, link.effect) for link in self._view.incident.links)
+        effects = set().union(*(reach(finding.id, effects_of) for finding in self._told))
+        ongoing = set(self._index.case.at_end.ongoing)
+        candidates = []
+        for finding in filter(is_failure, self._view.findings):
+            is_serious_effect = finding.id in effects and finding.criticality.rank >= Criticality.HIGH.rank
+            if (is_serious_effect or finding.id in ongoing) and not self._adds_nothing(finding, impact):
+                candidates.append(finding)
+        candidates.sort(key=lambda finding: (finding.id not in ongoing, -weigh_finding(finding)))
+        chosen = self._in_order_of_time(self._distinct(candidates, _MOST_CONSEQUENCES))
+        return [self._equals(finding) for finding in chosen]
+
+    def _tell_impact(self, impact: Sequence[ImpactRow]) -> _Sentences:
+        """Yield what happened to the guests, and which nodes a fence left alone."""
+        affected = [row for row in impact if row.effect != "unknown" or row.restart == "doubled"]
+        lines = _first_lines(line for row in affected for line in row.evidence)
+        for text in describe_impact(self._index, affected)[:_MOST_IMPACT_SENTENCES]:
+            yield NarrativeSentence(NarrativeRole.EFFECT, _with_guest_name(text, affected), lines)
+        yield from self._about_fence(describe_survivors(self._index, self._view.group), NarrativeRole.EFFECT)
+
+    def _find_recoveries(self) -> list[_DatedSentence]:
+        """Return when the guests were started and when the main failure ended, as far as the logs show that."""
+        milestones = [milestone for milestone in find_milestones(self._index, self._view) if milestone.is_recovery]
+        guest_starts = [milestone for milestone in milestones if milestone.guest]
+        returns = [milestone for milestone in milestones if not milestone.guest and milestone.finding in self._told]
+        recoveries = [self._last_of(guest_starts), self._last_of(returns) or self._end_of_main_failure()]
+        return sorted(filter(None, recoveries), key=lambda recovery: recovery[0])
+
+    def tell_contributing(self, impact: Sequence[ImpactRow]) -> _Sentences:
+        """Yield why the fault became an outage. A fault without an outage needs no such explanation."""
+        view = self._view
+        has_guest_outage = any(row.effect != "unknown" for row in impact)
+        if not has_guest_outage and not any(finding.class_ in _OUTAGE_CLASSES for finding in view.problems):
+            return
+        if earlier_fault := describe_earlier_fault(self._index, view.head):
+            yield NarrativeSentence(NarrativeRole.CONTRIBUTING, earlier_fault, _lines_of(view.group))
+        for risk in find_risks(self._index, view)[:1]:
+            if risk not in self._told:
+                yield NarrativeSentence(NarrativeRole.CONTRIBUTING, as_sentence(title_of(risk)), _lines_of([risk]))
+
+    def tell_unknown(self) -> _Sentences:
+        """Yield what the logs leave open about this incident, and what would settle it."""
+        head = self._view.head
+        texts = [*self._describe_open_reason(), *describe_deciding_evidence(head, self._root)]
+        is_ongoing = any(finding.id in self._index.case.at_end.ongoing for finding in self._view.findings)
+        is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
+        if is_lasting_failure and not is_ongoing and not self._index.has_recovered(head):
+            texts.append("The logs do not show whether the problem is over.")
+        yield from (NarrativeSentence(NarrativeRole.UNKNOWN, text) for text in texts if text)
+
+    def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> NarrativeSentence:
+        """Return the sentence about a group of equal findings, which opens with their time if that is known."""
+        index = self._index
+        self._told += group
+        at = self._time_of(group)
+        clause = self._clause_of(group, at)
+        lines = _lines_of(group)
+        if at is not None:
+            lines = _first_lines((*index.lines_at(at, _all_lines(group)), *lines))
+            clause = f"{opening_time(at, self._previous_time)}, {in_mid_sentence(clause, index.nodes)}"
+        self._previous_time = at
+        text = as_sentence(f"{clause}{self._describe_span(group, at)}{reason}")
+        headline = group[0].headline
+        phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
+        link = next((phrase for phrase in phrases if phrase and phrase in text), "")
+        return NarrativeSentence(role, text, lines, link)
+
+    def _time_of(self, group: _Group) -> Instant | None:
+        """Return when the first of equal findings showed, or None if that time would confuse the order.
+
+        A setting has no time, and a cause that was only noticed after the main failure began at an unknown one.
+        """
+        failures = (finding for finding in group if not is_risk(finding) or self._index.is_from_logs(finding))
+        at = min(filter(None, (first_seen(self._index, finding) for finding in failures)), default=None)
+        failed = failure_time(self._view.head)
+        is_cause = group[0].id in self._cause_ids
+        is_noticed_late = at is not None and failed is not None and at.meaning.is_latest and at.us > failed.us
+        return None if is_cause and is_noticed_late else at
+
+    def _clause_of(self, group: _Group, at: Instant | None) -> str:
+        """Return what happened. A state that only undated output or a setting shows is in the present tense."""
+        size = self._index.count_nodes()
+        is_state = at is None and not any(map(self._index.is_from_logs, group))
+        clause = (write_clause(group, "present", size) if is_state else "") or describe(group, size)
+        if doubt_about(group[0]):
+            word = "likely" if group[0].confidence >= LIKELY else "possible"
+            return f"It is {word} that {in_mid_sentence(clause, self._index.nodes)}"
+        return clause
+
+    def _describe_span(self, group: _Group, at: Instant | None) -> str:
+        """Return how long a failure kept recurring, so that a long lead-up does not read like one event."""
+        last = max(filter(None, (finding.end or failure_time(finding) for finding in group)), default=None)
+        is_repeated = group[0].intermittent or (len(group) > 1 and len({finding.nodes for finding in group}) == 1)
+        if at is None or last is None or not is_repeated or last.us - at.us < 5 * MINUTE:
+            return ""
+        return f", repeatedly over the next {duration_words(last.seconds_since(at))}"
+
+    def _reason_of_main_failure(self) -> str:
+        """Return the words that join the main failure to its cause, with the certainty of that step."""
+        explanation, head = self._explanation, self._view.head
+        is_told = explanation is not None and explanation.finding is not None and self._has_earlier_cause
+        is_weighed_only = self._has_earlier_cause and not head.headline.because
+        if explanation is not None and not is_told and (explanation.is_complete or not is_weighed_only):
+            return f"{explanation.conjunction} {name_guests(explanation.clause)}"
+        if not self._has_earlier_cause:
+            return ""
+        certainty = certainty_of_root(head, self._root, explanation)
+        if certainty >= CONFIRMED:
+            return " as a result"
+        return ", likely as a result" if certainty >= LIKELY else ", possibly as a result"
+
+    def _quote(self, finding: Finding) -> _Sentences:
+        """Yield what else the logs show about the first fault: their own words, a hint, and a known bug."""
+        headline, lines = finding.headline, _lines_of([finding])
+        if headline.detail and not repeats_error(describe([finding], self._index.count_nodes()), headline.detail):
+            text = f"The log states: {quote_error(headline.detail, _QUOTED_WORDS)}."
+            yield NarrativeSentence(NarrativeRole.TRIGGER, text, lines, link="The log states")
+        for text in filter(None, (headline.lead, headline.known)):
+            yield NarrativeSentence(NarrativeRole.TRIGGER, as_sentence(text), lines)
+
+    def _about_fence(self, texts: Iterable[str], role: NarrativeRole) -> _Sentences:
+        """Yield sentences that rest on the last minute before the fences of the main failure."""
+        minutes = find_last_minutes(self._index, self._view.group)
+        lines = _first_lines(line for minute in minutes for line in minute.evidence) or _lines_of(self._view.group)
+        yield from (NarrativeSentence(role, text, lines) for text in texts)
+
+    def _equals(self, finding: Finding) -> list[Finding]:
+        """Return a finding together with those of the incident that the same sentence describes."""
+        others = (other for other in self._view.findings if other.id != finding.id)
+        return [finding, *(other for other in others if is_same_failure(finding, other))]
+
+    def _steps_between(self) -> list[Finding]:
+        """Return the weightiest failures between the first fault and the main failure, in order of time."""
+        steps = sorted(filter(is_failure, find_ancestors(self._view)), key=weigh_finding, reverse=True)
+        return self._in_order_of_time(self._distinct(steps, _MOST_STEPS_BETWEEN))
+
+    def _distinct(self, findings: Iterable[Finding], most: int) -> list[Finding]:
+        """Return the first findings that add something to each other, to the main failure and to what was told."""
+        chosen: list[Finding] = []
+        for finding in findings:
+            known = (*self._told, *self._view.group, *chosen)
+            if not any(finding.rule == other.rule or is_mirror(finding, other) for other in known):
+                chosen.append(finding)
+            if len(chosen) == most:
+                break
+        return chosen
+
+    def _in_order_of_time(self, findings: Iterable[Finding]) -> list[Finding]:
+        def undated_last(finding: Finding) -> tuple[bool, int]:
+            at = self._time_of(self._equals(finding))
+            return at is None, at.us if at else 0
+
+        return sorted(findings, key=undated_last)
+
+    def _adds_nothing(self, consequence: Finding, impact: Sequence[ImpactRow]) -> bool:
+        """Return whether a consequence restates a failure or the impact, or is the noise of a node that went down."""
+        head = self._view.head
+        if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
+            return True
+        if {head.class_, consequence.class_} == {"replication_divergence", "replication_failure"}:
+            return True
+        with_old_data = {row.guest for row in impact if row.data_age_s or row.restart == "doubled"}
+        return bool(consequence.guests) and with_old_data.issuperset(consequence.guests)
+
+    def _last_of(self, milestones: Sequence[Milestone]) -> _DatedSentence | None:
+        """Return the last recovery among these milestones, for all nodes or guests that reached it in the same way."""
+        if not milestones:
+            return None
+        last = max(milestones, key=lambda milestone: milestone.at)
+        alike = [milestone for milestone in milestones if milestone.sentences == last.sentences]
+        subjects = {milestone.guest or milestone.node for milestone in alike}
+        names = list_guests(subjects) if last.guest else list_nodes(subjects, self._index.count_nodes())
+        total = len({milestone.guest for milestone in milestones})
+        if last.guest and total > len(subjects):
+            names += f", the last of {total} guests,"
+        singular, plural = last.sentences
+        pattern = singular if len(subjects) == 1 else plural
+        is_spread = len(subjects) > 1 and any(last.at.us - milestone.at.us >= SECOND for milestone in alike)
+        at = last.at.meant_as(Meaning.DETECTED) if is_spread else last.at
+        text = start_with_nodes(f"{pattern.replace('{}', names)} {sentence_time(at)}.")
+        link = pattern.partition("{} ")[2]
+        return last.at, NarrativeSentence(NarrativeRole.RECOVERY, text, (last.line,), link)
+
+    def _end_of_main_failure(self) -> _DatedSentence | None:
+        """Return the recovery from the main failure, if a line or later command output shows it for all its findings."""
+        index, group = self._index, self._view.group
+        ends = [(at, finding) for finding in group if (at := _time_of_recovery(finding))]
+        if len(ends) < len(group):
+            return None
+        at, last = max(ends, key=lambda end: end[0])
+        if len(last.nodes) > 1 or len({moment.us // SECOND for moment, _ in ends}) > 1:
+            at = at.meant_as(Meaning.DETECTED)
+        clause = write_clause(group, "recovered", index.count_nodes()) or "The problem had ended"
+        lines = last.recovery_proof or index.lines_at(at, reversed(_all_lines([last]))) or last.evidence[-1:]
+        text = as_sentence(f"{clause} {sentence_time(at)}")
+        return at, NarrativeSentence(NarrativeRole.RECOVERY, text, _first_lines(lines), last.headline.recovered)
+
+    def _describe_open_reason(self) -> Iterator[str]:
+        """Yield sentences on why the first fault happened, if its rule weighs several causes and none is certain."""
+        root = self._root
+        is_explained = not self._has_earlier_cause and self._explanation is not None
+        has_stated_reason = bool(root.headline.because or root.headline.detail or root.headline.known)
+        if is_explained or has_stated_reason or not root.causes or not is_failure(root) or self._has_cause_elsewhere():
+            return
+        clause = describe(self._equals(root), self._index.count_nodes())
+        yield f"Why {in_mid_sentence(clause, self._index.nodes)}."
+        if causes := claimed_causes(root):
+            names = " or ".join(cause_name(cause.cause) for cause in causes)
+            yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
+
+    def _has_cause_elsewhere(self) -> bool:
+        """Return whether a finding that this view leaves out explains the first fault."""
+        shown = {finding.id for finding in self._view.findings}
+        links = (link for link in self._view.incident.links if link.effect == self._root.id)
+        return any(link.cause not in shown for link in links)
+
+
+def _stated_reason(finding: Finding) -> str:
+    return f" because {name_guests(finding.headline.because)}" if finding.headline.because else ""
+
+
+def _with_guest_name(text: str, rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence about the only affected guest with its name, which a customer knows better than its ID."""
+    if len(rows) != 1:
+        return text
+    return text.replace(guest_label(rows[0].guest), guest_label(rows[0].guest, rows[0].name), 1)
+
+
+def _time_of_recovery(finding: Finding) -> Instant | None:
+    """Return when a line or later command output shows a lasting failure to be over."""
+    if finding.recovered_by is not None:
+        return finding.recovered_by.meant_as(Meaning.OUTPUT)
+    is_lasting = finding.course is not Course.EVENT or finding.intermittent
+    return finding.end if is_lasting and finding.ending is Ending.RECOVERY else None
+
+
+def _all_lines(group: _Group) -> list[Evidence]:
+    return [line for finding in group for line in (*finding.proof, *finding.evidence)]
+
+
+def _lines_of(group: _Group) -> tuple[Evidence, ...]:
+    return _first_lines(_all_lines(group))
+
+
+def _first_lines(lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
+    return tuple(dict.fromkeys(lines))[:_MOST_LINES]
