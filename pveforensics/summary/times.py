@@ -137,7 +137,9 @@ def sentence_time(moment: Instant) -> str:
     preposition = moment.meaning.preposition
     if moment.meaning is Meaning.TASK_START:
         preposition = "in a task that began at"
-    elif moment.meaning is Meaning.LAST_LINE_BEFORE_LOSS or (moment.is_approximate and preposition == "at"):
+    elif moment.meaning is Meaning.LAST_LINE_BEFORE_LOSS:
+        preposition = "shortly after"
+    elif moment.meaning is Meaning.ITSELF and moment.is_approximate:
         preposition = "at about"
     return f"{preposition} {moment.utc_words()}"
 

@@ -56,7 +56,7 @@ def with_head(document, **changes):
 
 
 def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
-    fact = schema.KeyFact(topic="root_cause", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
+    fact = schema.KeyFact(topic="changes", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
     changed = with_summary(
         replace(fenced, at_end=replace(fenced.at_end, statement="All is odd.", detail="vm:7 floats.")),
         headline="Something odd happened.",
@@ -64,6 +64,10 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
         severity="low",
         severity_reason="nobody noticed",
         facts=[fact],
+        narrative=[
+            schema.NarrativeSentence(role="trigger", text="The tide came in.", link="came in"),
+            schema.NarrativeSentence(role="unknown", text="Why it did."),
+        ],
         impact="Nobody was hurt.",
     )
     expected = (
@@ -71,6 +75,7 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
         "Severity: low, because nobody noticed.",
         "All is odd. VM 7 floats.",
         "The moon. It rose at 03:00:05.",
+        "The tide came in. Still unknown: Why it did.",
         "Nobody was hurt.",
     )
     for output in outputs(changed):

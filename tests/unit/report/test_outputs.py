@@ -98,8 +98,9 @@ def test_steps_and_answers_are_those_of_the_page():
     assert "1  Check it now. Mind the gap.\n     on alpha:  pvecm status\n   Expected: Quorate: Yes.\n" in terminal
     assert "\nCaution: Do not restart it.\n" in terminal
     assert "<span>on alpha</span><code>pvecm status</code>" in page
-    for topic in ("Root cause", "Risk of recurrence", "Recent changes", "Confidence", "Missing evidence"):
-        assert all(topic in output for output in (ticket, terminal, page))
+    for output in (ticket, terminal, page):
+        assert "what happened" in output.lower()
+        assert "Recent changes" not in output
 
 
 def test_where_nothing_failed_there_is_nothing_to_do():

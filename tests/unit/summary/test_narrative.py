@@ -1,0 +1,112 @@
+"""The sentences of "What happened": their order, their times, and what they hedge."""
+
+from msgspec.structs import replace
+from small_cases import NIC_HANG, NO_QUORUM, account, downtime, finding, line, meant, node, rebooted, reset
+
+from pveforensics.model import Cause, Course, Criticality, Ending, Headline
+from pveforensics.summary.clauses import in_mid_sentence
+from pveforensics.timebase import Meaning
+
+DAY = "2026-03-14"
+
+
+def nic_hang(start=540, **keys):
+    return finding(
+        start=start, end=start, rule="nic", class_="network_failure", course=Course.EVENT, headline=NIC_HANG, **keys
+    )
+
+
+def single_link():
+    setting = (line("alpha", None, "corosync.conf"),)
+    return finding(
+        start=None,
+        end=None,
+        rule="one-corosync-link",
+        class_="misconfiguration",
+        criticality=Criticality.MEDIUM,
+        title="Corosync has only one link",
+        headline=Headline(),
+        evidence=setting,
+        proof=setting,
+    )
+
+
+def told(case, *roles):
+    return [sentence.text for sentence in case.summary.narrative if not roles or sentence.role in roles]
+
+
+def test_the_chain_runs_from_the_first_fault_to_the_recovery():
+    case = account(nic_hang(), finding(start=560, end=700))
+    assert [(sentence.role, sentence.text) for sentence in case.summary.narrative] == [
+        ("trigger", f"At {DAY} 02:09:00 UTC, NIC eno1 hung."),
+        ("effect", f"At {DAY} 02:09:20 UTC, alpha lost quorum, likely as a result."),
+        ("recovery", f"alpha regained quorum at {DAY} 02:11:40 UTC."),
+    ]
+
+
+def test_each_sentence_leads_to_the_line_of_its_own_time():
+    case = account(nic_hang(), finding(start=560, end=700))
+    links = [(sentence.link, sentence.evidence[0]) for sentence in case.summary.narrative]
+    assert links == [
+        ("hung", line("alpha", 540)),
+        ("lost quorum", line("alpha", 560)),
+        ("regained quorum", line("alpha", 700)),
+    ]
+
+
+def test_a_time_that_is_only_a_bound_says_so():
+    fence = account(meant(reset(), Meaning.LAST_LINE_BEFORE_LOSS), nodes=[rebooted("alpha")])
+    assert told(fence, "trigger") == [f"Shortly after {DAY} 02:10:00 UTC, alpha was reset by its watchdog."]
+    timeout = account(meant(finding(), Meaning.DETECTED))
+    assert told(timeout, "trigger") == [f"By {DAY} 02:10:00 UTC, alpha lost quorum."]
+
+
+def test_the_guests_follow_the_failure():
+    case = account(reset(), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")])
+    assert told(case, "effect") == ["VM 105 was down for 80 s."]
+    assert told(case, "recovery") == [f"VM 105 was started on beta at {DAY} 02:11:20 UTC."]
+
+
+def test_a_logged_event_is_a_fact_whatever_it_means():
+    doubtful = finding(confidence=0.6)
+    logged = replace(doubtful, headline=replace(NO_QUORUM, logged=True))
+    assert told(account(doubtful), "trigger") == [f"At {DAY} 02:10:00 UTC, it is possible that alpha lost quorum."]
+    assert told(account(logged), "trigger") == [f"At {DAY} 02:10:00 UTC, alpha lost quorum."]
+    assert account(logged).summary.headline.startswith("alpha lost quorum")
+
+
+def test_an_open_cause_is_named_with_what_would_settle_it():
+    causes = (Cause("unknown", 0.5, decided_by="the switch log"),)
+    case = account(finding(causes=causes))
+    assert told(case, "unknown") == ["Why alpha lost quorum.", "To determine the cause, check the switch log."]
+
+
+def test_messages_that_merely_stop_are_no_recovery():
+    case = account(finding(ending=Ending.LAST_MESSAGE))
+    assert told(case, "recovery", "unknown") == ["The logs do not show whether the problem is over."]
+
+
+def test_a_missing_log_is_among_the_unknowns():
+    case = account(finding(), nodes=[node("gamma", log_end=None)])
+    assert told(case, "unknown") == ["The bundle has no logs from gamma."]
+
+
+def test_a_risk_explains_an_outage_but_not_a_fault_without_one():
+    with_outage = account(nic_hang(), finding(start=560), single_link())
+    assert told(with_outage, "contributing") == ["Corosync has only one link."]
+    assert told(account(nic_hang(), single_link()), "contributing") == []
+
+
+def test_a_second_link_would_not_have_helped_against_a_wrong_key():
+    wrong_key = replace(nic_hang(), rule="corosync-key-differs")
+    assert told(account(wrong_key, finding(start=560), single_link()), "contributing") == []
+
+
+def test_a_report_without_an_incident_has_no_narrative():
+    assert told(account()) == []
+
+
+def test_only_a_common_word_loses_its_capital():
+    clauses = ("Storage nas was offline", "NIC eno1 hung", "Ceph was full", "Merlin lost quorum")
+    lowered = [in_mid_sentence(clause, {"Merlin"}) for clause in clauses]
+    assert lowered == ["storage nas was offline", *clauses[1:]]
