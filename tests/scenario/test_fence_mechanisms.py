@@ -49,7 +49,7 @@ def reset(story, node, lost=FAULT + 70):
 
 
 def fact(document, topic="root_cause"):
-    return next(f"{each.answer} {each.detail}" for each in document.summary.facts if each.topic == topic)
+    return " ".join(f"{each.answer} {each.detail}" for each in document.summary.facts if each.topic == topic)
 
 
 def only_fence(document):

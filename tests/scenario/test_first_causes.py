@@ -284,4 +284,4 @@ def test_a_fence_after_systemctl_kill_names_the_request_and_asks_for_no_core_dum
     case = analyze([str(tmp_path)], load_pack((), examples=False))
     facts = {fact.topic: f"{fact.answer} {fact.detail}" for fact in case.summary.facts}
     assert "systemctl kill" in facts["root_cause"]
-    assert "coredumpctl" not in facts["missing_evidence"]
+    assert "missing_evidence" not in facts
