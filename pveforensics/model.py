@@ -1079,6 +1079,33 @@ class StoryRow(Struct, frozen=True):
     key: bool = True
 
 
+class ExcerptLine(Struct, frozen=True):
+    """One line of a system log, dated on the common clock. `text` is the message without its timestamp, host and program.
+
+    `note` explains the line in a few words. A `routine` line is neither cited nor a sign of trouble.
+    """
+
+    at: Instant | None
+    node: str
+    path: str
+    line: int
+    program: str
+    text: str
+    note: str = ""
+    routine: bool = False
+    first_error: bool = False
+
+
+class LogExcerpt(Struct, frozen=True):
+    """The lines of all nodes around some steps of an incident. `omitted` counts those that a limit left out."""
+
+    incident: str
+    start: Instant | None
+    end: Instant | None
+    lines: tuple[ExcerptLine, ...] = ()
+    omitted: int = 0
+
+
 class Phrase(Struct, frozen=True):
     """A part of the headline. `strong` parts carry its core, and `quiet` parts repeat a time in UTC."""
 
@@ -1251,6 +1278,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
+    log_excerpts: tuple[LogExcerpt, ...] = ()
     guest_story: GuestStory | None = None
     next_failure: NextFailure | None = None
 

@@ -95,6 +95,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         at_end=_for_document(case.at_end, cited),
         impact=_for_document(case.impact, cited),
         story=_for_document(case.story, cited),
+        log_excerpts=_for_document(case.log_excerpts, cited),
         guest_story=_for_document(case.guest_story, cited),
         benign=_for_document(case.benign, cited),
         unexplained=[_unexplained(line, cited) for line in case.unexplained],

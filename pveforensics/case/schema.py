@@ -460,6 +460,26 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
+class ExcerptLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    node: str = ""
+    path: str = ""
+    line: int = 0
+    program: str = ""
+    text: str = ""
+    note: str = ""
+    routine: bool = False
+    first_error: bool = False
+
+
+class LogExcerpt(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    incident: str = ""
+    start: Time = None
+    end: Time = None
+    omitted: int = 0
+    lines: list[ExcerptLine] = []
+
+
 class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     topic: str
     answer: str = ""
@@ -551,6 +571,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []
     story: list[StoryRow] = []
+    log_excerpts: list[LogExcerpt] = []
     guest_story: GuestStory | None = None
     bundles: list[BundleInfo] = []
     cluster: Cluster = Cluster()
