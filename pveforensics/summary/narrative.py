@@ -79,7 +79,7 @@ class _Narrator:
         self._explanation = explanation
         self._has_earlier_cause = root not in view.group
         self._cause_ids = {finding.id for finding in find_ancestors(view)}
-        self._told: list[Finding] = []
+        self._mentioned: list[Finding] = []
         self._previous_time: Instant | None = None
 
     def tell_chain(self) -> _Sentences:
@@ -119,7 +119,7 @@ class _Narrator:
     def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
         """Return the worst failures that the main one led to, and those of the incident that persist."""
         effects_of = group_by_key((link.cause, link.effect) for link in self._view.incident.links)
-        effects = set().union(*(reach(finding.id, effects_of) for finding in self._told))
+        effects = set().union(*(reach(finding.id, effects_of) for finding in self._mentioned))
         ongoing = set(self._index.case.at_end.ongoing)
         candidates = []
         for finding in filter(is_failure, self._view.findings):
@@ -142,7 +142,9 @@ class _Narrator:
         """Return when the guests were started and when the main failure ended, as far as the logs show that."""
         milestones = [milestone for milestone in find_milestones(self._index, self._view) if milestone.is_recovery]
         guest_starts = [milestone for milestone in milestones if milestone.guest]
-        returns = [milestone for milestone in milestones if not milestone.guest and milestone.finding in self._told]
+        returns = [
+            milestone for milestone in milestones if not milestone.guest and milestone.finding in self._mentioned
+        ]
         recoveries = [self._last_of(guest_starts), self._last_of(returns) or self._end_of_main_failure()]
         return sorted(filter(None, recoveries), key=lambda recovery: recovery[0])
 
@@ -155,7 +157,7 @@ class _Narrator:
         if earlier_fault := describe_earlier_fault(self._index, view.head):
             yield NarrativeSentence(NarrativeRole.CONTRIBUTING, earlier_fault, _lines_of(view.group))
         for risk in find_risks(self._index, view)[:1]:
-            if risk not in self._told:
+            if risk not in self._mentioned:
                 yield NarrativeSentence(NarrativeRole.CONTRIBUTING, as_sentence(title_of(risk)), _lines_of([risk]))
 
     def tell_unknown(self) -> _Sentences:
@@ -171,7 +173,7 @@ class _Narrator:
     def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> NarrativeSentence:
         """Return the sentence about a group of equal findings, which opens with their time if that is known."""
         index = self._index
-        self._told += group
+        self._mentioned += group
         at = self._time_of(group)
         clause = self._clause_of(group, at)
         lines = _lines_of(group)
@@ -258,7 +260,7 @@ class _Narrator:
         """Return the first findings that add something to each other, to the main failure and to what was told."""
         chosen: list[Finding] = []
         for finding in findings:
-            known = (*self._told, *self._view.group, *chosen)
+            known = (*self._mentioned, *self._view.group, *chosen)
             if not any(finding.rule == other.rule or is_mirror(finding, other) for other in known):
                 chosen.append(finding)
             if len(chosen) == most:

@@ -128,8 +128,8 @@ def opening_time(moment: Instant, previous: Instant | None = None) -> str:
             return "At about the same time"
         if 0 < gap_us < _SHORT_GAP_US:
             return f"After {duration_words(gap_us / SECOND)}"
-    words = sentence_time(moment)
-    return words[0].upper() + words[1:]
+    phrase = sentence_time(moment)
+    return phrase[0].upper() + phrase[1:]
 
 
 def sentence_time(moment: Instant) -> str:
