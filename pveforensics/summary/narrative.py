@@ -38,7 +38,7 @@ from pveforensics.summary.milestones import Milestone, find_milestones
 from pveforensics.summary.root_cause import Explanation, cause_name, certainty_of_root, find_ancestors, find_risks
 from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, duration_words
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error, start_with_nodes
 
 _MOST_STEPS_BETWEEN = 2
@@ -46,6 +46,7 @@ _MOST_CONSEQUENCES = 2
 _MOST_IMPACT_SENTENCES = 2
 _MOST_LINES = 3
 _QUOTED_WORDS = 30
+_LEAD_UP_US = 5 * MINUTE
 _OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 _SIGNS_OF_LOST_NODE = frozenset({"network_failure", "quorum_loss", "node_lost"})
 
@@ -88,10 +89,12 @@ class _Narrator:
         if not self._has_earlier_cause:
             yield self._state(view.group, NarrativeRole.TRIGGER, self._reason_of_main_failure())
             yield from self._quote(view.head)
+            yield from self._tell_repeats(view.group)
             yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
             return
         yield self._state(self._equals(self._root), NarrativeRole.TRIGGER, _stated_reason(self._root))
         yield from self._quote(self._root)
+        yield from self._tell_repeats(self._equals(self._root))
         for finding in self._steps_between():
             yield self._state(self._equals(finding), NarrativeRole.MECHANISM, _stated_reason(finding))
         yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
@@ -163,7 +166,9 @@ class _Narrator:
     def tell_unknown(self) -> _Sentences:
         """Yield what the logs leave open about this incident, and what would settle it."""
         head = self._view.head
-        texts = [*self._describe_open_reason(), *describe_deciding_evidence(head, self._root)]
+        texts = []
+        if not _has_stated_reason(self._root):
+            texts = [*self._describe_open_reason(), *describe_deciding_evidence(head, self._root)]
         is_ongoing = any(finding.id in self._index.case.at_end.ongoing for finding in self._view.findings)
         is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
         if is_lasting_failure and not is_ongoing and not self._index.has_recovered(head):
@@ -181,7 +186,7 @@ class _Narrator:
             lines = _first_lines((*index.lines_at(at, _all_lines(group)), *lines))
             clause = f"{opening_time(at, self._previous_time)}, {in_mid_sentence(clause, index.nodes)}"
         self._previous_time = at
-        text = as_sentence(f"{clause}{self._describe_span(group, at)}{reason}")
+        text = as_sentence(f"{clause}{reason}")
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
@@ -195,9 +200,10 @@ class _Narrator:
         failures = (finding for finding in group if not is_risk(finding) or self._index.is_from_logs(finding))
         at = min(filter(None, (first_seen(self._index, finding) for finding in failures)), default=None)
         failed = failure_time(self._view.head)
-        is_cause = group[0].id in self._cause_ids
-        is_noticed_late = at is not None and failed is not None and at.meaning.is_latest and at.us > failed.us
-        return None if is_cause and is_noticed_late else at
+        if at is None or failed is None or group[0].id not in self._cause_ids:
+            return at
+        can_precede = at.us <= failed.us or (failed.meaning.is_earliest and not at.meaning.is_latest)
+        return at if can_precede else None
 
     def _clause_of(self, group: _Group, at: Instant | None) -> str:
         """Return what happened. A state that only undated output or a setting shows is in the present tense."""
@@ -209,13 +215,19 @@ class _Narrator:
             return f"It is {word} that {in_mid_sentence(clause, self._index.nodes)}"
         return clause
 
-    def _describe_span(self, group: _Group, at: Instant | None) -> str:
-        """Return how long a failure kept recurring, so that a long lead-up does not read like one event."""
-        last = max(filter(None, (finding.end or failure_time(finding) for finding in group)), default=None)
-        is_repeated = group[0].intermittent or (len(group) > 1 and len({finding.nodes for finding in group}) == 1)
-        if at is None or last is None or not is_repeated or last.us - at.us < 5 * MINUTE:
-            return ""
-        return f", repeatedly over the next {duration_words(last.seconds_since(at))}"
+    def _tell_repeats(self, group: _Group) -> _Sentences:
+        """Yield until when the first fault kept recurring, so that a long lead-up does not read like one event."""
+        first = self._time_of(group)
+        ends = [(at, finding) for finding in group if (at := finding.end or failure_time(finding))]
+        if first is None or not ends:
+            return
+        last, latest = max(ends, key=lambda end: end[0])
+        is_repeated = latest.intermittent or len(group) > len({finding.nodes for finding in group})
+        if is_repeated and latest.ending is not Ending.RECOVERY and last.us - first.us >= _LEAD_UP_US:
+            self._previous_time = None
+            lines = self._index.lines_at(last, _all_lines([latest])) or latest.evidence[-1:]
+            text = f"This was logged repeatedly until {last.utc_words()}."
+            yield NarrativeSentence(NarrativeRole.TRIGGER, text, _first_lines(lines), link="logged repeatedly")
 
     def _reason_of_main_failure(self) -> str:
         """Return the words that join the main failure to its cause, with the certainty of that step."""
@@ -321,8 +333,7 @@ class _Narrator:
         """Yield sentences on why the first fault happened, if its rule weighs several causes and none is certain."""
         root = self._root
         is_explained = not self._has_earlier_cause and self._explanation is not None
-        has_stated_reason = bool(root.headline.because or root.headline.detail or root.headline.known)
-        if is_explained or has_stated_reason or not root.causes or not is_failure(root) or self._has_cause_elsewhere():
+        if is_explained or not root.causes or not is_failure(root) or self._has_cause_elsewhere():
             return
         clause = describe(self._equals(root), self._index.count_nodes())
         yield f"Why {in_mid_sentence(clause, self._index.nodes)}."
@@ -335,6 +346,10 @@ class _Narrator:
         shown = {finding.id for finding in self._view.findings}
         links = (link for link in self._view.incident.links if link.effect == self._root.id)
         return any(link.cause not in shown for link in links)
+
+
+def _has_stated_reason(finding: Finding) -> bool:
+    return bool(finding.headline.because or finding.headline.detail or finding.headline.known)
 
 
 def _stated_reason(finding: Finding) -> str:

@@ -1,7 +1,7 @@
 """The sentences of "What happened": their order, their times, and what they hedge."""
 
 from msgspec.structs import replace
-from small_cases import NIC_HANG, NO_QUORUM, account, downtime, finding, line, meant, node, rebooted, reset
+from small_cases import NIC_HANG, NO_QUORUM, account, at, downtime, finding, line, meant, node, rebooted, reset
 
 from pveforensics.model import Cause, Course, Criticality, Ending, Headline
 from pveforensics.summary.clauses import in_mid_sentence
@@ -59,6 +59,11 @@ def test_a_time_that_is_only_a_bound_says_so():
     assert told(fence, "trigger") == [f"Shortly after {DAY} 02:10:00 UTC, alpha was reset by its watchdog."]
     timeout = account(meant(finding(), Meaning.DETECTED))
     assert told(timeout, "trigger") == [f"By {DAY} 02:10:00 UTC, alpha lost quorum."]
+
+
+def test_a_long_lead_up_has_its_last_time():
+    hangs = replace(nic_hang(start=10), end=at(540), intermittent=True, ending=Ending.LAST_MESSAGE)
+    assert told(account(hangs), "trigger")[1] == f"This was logged repeatedly until {DAY} 02:09:00 UTC."
 
 
 def test_the_guests_follow_the_failure():
