@@ -986,6 +986,21 @@ class Status(enum.StrEnum):
     NO_FAILURE = "no_failure"
 
 
+class ImpactLevel(enum.StrEnum):
+    """What an incident did to the guests. The values are in ascending order, and `rank` compares them."""
+
+    NONE = "none"
+    UNKNOWN = "unknown"
+    MINOR = "minor"
+    MAJOR = "major"
+    CRITICAL = "critical"
+
+    @property
+    def rank(self) -> int:
+        """The position of the level, from 0 for `none`."""
+        return list(ImpactLevel).index(self)
+
+
 class GuestState(enum.StrEnum):
     """The state of a guest at the end of the logs. `STOPPED` is planned, and `DOWN` is not."""
 
@@ -1172,6 +1187,8 @@ class IncidentSummary(Struct, frozen=True):
     nodes: tuple[str, ...] = ()
     roles: tuple[FindingRole, ...] = ()
     impact: str = ""
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    impact_reason: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
 
 
@@ -1199,6 +1216,8 @@ class Summary(Struct, frozen=True):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    impact_reason: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()

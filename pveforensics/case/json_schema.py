@@ -21,6 +21,8 @@ _ENUMERATIONS: Mapping[str, Iterable[str]] = {
     "Summary.severity": model.Criticality,
     "Summary.status": model.Status,
     "IncidentSummary.severity": model.Criticality,
+    "Summary.impact_level": model.ImpactLevel,
+    "IncidentSummary.impact_level": model.ImpactLevel,
     "IncidentSummary.status": model.Status,
     "NodeAtEnd.state": model.NodeState,
     "GuestAtEnd.state": model.GuestState,

@@ -508,6 +508,8 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     nodes: list[str] = []
     roles: list[FindingRole] = []
     impact: str = ""
+    impact_level: str = "unknown"
+    impact_reason: str = ""
     narrative: list[NarrativeSentence] = []
 
 
@@ -525,6 +527,8 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
+    impact_level: str = "unknown"
+    impact_reason: str = ""
     narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []

@@ -145,10 +145,14 @@ class ReportContent:
         return label_of(STATUSES, self.summary.status)
 
     @property
-    def severity_ending(self) -> str:
-        """Return what follows `Severity: high`: the reason, or only the period."""
-        reason = self.summary.severity_reason
-        return f", because {as_sentence(reason)}" if reason else "."
+    def impact_reason(self) -> str:
+        """Return what follows `Impact: minor.` A serious risk that has no known impact yet adds its severity."""
+        summary = self.summary
+        is_risk = summary.status in ("no_failure", "ongoing") and summary.impact_level in ("none", "unknown")
+        if not is_risk or summary.severity in ("info", "low"):
+            return summary.impact_reason
+        ending = f", because {as_sentence(summary.severity_reason)}" if summary.severity_reason else "."
+        return f"{summary.impact_reason} Risk: {summary.severity}{ending}".lstrip()
 
     @property
     def end_of_logs(self) -> int | None:

@@ -283,7 +283,7 @@ def postmortem_template(report: ReportContent) -> Fold:
     rows = [
         Row("Date:", as_sentence(report.clock.day_line)),
         Row("Summary:", summary.headline),
-        Row("Severity:", f"{summary.severity}{report.severity_ending}"),
+        Row("Impact level:", f"{summary.impact_level}. {report.impact_reason}"),
         Row("Status:", f"{report.status}. {report.doc.at_end.statement}"),
         Row("Nodes:", as_sentence(join_names(nodes, None) or "Unknown")),
         Row("Impact:", summary.impact, items=guests),

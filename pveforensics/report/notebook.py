@@ -40,10 +40,11 @@ def notebook_fragment(report: ReportContent) -> str:
     findings = sorted(report.doc.findings, key=lambda finding: -_RANKS.get(finding.criticality, 0))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
     template = template_environment().get_template("notebook.html.j2")
+    verdict = f"Status: {report.status}. Impact: {report.summary.impact_level}. {report.impact_reason}"
+    opening = {"headline": _headline(report), "verdict": shorten(plain_prose(verdict, report.clock), _LONGEST_TEXT)}
     while True:
-        fragment = template.render(
-            headline=_headline(report), rows=rows, omitted=len(findings) - len(rows), is_complete=report.doc.complete
-        )
+        omitted = len(findings) - len(rows)
+        fragment = template.render(opening, rows=rows, omitted=omitted, is_complete=report.doc.complete)
         if len(fragment.encode()) <= MOST_BYTES or not rows:
             return fragment
         rows.pop()

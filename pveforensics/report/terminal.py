@@ -66,7 +66,7 @@ class _Screen:
 
     def status(self) -> Iterator[str]:
         report, at_end, end = self.report, self.report.doc.at_end, self.report.end_of_logs
-        yield self.wrap(f"Status: {report.status}. Severity: {report.summary.severity}{report.severity_ending}")
+        yield self.wrap(f"Status: {report.status}. Impact: {report.summary.impact_level}. {report.impact_reason}")
         when = "" if end is None else f", {report.clock.with_utc(end)}"
         yield self.wrap(f"Status at end of logs{when}: {at_end.statement} {at_end.detail}", near=end)
 

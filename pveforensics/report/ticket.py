@@ -69,10 +69,10 @@ class _Ticket:
         """Return the blocks that have content, in order."""
         report, clock, bold = self.report, self.report.clock, self.markup.bold
         status = bold(f"Status: {self._plain(report.status, 20)}.")
-        severity = bold(f"Severity: {self._plain(report.summary.severity, 20)}")
+        impact = bold(f"Impact: {self._plain(report.summary.impact_level, 20)}.")
         blocks = (
             self._headline(),
-            f"{status} {severity}{self._prose(report.severity_ending)}",
+            f"{status} {impact} {self._prose(report.impact_reason)}".rstrip(),
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story(),

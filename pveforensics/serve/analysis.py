@@ -69,6 +69,8 @@ def _summarize(document: Document, summary: Summary) -> AnalysisResult:
         sentence=_one_line(document.summary.headline),
         status=summary.status.value,
         severity=summary.severity.value,
+        impact_level=summary.impact_level.value,
+        impact_reason=_one_line(ReportContent(document).impact_reason),
         cluster=_one_line(document.cluster.name or "", 100) or None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,
         reason=_describe_damage(document),

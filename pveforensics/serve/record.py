@@ -48,6 +48,8 @@ class AnalysisResult(Struct, frozen=True, kw_only=True):
     sentence: str | None = None
     status: str | None = None
     severity: str | None = None
+    impact_level: str | None = None
+    impact_reason: str | None = None
     cluster: str | None = None
     day: str | None = None
     reason: str | None = None

@@ -32,6 +32,7 @@ from pveforensics.summary.fences import add_mechanisms
 from pveforensics.summary.gaps import describe_gaps
 from pveforensics.summary.headline import plain_text, write_headline
 from pveforensics.summary.impact import find_impact
+from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.incident_summary import most_severe, summarize_impact, summarize_incident
 from pveforensics.summary.incident_view import (
     IncidentView,
@@ -58,19 +59,22 @@ from pveforensics.wording import name_guests
 class IncidentAssessment:
     """Everything that is worked out about one incident."""
 
-    def __init__(self, index: CaseIndex, view: IncidentView) -> None:
+    def __init__(self, index: CaseIndex, view: IncidentView, status: Status | None = None) -> None:
         self.view = view
         self.explanation = explain(index, view)
         self.root = find_root(view)
         self.impact = find_impact(index, view)
-        self.status = status_of_incident(index, view, self.impact)
+        self.status = status or status_of_incident(index, view, self.impact)
+        self.rating = rate_impact(index, view.findings, self.impact, self.status)
         self.story = write_story(index, view, self.root)
         self.narrative = write_narrative(index, view, self.root, self.explanation, self.impact)
 
     def summarize(self, index: CaseIndex) -> IncidentSummary:
         """Return the incident as the first screen lists it."""
         summary = summarize_incident(index, self.view, self.root, self.status, self.impact)
-        return replace(summary, narrative=self.narrative)
+        return replace(
+            summary, impact_level=self.rating.level, impact_reason=self.rating.reason, narrative=self.narrative
+        )
 
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAssessment]], Opening]
@@ -90,8 +94,7 @@ def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
     if accepted_failures(case):
         opening = admit_accepted_failures(opening)
     if opening.view is not None and opening.view not in assessments:
-        assessments[opening.view] = IncidentAssessment(index, opening.view)
-        assessments[opening.view].status = opening.status
+        assessments[opening.view] = IncidentAssessment(index, opening.view, opening.status)
     lead = assessments[opening.view] if opening.view else None
     status = overall_status(index, opening.status, [each.status for each in assessments.values()])
     leading = list(opening.view.findings if opening.view else opening.findings)
@@ -147,11 +150,14 @@ def _summarize(
     """Return the first screen. It names a root cause and an impact only if the leading incident is a failure."""
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
+    rating = lead.rating if lead else rate_impact(index, findings, (), status)
     summary = Summary(
         headline=plain_text(opening.headline),
         headline_parts=opening.headline,
         severity=worst.criticality if worst else Criticality.INFO,
         severity_reason=name_guests(worst.severity_reason) if worst else "",
+        impact_level=rating.level,
+        impact_reason=rating.reason,
         status=status,
         findings=tuple(each.id for each in findings),
         at=_time_of_report(index, opening),

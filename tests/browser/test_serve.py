@@ -159,7 +159,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     case_url = page.url
     case_directory = site.data / "cases" / case_url.rpartition("/")[2]
     assert (case_directory / "bundles" / "0" / bundle.name).read_bytes() == bundle.read_bytes()
-    assert page.locator(".verdict").inner_text().split() == ["Recovered", "Severity:", "catastrophic"]
+    assert page.locator(".verdict").inner_text().split()[:2] == ["Recovered", "Impact:"]
 
     press(page, page.get_by_role("button", name="Copy summary"))
     page.get_by_text("Copied").wait_for()

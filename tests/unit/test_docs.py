@@ -112,7 +112,7 @@ def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
     summary = demo_report["summary"]
     assert text.startswith(summary["headline"])
     assert f"Status: {STATUSES[summary['status']]}." in text
-    assert f"Severity: {summary['severity']}, because {summary['severity_reason']}." in text
+    assert f"Impact: {summary['impact_level']}. {summary['impact_reason']}" in text
     assert text.endswith(demo_report["at_end"]["statement"])
 
 

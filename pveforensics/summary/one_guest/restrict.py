@@ -29,6 +29,7 @@ from pveforensics.summary.downtime import row_of_hits
 from pveforensics.summary.failures import is_failure
 from pveforensics.summary.guests_at_end import find_state_of_guest
 from pveforensics.summary.impact import describe_impact, with_duration
+from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.incident_view import IncidentView, choose_leading_incident
 from pveforensics.summary.key_facts import UNDETERMINED_REASON
 from pveforensics.summary.one_guest.chain import GuestOutage, find_outages, find_story_findings
@@ -61,8 +62,11 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     written = write_summary(drop_proxmox_steps(narrow), writer.open)
     impact = writer.merge_impact(written.impact)
     facts = (_with_cause_outside_story(each, index, story) for each in written.summary.facts)
+    rating = rate_impact(index, narrow.findings, writer.unplanned(impact), written.summary.status)
     summary = replace(
         written.summary,
+        impact_level=rating.level,
+        impact_reason=rating.reason,
         status=Status.ONGOING if state.state is GuestState.DOWN else written.summary.status,
         impact=writer.summarize_impact(impact),
         facts=(*facts, *describe_accepted(advised), _describe_scope(advised, story)),
@@ -151,6 +155,11 @@ class _StoryWriter:
             backups = (each.at for each in incident.backups if each.guest == self._guest and each.age_s is not None)
             row = replace(row, incident=incident.id, last_backup=next(backups, None))
         return with_duration(row, index.end)
+
+    def unplanned(self, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
+        """Return the impact rows without the downtimes that were requested."""
+        planned = {row.start for row, outage in zip(self._rows, self._outages, strict=True) if outage.hit.planned}
+        return [row for row in rows if row.start is None or row.start not in planned]
 
     def _find_node(self) -> str:
         """Return the node on which the guest was last seen or is configured, or an empty string."""

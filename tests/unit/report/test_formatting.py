@@ -69,10 +69,12 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
             schema.NarrativeSentence(role="unknown", text="Why it did."),
         ],
         impact="Nobody was hurt.",
+        impact_level="minor",
+        impact_reason="Nobody noticed.",
     )
     expected = (
         "Something odd happened.",
-        "Severity: low, because nobody noticed.",
+        "Impact: minor. Nobody noticed.",
         "All is odd. VM 7 floats.",
         "The moon. It rose at 03:00:05.",
         "The tide came in. Still unknown: Why it did.",

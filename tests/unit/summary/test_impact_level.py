@@ -1,0 +1,58 @@
+"""The impact level follows from what happened to the guests, whatever the severity of the findings."""
+
+import pytest
+from small_cases import account, downtime, finding, line, rebooted, reset
+
+from pveforensics.case.document import make_document
+from pveforensics.model import Criticality, GuestEffect, Headline
+from pveforensics.report.terminal import terminal_summary
+
+
+def rating(case):
+    return case.summary.impact_level, case.summary.impact_reason
+
+
+def fence(*intervals):
+    fenced = reset(criticality=Criticality.CATASTROPHIC)
+    return account(fenced, intervals=intervals, nodes=[rebooted("alpha")])
+
+
+@pytest.mark.parametrize(
+    ("guests", "seconds", "level"), [(1, 80, "minor"), (4, 899, "minor"), (5, 80, "major"), (1, 900, "major")]
+)
+def test_a_fence_is_rated_by_the_number_of_guests_and_their_downtime(guests, seconds, level):
+    case = fence(*(span for number in range(guests) for span in downtime(f"vm:{100 + number}", 600, 600 + seconds)))
+    assert (case.summary.impact_level, case.summary.severity) == (level, Criticality.CATASTROPHIC)
+    assert [incident.impact_level for incident in case.summary.incidents] == [level]
+
+
+def test_a_restart_from_an_older_replica_is_major():
+    case = fence(*downtime("vm:100", 600, 680, data_age_s="300"))
+    assert rating(case) == ("major", "1 guest was restarted with data that was up to 5 min old.")
+
+
+def test_a_fence_without_a_sign_of_its_guests_is_unknown():
+    assert rating(fence()) == ("unknown", "The logs do not show the effect on guests.")
+
+
+def test_a_guest_that_is_still_unreachable_is_critical():
+    cut = finding(end=None, class_="network_failure", guests=("vm:100",), impact=GuestEffect("unreachable"))
+    assert rating(account(cut)) == ("critical", "1 guest is unreachable at the end of the logs.")
+
+
+@pytest.mark.parametrize(("end", "level"), [(None, "major"), (660, "minor")])
+def test_failing_replication_is_major_while_it_lasts(end, level):
+    assert account(finding(end=end, class_="replication_failure")).summary.impact_level == level
+
+
+def test_a_link_that_flapped_within_the_logs_has_no_impact():
+    assert account(finding(rule="flapping-link", class_="network_failure")).summary.impact_level == "none"
+
+
+def test_a_report_without_a_failure_shows_a_serious_risk():
+    lines = (line("alpha", None, "corosync.conf"),)
+    keys = {"class_": "misconfiguration", "evidence": lines, "headline": Headline(says="has no QDevice")}
+    risk = finding(start=None, end=None, severity_reason="one failure stops the cluster", **keys)
+    text = " ".join(terminal_summary(make_document(account(risk))).split())
+    assert "Impact: none." in text
+    assert "Risk: high, because one failure stops the cluster." in text
